@@ -1,12 +1,13 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Cases;
+using Qingjian.Matters.Complaints;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters;
 
-/// <summary>Tells the file of an enterprise of its clues, tasks, sealed records and cases.</summary>
+/// <summary>Tells the file of an enterprise of its clues, tasks, sealed records, complaints and cases.</summary>
 internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
 {
     public IReadOnlyDictionary<string, Duty> Matters { get; } =
@@ -16,6 +17,16 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
             ["task"] = Duty.ReadClues,
             ["inspection"] = Duty.ReadClues,
             ["case"] = Duty.ReadCases,
+        };
+
+    public IReadOnlyDictionary<string, Duty> Stepwise { get; } =
+        new Dictionary<string, Duty>
+        {
+            ["problem"] = Duty.ReadOrders,
+            ["help"] = Duty.ReadOrders,
+            ["self-audit"] = Duty.ReadOrders,
+            ["remote-check"] = Duty.ReadCases,
+            ["linked-measure"] = Duty.ReadCases,
         };
 
     public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
@@ -88,6 +99,11 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
         }
         if (db.Caller.May(Duty.ReadCases))
         {
+            // Number and kind alone: what an informant wrote may tell who he is.
+            var complaints = await db.Set<Complaint>().AsNoTracking()
+                .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.AcceptedAt <= until))
+                .OrderByDescending(c => c.ReceivedAt).Take(most).ToListAsync(stop);
+            found.AddRange(complaints.Select(c => new SourceHappening(c.Id, "举报", c.ReceivedAt, $"收到举报{c.Number}：{c.Kind.InChinese()}{Now(c.State.InChinese())}", null, null, $"/complaints/{c.Id}", null)));
             var cases = await db.Set<Case>()
                 .AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.CreatedAt <= until))

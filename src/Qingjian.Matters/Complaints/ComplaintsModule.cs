@@ -7,6 +7,7 @@ using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Complaints;
 
@@ -16,7 +17,7 @@ internal static class ComplaintsModule
     public static IServiceCollection AddComplaints(this IServiceCollection services) =>
         services
             .AddSingleton<RewardLaw>()
-            .AddScoped<ReceiveComplaint>()
+            .AddScoped<ReceiveComplaint>().AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddLife<MattersDb, Complaint>(ComplaintLife.Table)
             .AddLife<MattersDb, Reward>(RewardLife.Table)
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));

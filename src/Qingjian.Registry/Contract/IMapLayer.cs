@@ -17,10 +17,14 @@ public interface IMapLayer
 }
 
 /// <summary>One thing on the map.</summary>
-/// <param name="EnterpriseId">The source at which it lies; null when nobody knows where it is.</param>
+/// <param name="EnterpriseId">The source at which it lies; null when it belongs to none.</param>
 /// <param name="Title">Its number and whom it is about.</param>
 /// <param name="Kind">What it is, Chinese: 群众举报, 任务.</param>
 /// <param name="State">Where it stands, Chinese.</param>
 /// <param name="Tone">Colour of the state.</param>
 /// <param name="Path">Its page in the console.</param>
-public sealed record MapMark(string? EnterpriseId, string Title, string Kind, string State, Tone Tone, string Path);
+public sealed record MapMark(string? EnterpriseId, string Title, string Kind, string State, Tone Tone, string Path)
+{
+    /// <summary>Where it was seen and the division of that place; it stands there instead of at its source.</summary>
+    public (double Longitude, double Latitude, string Division)? At { get; init; }
+}

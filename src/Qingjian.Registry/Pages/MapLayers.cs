@@ -10,12 +10,12 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>图层: what other rooms have at the sources, put where the sources lie.</summary>
+/// <summary>图层: what other rooms have at the sources, put where it was seen or where its source lies.</summary>
 internal static class MapLayers
 {
-    internal sealed record Mark(string EnterpriseId, double Longitude, double Latitude, string Title, string Kind, string State, Tone Tone, string Path);
+    internal sealed record Mark(string? EnterpriseId, double Longitude, double Latitude, string Title, string Kind, string State, Tone Tone, string Path);
 
-    /// <param name="WithoutPlace">Open things that no source with a coordinate belongs to.</param>
+    /// <param name="WithoutPlace">Open things with no coordinate, neither their own nor that of a source.</param>
     internal sealed record Layer(IReadOnlyList<Mark> Marks, int WithoutPlace);
 
     public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/layers/{key}", Handle).Requires(Duty.ReadSources);
@@ -43,25 +43,18 @@ internal static class MapLayers
                 e.Latitude,
             })
             .ToDictionaryAsync(e => e.Id, stop);
-        List<Mark> placed =
-        [
-            .. marks
-                .Where(mark => mark.EnterpriseId is not null)
-                .Select(mark => (Mark: mark, At: sources.GetValueOrDefault(mark.EnterpriseId!)))
-                .Where(each => each.At is { Longitude: not null, Latitude: not null })
-                .Select(each => new Mark(
-                    each.At!.Id,
-                    each.At.Longitude!.Value,
-                    each.At.Latitude!.Value,
-                    each.Mark.Title,
-                    each.Mark.Kind,
-                    each.Mark.State,
-                    each.Mark.Tone,
-                    each.Mark.Path
-                )),
-        ];
-        // What belongs to a source of another county than the one asked about is not without a place.
-        var without = marks.Count(mark => mark.EnterpriseId is null || sources.GetValueOrDefault(mark.EnterpriseId) is { Longitude: null });
+        var (placed, without, area) = (new List<Mark>(), 0, DivisionScope.Prefix(division ?? ""));
+        foreach (var mark in marks)
+        {
+            var source = mark.EnterpriseId is { } id ? sources.GetValueOrDefault(id) : null;
+            // What lies in another county than the one asked about is not without a place.
+            if (mark.At is { } own ? !own.Division.StartsWith(area, StringComparison.Ordinal) : mark.EnterpriseId is not null && source is null)
+                continue;
+            if ((mark.At?.Longitude ?? source?.Longitude, mark.At?.Latitude ?? source?.Latitude) is ({ } east, { } north))
+                placed.Add(new(mark.EnterpriseId, east, north, mark.Title, mark.Kind, mark.State, mark.Tone, mark.Path));
+            else
+                without++;
+        }
         return TypedResults.Ok(new Layer(placed, without));
     }
 }

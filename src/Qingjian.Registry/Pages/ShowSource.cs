@@ -7,6 +7,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
+using Qingjian.Registry.Law;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
 using Qingjian.Vocabulary;
@@ -48,7 +49,8 @@ internal static class ShowSource
     );
 
     /// <param name="Id">Its entry on the list.</param>
-    internal sealed record OnList(string Id, string Name, DateOnly? Until);
+    /// <param name="ExemptsFromVisit">Without a clue it is not visited.</param>
+    internal sealed record OnList(string Id, string Name, DateOnly? Until, bool ExemptsFromVisit);
 
     internal sealed record OutletView(
         string Id,
@@ -122,9 +124,7 @@ internal static class ShowSource
         DateOnly? on,
         RegistryDb db,
         Divisions divisions,
-        ISourceRules rules,
-        Conditions conditions,
-        CancellationToken stop
+        ISourceRules rules, Conditions conditions, ListLaw lists, CancellationToken stop
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
@@ -135,6 +135,7 @@ internal static class ShowSource
         if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), stop) is not { } file)
             return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。").ToProblem();
         var (e, outlets) = (file.Enterprise, file.Outlets);
+        var exempting = lists.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToList();
         var monitors = await db.Monitors.AsNoTracking().Where(m => m.EnterpriseId == id).OrderBy(m => m.State).ThenBy(m => m.Mn).ToListAsync(stop);
         var loggers = monitors.Select(m => m.Id).ToList();
         var bindings = (await db.Bindings.AsNoTracking().Where(b => loggers.Contains(b.MonitorId)).ToListAsync(stop)).ToLookup(b => b.MonitorId);
@@ -239,7 +240,7 @@ internal static class ShowSource
                     .Listings.Where(l => l.EnterpriseId == id && l.From != null && l.From <= day && (l.Until == null || l.Until >= day))
                     .Where(l => on != null || l.State == Listings.ListingState.Listed)
                     .OrderBy(l => l.ListName)
-                    .Select(l => new OnList(l.Id, l.ListName, l.Until))
+                    .Select(l => new OnList(l.Id, l.ListName, l.Until, exempting.Contains(l.List)))
                     .ToListAsync(stop),
                 await db
                     .Labelled.Where(l => db.Caller.EnterpriseId == null && l.EnterpriseId == id && l.From <= day && (l.Until == null || l.Until > day))

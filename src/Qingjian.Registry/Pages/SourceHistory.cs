@@ -20,6 +20,8 @@ internal static class SourceHistory
     private const int MostOfARoom = 100,
         Most = 200;
 
+    private static readonly Dictionary<string, Duty> Stepwise = new() { ["listing"] = Duty.ReadSources, ["credit-rating"] = Duty.ReadSources };
+
     public static void Map(RouteGroupBuilder sources)
     {
         sources.MapGet("/{id}/history", Handle).Requires(Duty.ReadSources);
@@ -42,6 +44,15 @@ internal static class SourceHistory
         var lines = await Changes(enterprise, until, db, stop);
         foreach (var room in rooms)
             lines.AddRange(await room.Of(id, until, MostOfARoom, stop));
+        if (db.Caller.EnterpriseId is null)
+        {
+            List<string> types = [.. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
+            foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, stop))
+            {
+                var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：');
+                lines.Add(new(step.Id, kind, step.At, $"{(thing.Length > 0 ? thing : kind)}：{step.Title}", step.PersonName, step.Reason, path, null));
+            }
+        }
         return TypedResults.Ok(lines.OrderByDescending(line => line.At).Take(Most).ToList());
     }
 

@@ -50,6 +50,10 @@ internal sealed class Clue : ILiving<ClueState>
     public required string Division { get; init; }
     public required string Place { get; init; }
 
+    /// <summary>Where it was seen, degrees; null where nobody's device said so.</summary>
+    public double? Longitude { get; init; }
+    public double? Latitude { get; init; }
+
     /// <summary>water, air, noise, solid, other.</summary>
     public required string Element { get; init; }
     public required string Content { get; init; }

@@ -5,7 +5,7 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Open clues and complaints on the map.</summary>
+/// <summary>Open clues on the map.</summary>
 internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
 {
     public string Key => "clues";
@@ -26,8 +26,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
                 c.EnterpriseId,
                 c.State,
                 c.SourceCode,
-                c.FilingFrom,
-            })
+                c.FilingFrom, c.Longitude, c.Latitude, c.Division, })
             .ToListAsync(stop);
         return
         [
@@ -37,8 +36,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
                 law.Sources(c.FilingFrom).Words(c.SourceCode, null),
                 c.State.InChinese(),
                 c.State.ToneOf(),
-                $"/clues/{c.Id}"
-            )),
+                $"/clues/{c.Id}") { At = c is { Longitude: { } east, Latitude: { } north } ? (east, north, c.Division) : null }),
         ];
     }
 }

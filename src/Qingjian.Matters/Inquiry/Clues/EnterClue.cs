@@ -55,7 +55,7 @@ internal sealed class EnterClue(MattersDb db, IOfficers officers, InquiryLaw law
             OutletName = what.OutletName,
             Target = what.Target,
             Division = what.Division,
-            Place = what.Place,
+            Place = what.Place,Longitude = what.Longitude, Latitude = what.Latitude,
             Element = what.Element,
             Content = what.Content,
             FactorCode = what.FactorCode,

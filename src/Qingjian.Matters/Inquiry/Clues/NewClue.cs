@@ -17,6 +17,8 @@ internal sealed record NewClue
     public required string Target { get; init; }
     public required string Division { get; init; }
     public required string Place { get; init; }
+    public double? Longitude { get; init; }
+    public double? Latitude { get; init; }
     public required string Element { get; init; }
     public required string Content { get; init; }
     public string? FactorCode { get; init; }

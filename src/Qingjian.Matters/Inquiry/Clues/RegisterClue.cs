@@ -26,7 +26,7 @@ internal static class RegisterClue
         string Element,
         string Content,
         IReadOnlyList<string>? FileIds,
-        string? PatrolId = null
+        string? PatrolId = null, double? Longitude = null, double? Latitude = null
     );
 
     internal sealed record Answer(string Id, string Number);
@@ -85,6 +85,8 @@ internal static class RegisterClue
             faults["sourceCode"] = ["来源不在线索来源表里，请重新选择。"];
         if (known.Elements.All(e => e.Code != request.Element))
             faults["element"] = ["请选择环境要素。"];
+        if ((request.Longitude, request.Latitude) is not ((null, null) or (>= -180 and <= 180, >= -90 and <= 90)))
+            faults["place"] = ["经度和纬度要一起填写，请核对。"];
         if (request.FoundAt > now)
             faults["foundAt"] = ["发现时间不能晚于现在。"];
         if (string.IsNullOrWhiteSpace(request.Content))
@@ -120,7 +122,8 @@ internal static class RegisterClue
             Target = enterprise?.Name ?? request.Target!.Trim(),
             Division = division,
             Place = string.IsNullOrWhiteSpace(request.Place) ? Raised.Place(enterprise, outlet) : request.Place.Trim(),
-            Element = request.Element,
+            Longitude = request.Longitude, Latitude = request.Latitude,
+Element = request.Element,
             Content = request.Content!.Trim(),
             FileIds = request.FileIds ?? [],
         };

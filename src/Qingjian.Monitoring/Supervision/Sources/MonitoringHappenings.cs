@@ -14,6 +14,8 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 {
     public IReadOnlyDictionary<string, Duty> Matters { get; } = new Dictionary<string, Duty> { ["order"] = Duty.ReadOrders, ["card"] = Duty.ReadOrders };
 
+    public IReadOnlyDictionary<string, Duty> Stepwise { get; } = new Dictionary<string, Duty> { ["card"] = Duty.ReadOrders };
+
     public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
     {
         var found = new List<SourceHappening>();

@@ -21,7 +21,7 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`派发检查：${source.name}`" verb="下一步" next="选择检查日期和两名执法人员。" :save="save">
+  <ActDialog v-model="model" v-model:open="open" :title="`派发检查：${source.name}`" verb="发起任务" next="任务列入待派发，接着选择检查日期和两名执法人员。" :save="save">
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">
         <el-radio v-for="one in law.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>

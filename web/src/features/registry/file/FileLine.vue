@@ -5,13 +5,17 @@ import { dateText, dayName, minuteText, plainText, today } from '@/ui/words'
 
 /** 经过: everything that is known of the source, by day, the latest first. */
 const props = defineProps<{ lines: readonly Schemas['SourceHappening'][] }>()
-const groups: Record<string, readonly string[]> = { 监测: ['判定', '监测'], 督办: ['督办'], 检查: ['线索', '任务', '笔录'], 案件: ['案件'], 档案: ['档案'] }
+const groups: Record<string, readonly string[]> = {
+  监测: ['判定', '监测'], 督办: ['督办', '黄红牌'], 检查: ['举报', '线索', '任务', '笔录', '非现场检查', '问题清单'], 案件: ['案件', '联动措施'], 档案: [],
+}
+/** Lists, credit, services and whatever else no other group names belong to the file. */
+const groupOf = (kind: string) => Object.keys(groups).find(group => groups[group]!.includes(kind)) ?? '档案'
 const shown = ref('')
-const countOf = (group: string) => props.lines.filter(line => groups[group]!.includes(line.kind)).length
+const countOf = (group: string) => props.lines.filter(line => groupOf(line.kind) === group).length
 const days = computed(() => {
   const found = new Map<string, typeof props.lines[number][]>()
   for (const line of props.lines)
-    if (!shown.value || groups[shown.value]!.includes(line.kind)) found.set(dateText(line.at), [...found.get(dateText(line.at)) ?? [], line])
+    if (!shown.value || groupOf(line.kind) === shown.value) found.set(dateText(line.at), [...found.get(dateText(line.at)) ?? [], line])
   return [...found]
 })
 const dayWord = (day: string) => (day === today() ? '今天' : dayName(day))

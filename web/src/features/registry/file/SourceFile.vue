@@ -130,6 +130,7 @@ function saved() {
               <h1>
                 {{ plainText(data.name) }}
                 <StateTag v-if="discharges || data.state !== 'operating'" :word="data.condition" :tone="data.conditionTone" />
+                <StateTag v-if="data.lists.some(list => list.exemptsFromVisit)" word="无线索免于现场检查" tone="good" />
               </h1>
               <p v-if="data.mergedInto && !on"><RouterLink :to="`/sources/${data.mergedInto}`">这份档案已经并入另一家，打开留下的档案 ›</RouterLink></p>
               <p class="sub">

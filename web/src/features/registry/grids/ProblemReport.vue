@@ -17,6 +17,7 @@ const emit = defineEmits<{ done: [] }>()
 
 const fresh = () => ({ files: [] as StoredFile[], content: '', element: '', place: '', enterpriseId: '' })
 const model = ref(fresh())
+const position = ref<{ longitude: number | null, latitude: number | null }>()
 const law = useLoad(() => get('/api/clues/sources'))
 const firms = ref<RowOf<'/api/sources'>[]>([])
 const findFirms = async (text: string) => { if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items }
@@ -25,6 +26,7 @@ watch(open, async now => {
   if (!now) return
   model.value = fresh()
   const { longitude, latitude, accuracy } = await whereAmI()
+  position.value = { longitude, latitude }
   // Whoever was quicker has typed it.
   if (longitude !== null && latitude !== null && !model.value.place)
     model.value.place = `东经 ${longitude.toFixed(5)}，北纬 ${latitude.toFixed(5)}（误差约 ${Math.ceil(accuracy ?? 0)} 米）`
@@ -33,7 +35,8 @@ watch(open, async now => {
 async function save() {
   const { files, enterpriseId, ...said } = model.value
   const made = await call('POST', '/api/clues', {
-    ...said, patrolId: props.patrol, sourceCode: 'routine_inspection', sourceSubcode: 'grid', foundAt: isoText(), fileIds: files.map(file => file.id),
+    ...said, ...position.value,
+    patrolId: props.patrol, sourceCode: 'routine_inspection', sourceSubcode: 'grid', foundAt: isoText(), fileIds: files.map(file => file.id),
     enterpriseId: enterpriseId || null, outletId: null, target: null, division: null,
   })
   sayDone(`已上报，线索 ${made.number}`)

@@ -40,8 +40,8 @@ export function gather(key: string, found: readonly { lon: number, lat: number, 
   return [...places.values()]
 }
 
-const matters = (key: string, word: string, sign: string, shift: [number, number]): Layer => ({
-  key, word, sign, shift, duty: 'readClues',
+const matters = (key: string, word: string, sign: string, shift: [number, number], duty = 'readClues'): Layer => ({
+  key, word, sign, shift, duty,
   async read(division) {
     const layer = await get(`/api/sources/map/layers/${key}`, { division })
     const found = layer.marks.map(mark => ({ lon: mark.longitude, lat: mark.latitude, item: { ...mark, word: mark.state } }))
@@ -88,7 +88,8 @@ const outlets: Layer = {
 /** Layers of points over the sources; grids have borders and are drawn below. */
 export const layers: Layer[] = [
   outlets,
-  matters('clues', '线索和投诉', '线', [14, 12]),
+  matters('clues', '线索', '线', [14, 12]),
+  matters('complaints', '投诉举报', '诉', [0, -16], 'readCases'),
   matters('tasks', '任务', '任', [-14, 12]),
   sourcesOf('water-source', '饮用水水源地', '水'),
   sourcesOf('reserve', '自然保护地', '保'),

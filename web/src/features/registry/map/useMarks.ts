@@ -22,7 +22,7 @@ export function useMarks(view: MapView) {
     return { marks, grids }
   })
   watch(() => [view.layers, view.division, view.day], () => void load.reload())
-  for (const topic of ['clues', 'tasks', 'grids']) useLive(topic, () => void load.reload())
+  for (const topic of ['clues', 'complaints', 'tasks', 'grids']) useLive(topic, () => void load.reload())
 
   const found = computed(() => load.data.value?.marks ?? [])
   const hours = computed(() => Math.max(0, ...found.value.flatMap(({ marks }) => marks.flatMap(mark => mark.items.map(item => item.hours?.length ?? 0)))))

@@ -26,6 +26,9 @@ const said = (list: Row['faults'], at: number) => list.filter(one => one.column 
           <td class="number">{{ row.number }}<p v-if="row.sheet" class="hint">{{ plainText(row.sheet) }}</p></td>
           <td :class="row.faults.length ? 'bad' : 'good'">
             {{ result(row) }}<p v-for="one in said(row.faults, -1)" :key="one.message" class="why">{{ one.message }}</p>
+            <p v-for="one in row.faults.filter(fault => fault.column >= 0)" :key="one.column + one.message" class="why near">
+              {{ columns[one.column] }}：{{ one.message }}
+            </p>
           </td>
           <td v-for="column in used" :key="column.at"
             :class="{ wrong: said(row.faults, column.at).length, noted: said(row.notes, column.at).length, changed: changed(row, column.at) }">
@@ -54,4 +57,6 @@ td:nth-child(2) { white-space: nowrap; }
 td:nth-child(3) { min-width: 170px; }
 .why { margin: 2px 0 0; color: var(--overdue-text); white-space: normal; } .note { margin: 2px 0 0; color: var(--near-text); }
 .bad { color: var(--overdue-text); font-weight: 600; } .good { color: var(--in-time-text); }
+/* On a narrow screen the wrong cell may lie far to the right. */
+.near { display: none; width: 200px; font-weight: 400; } @media (max-width: 700px) { .near { display: block; } }
 </style>

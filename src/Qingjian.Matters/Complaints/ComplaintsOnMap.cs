@@ -1,0 +1,24 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Matters.Complaints;
+
+/// <summary>Open complaints on the map, where their informants marked them. A mark may be a home, so only who reads complaints sees it.</summary>
+internal sealed class ComplaintsOnMap(MattersDb db) : IMapLayer
+{
+    public string Key => "complaints";
+
+    public Duty Duty => Duty.ReadCases;
+
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    {
+        var open = await db.Set<Complaint>().AsNoTracking()
+            .Where(c => c.State == ComplaintState.Received || c.State == ComplaintState.Accepted)
+            .OrderByDescending(c => c.ReceivedAt).ToListAsync(stop);
+        return open.ConvertAll(c => new MapMark(c.EnterpriseId, $"{c.Number} {c.Place}", c.Kind.InChinese(), c.State.InChinese(), c.State.ToneOf(), $"/complaints/{c.Id}")
+        {
+            At = c is { Longitude: { } east, Latitude: { } north } ? (east, north, c.Division) : null,
+        });
+    }
+}
