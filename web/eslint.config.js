@@ -1,5 +1,6 @@
 import vue from 'eslint-plugin-vue'
 import ts from 'typescript-eslint'
+import typed from './scripts/typed-parser.mjs'
 
 // The clock of a machine may stand in any zone; what the pages show and send is Beijing time.
 const beijing = ['error',
@@ -11,9 +12,10 @@ export default ts.config(
   { ignores: ['dist/', 'node_modules/', 'src/api/schema.d.ts', 'src/api/words.ts', 'src/api/refusals.ts', 'tests/out/'] },
   ...ts.configs.recommended,
   ...vue.configs['flat/recommended'],
+  { files: ['**/*.{js,mjs,ts}'], languageOptions: { parser: typed } },
   {
     files: ['**/*.{js,mjs,ts,vue}'],
-    languageOptions: { parserOptions: { parser: ts.parser, projectService: true, extraFileExtensions: ['.vue'], tsconfigRootDir: import.meta.dirname } },
+    languageOptions: { parserOptions: { parser: typed, projectService: true, extraFileExtensions: ['.vue'] } },
     rules: {
       // What fails on the way to the server must reach somebody: it is awaited, or left alone by a plain void.
       '@typescript-eslint/no-floating-promises': 'error',

@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using Microsoft.Extensions.Options;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -8,34 +7,37 @@ namespace Qingjian.Registry.Places;
 /// <summary>The shipped tables of divisions (2023) and industries (GB/T 4754-2017), read once.</summary>
 internal sealed class Divisions : IDivisions
 {
-    private readonly FrozenDictionary<string, Division> byCode;
-    private readonly FrozenDictionary<string, Division[]> below;
-    private readonly Division[] provinces;
+    // The same for every house of a process; what a house calls otherwise is laid over it.
+    private static readonly Dictionary<string, Division> Shipped = ShippedTable
+        .Rows("divisions.csv")
+        .ToDictionary(r => r[0], r => new Division(r[0], r[1], r[2].Length == 0 ? null : r[2], r[3]));
+    private static readonly ILookup<string?, string> Children = Shipped
+        .Values.OrderBy(d => d.Code, StringComparer.Ordinal)
+        .ToLookup(d => d.Parent, d => d.Code);
+    private static readonly Industries ShippedIndustries = new();
+
+    private readonly Dictionary<string, Division> renamed;
     private readonly Lazy<ILookup<string, Division>> named;
     private readonly Borders borders;
 
     public Divisions(IOptions<RegistryOptions> options, Borders borders)
     {
         this.borders = borders;
-        var names = options.Value.DivisionNames;
-        var all = ShippedTable
-            .Rows("divisions.csv")
-            .Select(r => new Division(r[0], names.GetValueOrDefault(r[0], r[1]), r[2].Length == 0 ? null : r[2], r[3]))
-            .ToList();
-        byCode = all.ToFrozenDictionary(d => d.Code);
-        below = all.Where(d => d.Parent is not null)
-            .GroupBy(d => d.Parent!)
-            .ToFrozenDictionary(g => g.Key, g => g.OrderBy(d => d.Code, StringComparer.Ordinal).ToArray());
-        provinces = [.. all.Where(d => d.Parent is null).OrderBy(d => d.Code, StringComparer.Ordinal)];
-        Industries = new Industries();
+        renamed = options
+            .Value.DivisionNames.Where(own => Shipped.ContainsKey(own.Key))
+            .ToDictionary(own => own.Key, own => Shipped[own.Key] with { Name = own.Value });
         named = new(() =>
-            all.Where(d => d.Level is "county" or "city").SelectMany(d => Names(d).Distinct().Select(name => (name, d))).ToLookup(x => x.name, x => x.d)
+            Shipped
+                .Values.Where(d => d.Level is "county" or "city")
+                .Select(d => Find(d.Code)!)
+                .SelectMany(d => Names(d).Distinct().Select(name => (name, d)))
+                .ToLookup(x => x.name, x => x.d)
         );
     }
 
-    public Industries Industries { get; }
+    public Industries Industries { get; } = ShippedIndustries;
 
-    public Division? Find(string code) => byCode.GetValueOrDefault(code);
+    public Division? Find(string code) => renamed.GetValueOrDefault(code) ?? Shipped.GetValueOrDefault(code);
 
     public string CodeOf(string? typed, string scope)
     {
@@ -57,7 +59,7 @@ internal sealed class Divisions : IDivisions
 
     public string? At(double longitude, double latitude) => borders.Find(new(longitude, latitude));
 
-    public IReadOnlyList<Division> Below(string? code) => code is null ? provinces : below.GetValueOrDefault(code) ?? [];
+    public IReadOnlyList<Division> Below(string? code) => [.. Children[code].Select(child => Find(child)!)];
 
     public string NameOf(string code)
     {

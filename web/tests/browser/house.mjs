@@ -19,7 +19,10 @@ export const closeBrowser = () => browser?.close()
 
 /** A fresh window. `faults` gathers console errors, refused or failed requests, exceptions and calls to outside addresses. */
 export async function openWindow({ size = sizes.office, zoom = 1 } = {}) {
-  const context = await browser.newContext({ viewport: size, deviceScaleFactor: zoom, locale: 'zh-CN', timezoneId: 'America/New_York' })
+  // Without a graphics card each frame of a movement is painted by the processor.
+  const context = await browser.newContext({
+    viewport: size, deviceScaleFactor: zoom, locale: 'zh-CN', timezoneId: 'America/New_York', reducedMotion: 'reduce',
+  })
   const page = await context.newPage()
   page.setDefaultTimeout(patience)
   const faults = []
@@ -60,9 +63,19 @@ async function byForm(page, name) {
   return page.context().cookies()
 }
 
-/** Goes to a page by the address bar and waits until nothing is loading. */
+/**
+ * Opens a page afresh and waits until nothing is loading. Within the console it goes as the menu does, with all tabs closed:
+ * a new document for each page takes twice the time, and is left to the long campaign.
+ */
 export async function visit(page, path) {
-  await page.goto(base + path)
+  const within = !process.env.QINGJIAN_LONG && !path.startsWith('/public') && await page.evaluate(async address => {
+    if (!document.querySelector('header.top') || location.pathname === address.split('?')[0]) return false
+    const { $router, $pinia } = document.querySelector('#app').__vue_app__.config.globalProperties
+    $pinia.state.value.tabs.tabs = []
+    await $router.push(address)
+    return true
+  }, path)
+  if (!within) await page.goto(base + path)
   await settled(page)
 }
 
@@ -72,7 +85,7 @@ export async function settled(page) {
     .waitForFunction(
       () => !document.querySelector('.el-skeleton, .el-loading-mask:not([style*="display: none"])') && document.querySelector('main'),
       undefined,
-      { timeout: patience },
+      { timeout: patience, polling: 100 },
     )
     .catch(() => {})
   await page.waitForTimeout(400)
