@@ -48,7 +48,7 @@ service=$!
 try "the service tells systemd that it is ready" soon grep READY=1 "$work/notified"
 try "it is healthy" page /health/ready '"status":"healthy"'
 try "it lives" page /health/live healthy
-try "it serves the office and the public site" eval "page / '<div id=' && page /public '<div id='"
+try "it serves the office and the public site" eval "page /sign-in '<form' && page /inbox '<div id=' && page /public '<div id='"
 try "it knows no other health page" eval "! curl -sf $pages/health/nonsense"
 try "a running house is backed up by one command" bare "$root/usr/bin/qingjian" backup "$work/copy"
 try "its upgrade can be undone" bare "$root/usr/bin/qingjian" can-undo
