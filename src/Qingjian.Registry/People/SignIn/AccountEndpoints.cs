@@ -31,7 +31,9 @@ internal static class AccountEndpoints
         string Organisation,
         string Division,
         string DivisionName,
-        string? EnterpriseId
+        string? EnterpriseId,
+        DateOnly? Since = null,
+        DateOnly? Until = null
     );
 
     internal sealed record Disabling(bool Disabled, string Reason);
@@ -95,7 +97,15 @@ internal static class AccountEndpoints
         ["state"] = new("状态", a => a.Disabled ? "停用"
             : a.Locked ? "锁定"
             : "正常"),
-        ["posts"] = new("岗位", a => string.Join("；", a.Posts.Where(p => p.Until is null).Select(p => $"{p.Organisation} {p.Title}（{p.DivisionName}）")), 60),
+        ["posts"] = new(
+            "岗位",
+            a =>
+                string.Join(
+                    "；",
+                    a.Posts.Select(p => $"{p.Organisation} {p.Title}（{p.DivisionName}{(p.Until is { } last ? $"，代理至{last:yyyy-MM-dd}" : "")}）")
+                ),
+            60
+        ),
     };
 
     private static async Task<FileStreamHttpResult> Export(
@@ -107,7 +117,8 @@ internal static class AccountEndpoints
     )
     {
         var rows = await query.AllPages(async page => (await List(page, db, clock, stop)).Value!);
-        return await sheet.Answer("账号与岗位", scope: null, Columns, rows, new Act("account.export", "list", "accounts", $"导出账号{rows.Count}个"), stop);
+        var held = rows.Select(a => a with { Posts = [.. a.Posts.Where(p => p.Until is null || p.Until >= Today(clock))] });
+        return await sheet.Answer("账号与岗位", scope: null, Columns, held, new Act("account.export", "list", "accounts", $"导出账号{rows.Count}个"), stop);
     }
 
     private static async Task<Results<Ok<string>, ProblemHttpResult>> Create(
@@ -222,7 +233,8 @@ internal static class AccountEndpoints
             Division = request.Division,
             DivisionName = request.DivisionName,
             EnterpriseId = request.EnterpriseId,
-            Since = Today(clock),
+            Since = request.Since > Today(clock) ? request.Since.Value : Today(clock),
+            Until = request.Until,
         };
 
     private static DateOnly Today(TimeProvider clock) => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);

@@ -39,6 +39,8 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
     {
         if (OfEnterprises.Contains(post.Role) == string.IsNullOrEmpty(post.EnterpriseId))
             return Refusal.OfField("post-enterprise", "enterpriseId", "企业岗位须指明所属企业，其他岗位不能指定企业。");
+        if (post.Until < post.Since)
+            return Refusal.OfField("post-days", "until", "代理的最后一天不能早于第一天，也不能早于今天。");
         var held = await db.Posts.Where(p => p.PersonId == post.PersonId).ToListAsync(stop);
         var all = held.Concat(db.Posts.Local.Where(p => p.PersonId == post.PersonId))
             .Where(p => p.Until is null || p.Until >= post.Since)

@@ -8,7 +8,7 @@ import { roleWords } from '@/frame/roles'
 import AskButton from '@/ui/AskButton.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { act, confirmAct } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { plainText, today } from '@/ui/words'
 import { emptyPost, postFaults, postRequest, type Account, type AccountPost } from './account'
 import PostFields from './PostFields.vue'
 
@@ -73,7 +73,7 @@ async function newPassword() {
         <b>{{ plainText(one.title) }}</b>（{{ roleWords[one.role] }}）<span class="hint">
           {{ plainText(one.organisation) }} · {{ one.divisionName }} · 自 {{ one.since }}<template v-if="one.until">，至 {{ one.until }}</template>
         </span>
-        <button v-if="!one.until" type="button" class="as-link" @click="endPost(one)">结束</button>
+        <button v-if="!one.until || one.until >= today()" type="button" class="as-link" @click="endPost(one)">结束</button>
       </li>
     </ul>
     <div class="acts">

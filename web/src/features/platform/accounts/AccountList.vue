@@ -6,6 +6,7 @@ import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { Column } from '@/ui/list/columns'
 import type { StateWord } from '@/ui/tone'
+import { today } from '@/ui/words'
 import type { Account } from './account'
 import AccountCard from './AccountCard.vue'
 import NewAccount from './NewAccount.vue'
@@ -30,7 +31,7 @@ const columns: Column<Account>[] = [
     minWidth: 340,
     text: row =>
       row.posts
-        .filter(post => !post.until)
+        .filter(post => !post.until || post.until >= today())
         .map(post => `${post.organisation} ${post.title}（${roleWords[post.role]}）`)
         .join('；'),
     none: '无岗位',

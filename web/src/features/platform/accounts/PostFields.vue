@@ -31,4 +31,7 @@ const organisations = useLoad(() => get('/api/organisations', { size: 200 }))
   <FormField v-if="isOfEnterprise(post.role)" v-slot="{ id }" :field="`${prefix}enterpriseId`" label="所属企业编号" required hint="在企业档案页的地址中可见的 32 位编号。">
     <el-input :id="id" v-model="post.enterpriseId" />
   </FormField>
+  <FormField :field="`${prefix}until`" label="代理期间" hint="代休假、出差的人办事的填写：期间收到这个岗位的待办，到期自动结束。">
+    <el-date-picker v-model="post.days" type="daterange" value-format="YYYY-MM-DD" start-placeholder="第一天" end-placeholder="最后一天" />
+  </FormField>
 </template>

@@ -4,17 +4,18 @@ export type AccountPost = Schemas['AccountEndpointsPostView']
 export type Account = Schemas['AccountEndpointsAccountView']
 export type Role = Schemas['Role']
 
-export interface PostDraft { title: string, role: Role | '', organisation: string, division: string, enterpriseId: string }
+export interface PostDraft { title: string, role: Role | '', organisation: string, division: string, enterpriseId: string, days: [string, string] | null }
 
 /** Posts of these roles belong to one enterprise. */
 export const isOfEnterprise = (role: Role | '') => role === 'enterprise' || role === 'enterpriseClerk'
 
-export const emptyPost = (): PostDraft => ({ title: '', role: '', organisation: '', division: '', enterpriseId: '' })
+export const emptyPost = (): PostDraft => ({ title: '', role: '', organisation: '', division: '', enterpriseId: '', days: null })
 
 /** What the server takes: the division's name is kept beside its code. */
 export const postRequest = (draft: PostDraft, divisionName: string) => ({
   title: draft.title.trim(), role: draft.role as Role, organisationId: null, organisation: draft.organisation.trim(),
   division: draft.division, divisionName, enterpriseId: isOfEnterprise(draft.role) ? draft.enterpriseId.trim() : null,
+  since: draft.days?.[0] ?? null, until: draft.days?.[1] ?? null,
 })
 
 export const postFaults = (draft: PostDraft, prefix = '') => ({
