@@ -25,6 +25,12 @@ public sealed record DrawInspector(string Number, IReadOnlyList<string> Areas);
 /// <param name="Inspector">His number.</param>
 public sealed record DrawAvoidance(string ObjectId, string Inspector);
 
+/// <summary>Another department that sends inspectors of its own to the objects of one class.</summary>
+/// <param name="Code">Its code in this draw.</param>
+/// <param name="Class">Code of the class.</param>
+/// <param name="Inspectors">Their numbers, none of which another inspector of the draw has.</param>
+public sealed record DrawPartner(string Code, string Class, IReadOnlyList<string> Inspectors);
+
 /// <summary>The lists of a draw as they are fixed before it: what can be drawn, by whom it is visited, how many. Its text is what the published digest
 /// covers; <c>docs/draws.md</c> says how it is written.</summary>
 /// <param name="Plan">Id of the draw.</param>
@@ -47,6 +53,9 @@ public sealed record DrawPool(
     /// <summary>First line of the text, and name of the method.</summary>
     public const string Version = "qj-draw-v1";
 
+    /// <summary>Other departments of a joint draw; the text sorts them.</summary>
+    public IReadOnlyList<DrawPartner> Partners { get; init; } = [];
+
     /// <summary>The text: the same whatever order the lists came in.</summary>
     public string Write()
     {
@@ -61,6 +70,8 @@ public sealed record DrawPool(
             Line("inspector", one.Number, string.Join(',', one.Areas.Order(StringComparer.Ordinal)));
         foreach (var one in Avoidances.OrderBy(each => each.ObjectId, StringComparer.Ordinal).ThenBy(each => each.Inspector, StringComparer.Ordinal))
             Line("apart", one.ObjectId, one.Inspector);
+        foreach (var one in Partners.OrderBy(each => each.Code, StringComparer.Ordinal))
+            Line("partner", one.Code, one.Class, string.Join(',', one.Inspectors.Order(StringComparer.Ordinal)));
         return text.ToString();
 
         void Line(params ReadOnlySpan<string> fields)
@@ -102,6 +113,9 @@ public sealed record DrawPool(
                     break;
                 case ["apart", var of, var who]:
                     avoidances.Add(new(of, who));
+                    break;
+                case ["partner", var code, var of, var numbers]:
+                    pool = pool with { Partners = [.. pool.Partners, new(code, of, numbers.Split(',', StringSplitOptions.RemoveEmptyEntries))] };
                     break;
                 default:
                     throw Wrong(at);

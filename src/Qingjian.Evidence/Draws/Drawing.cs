@@ -6,7 +6,7 @@ namespace Qingjian.Evidence.Draws;
 /// <summary>One object that was drawn.</summary>
 /// <param name="Class">Code of its class.</param>
 /// <param name="Id">Its id.</param>
-/// <param name="Inspectors">Numbers of those who visit it; empty when too few were free to go there.</param>
+/// <param name="Inspectors">Numbers of those who visit it; none of the bureau when too few were free to go there. Those of partners follow.</param>
 public sealed record DrawPick(string Class, string Id, IReadOnlyList<string> Inspectors);
 
 /// <summary>双随机: who is inspected and by whom, as the lists, a secret and a public value decide. Whoever has all three gets the same result.</summary>
@@ -42,7 +42,15 @@ public static class Drawing
                 throw new FormatException($"{one.Code}类只有{objects[one.Code].Count()}个对象，抽不出{one.Count}个。");
             picked.AddRange(new Chance(seed, $"class {one.Code}").Take(objects[one.Code], one.Count));
         }
-        return Staff(lists, picked, new Chance(seed, "inspectors"));
+        var picks = Staff(lists, picked, new Chance(seed, "inspectors"));
+        foreach (var partner in lists.Partners)
+        {
+            var (chance, team) = (new Chance(seed, $"partner {partner.Code}"), Math.Min(lists.Team, partner.Inspectors.Count));
+            picks = picks.ConvertAll(pick =>
+                pick.Class == partner.Class ? pick with { Inspectors = [.. pick.Inspectors, .. chance.Take(partner.Inspectors, team)] } : pick
+            );
+        }
+        return picks;
     }
 
     // One object after the other, so that whoever is drawn often enough drops out.

@@ -12,12 +12,15 @@ public sealed class DrawingTests
     /// <summary>Written by a program of its own from <c>docs/draws.md</c>; the pages draw it again too.</summary>
     private static readonly string Sample = Path.Combine(HostFixture.Repository, "tests", "Qingjian.Tests", "Evidence", "Draws", "sample-draw.txt");
 
-    [Fact]
-    public void Another_program_draws_the_same()
+    [Theory]
+    [InlineData("sample-draw.txt")]
+    [InlineData("sample-joint-draw.txt")]
+    public void Another_program_draws_the_same(string name)
     {
-        var file = DrawFile.Read(File.ReadAllText(Sample));
+        var text = File.ReadAllText(Path.Combine(Path.GetDirectoryName(Sample)!, name));
+        var file = DrawFile.Read(text);
         file.Check().ShouldBe(new DrawCheck(true, true, 10, 10, 10));
-        file.Write().ShouldBe(File.ReadAllText(Sample));
+        file.Write().ShouldBe(text);
         DrawPool.Read(file.Pool).Write().ShouldBe(file.Pool);
     }
 

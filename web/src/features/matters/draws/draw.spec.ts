@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { compare, readDraw } from './draw'
 
-/** The same file that the server's tests read, written by a third program. */
-const sample = readFileSync('../tests/Qingjian.Tests/Evidence/Draws/sample-draw.txt', 'utf8')
+/** The same files that the server's tests read, written by a third program. */
+const read = (name: string) => readFileSync(`../tests/Qingjian.Tests/Evidence/Draws/${name}.txt`, 'utf8')
+const sample = read('sample-draw')
 
-test('the browser draws what another program drew', async () => {
-  const file = readDraw(sample)
+test.each(['sample-draw', 'sample-joint-draw'])('the browser draws what another program drew: %s', async name => {
+  const file = readDraw(read(name))
   expect(file.picks).toHaveLength(10)
   expect(await compare(file)).toEqual({ pool: true, secret: true, same: file.picks.map(() => true) })
 })

@@ -89,6 +89,10 @@ export async function draw(pool: string, secret: string, value: string): Promise
     for (const one of crew) one.visits++
     drawn.push({ class: of, id, inspectors: crew.map(one => one.number) })
   }
+  for (const [, code, of, theirs] of all('partner')) {
+    const [stream, people] = [new Chance(key, `partner ${code}`), numbers(theirs)]
+    for (const one of drawn) if (one.class === of) one.inspectors.push(...await stream.take(people, Math.min(Number(team), people.length)))
+  }
   return drawn
 }
 
