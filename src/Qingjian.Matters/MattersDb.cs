@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Cases;
 using Qingjian.Matters.Complaints;
@@ -43,6 +44,7 @@ internal sealed class MattersDb(DbContextOptions<MattersDb> options, CallerConte
         DutiesModule.Map(modelBuilder);
         MeasuresModule.Map(modelBuilder);
         PlansModule.Map(modelBuilder);
+        AssistanceModule.Map(modelBuilder);
         CaseTables.Map(modelBuilder);
         HelpModule.Map(modelBuilder);
         base.OnModelCreating(modelBuilder);

@@ -26,6 +26,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
             ["help"] = Duty.ReadOrders,
             ["self-audit"] = Duty.ReadOrders,
             ["remote-check"] = Duty.ReadCases,
+            ["campaign-point"] = Duty.ReadCases,
             ["linked-measure"] = Duty.ReadCases,
         };
 
@@ -100,10 +101,24 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
         if (db.Caller.May(Duty.ReadCases))
         {
             // Number and kind alone: what an informant wrote may tell who he is.
-            var complaints = await db.Set<Complaint>().AsNoTracking()
+            var complaints = await db.Set<Complaint>()
+                .AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.AcceptedAt <= until))
-                .OrderByDescending(c => c.ReceivedAt).Take(most).ToListAsync(stop);
-            found.AddRange(complaints.Select(c => new SourceHappening(c.Id, "举报", c.ReceivedAt, $"收到举报{c.Number}：{c.Kind.InChinese()}{Now(c.State.InChinese())}", null, null, $"/complaints/{c.Id}", null)));
+                .OrderByDescending(c => c.ReceivedAt)
+                .Take(most)
+                .ToListAsync(stop);
+            found.AddRange(
+                complaints.Select(c => new SourceHappening(
+                    c.Id,
+                    "举报",
+                    c.ReceivedAt,
+                    $"收到举报{c.Number}：{c.Kind.InChinese()}{Now(c.State.InChinese())}",
+                    null,
+                    null,
+                    $"/complaints/{c.Id}",
+                    null
+                ))
+            );
             var cases = await db.Set<Case>()
                 .AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.CreatedAt <= until))

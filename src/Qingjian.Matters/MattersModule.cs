@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Deadlines.Calendar;
@@ -34,6 +35,7 @@ public static class MattersModule
             .AddDuties()
             .AddMeasures()
             .AddPlans()
+            .AddAssistance()
             .AddCases()
             .AddHelp();
         services.AddScoped<IOverviewSource, MattersOverview>().AddScoped<IStageSource, MatterStages>();
@@ -52,6 +54,7 @@ public static class MattersModule
         app.MapDuties();
         app.MapMeasures();
         app.MapPlans();
+        app.MapAssistance();
         app.MapCases();
         app.MapHelp();
         app.MapDeadlines();

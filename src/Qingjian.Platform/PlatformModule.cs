@@ -69,7 +69,7 @@ public static class PlatformModule
     public static IServiceCollection AddModuleDb<TDb>(this IServiceCollection services, string module)
         where TDb : ModuleDb
     {
-        services.AddDbContext<TDb>((all, builder) => all.GetRequiredService<HouseStore>().Configure(builder));
+        services.AddDbContext<TDb>((all, builder) => all.GetRequiredService<HouseStore>().Configure(builder), optionsLifetime: ServiceLifetime.Singleton);
         services.AddSingleton(new TablesOf(scope => scope.GetRequiredService<TDb>().Model));
         return services.AddSingleton(new MigrationSource(module, typeof(TDb).Assembly));
     }

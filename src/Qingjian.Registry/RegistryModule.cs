@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Overview;
@@ -99,7 +100,7 @@ public static class RegistryModule
             .AddSingleton<TakeImports>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<TakeImports>());
-        services.AddScoped<ISources, SourceQuestions>();
+        services.AddScoped<ISources, SourceQuestions>().Hears<SourceFound, RegisterFound>();
         services.AddScoped<IOverviewSource, SourcesOverview>();
         services.AddScoped<IPatrols, PatrolQuestions>();
         services.AddScoped<IOfficers, OfficerQuestions>().AddScoped<IAgencies, Agencies>().AddScoped<IEnterpriseNames, EnterpriseNames>();

@@ -19,7 +19,7 @@ public static class SignInModule
     public static IServiceCollection AddSignIn(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddOptions<AccessOptions>().Bind(configuration.GetSection("SignIn")).ValidateDataAnnotations().ValidateOnStart();
-        services.AddDbContext<SignInDb>((all, builder) => all.GetRequiredService<HouseStore>().Configure(builder));
+        services.AddDbContext<SignInDb>((all, builder) => all.GetRequiredService<HouseStore>().Configure(builder), optionsLifetime: ServiceLifetime.Singleton);
         services.AddSingleton(new MigrationSource("registry", typeof(SignInDb).Assembly));
         services
             .AddIdentityCore<Account>(identity =>

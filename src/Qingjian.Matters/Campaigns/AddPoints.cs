@@ -103,6 +103,7 @@ internal static partial class AddPoints
             return Refusal.Of("campaign-many", $"一次行动最多{Most}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。").ToProblem();
         foreach (var point in fresh)
             points.Bear(point, "add", $"列入{campaign.Title}");
+        campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
         await desk.Keep(campaign, desk.Happens(campaign, "add-points", $"添加{fresh.Count}个点位", stop));
         return TypedResults.Ok(new Answer(fresh.Count, found.Count - fresh.Count));
 

@@ -1,5 +1,6 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Campaigns;
@@ -52,7 +53,7 @@ internal enum Presence
 internal sealed record CampaignGroup(string Name, string Duty, string Members);
 
 /// <summary>专项行动, or a round of 监督帮扶: points that are looked at between two days, by groups, with their figures.</summary>
-internal sealed class Campaign : ILiving<CampaignState>
+internal sealed class Campaign : ILiving<CampaignState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -73,6 +74,9 @@ internal sealed class Campaign : ILiving<CampaignState>
 
     /// <summary>What it came to, in words.</summary>
     public string? Summary { get; set; }
+
+    /// <summary>The counties in which it has points: each sees the campaign and its own part of it.</summary>
+    public string Guests { get; set; } = "";
     public CampaignState State { get; set; }
     public long Version { get; set; }
 
@@ -90,6 +94,14 @@ internal sealed class Campaign : ILiving<CampaignState>
                 CampaignState.Running =>
                 [
                     new Turn("检查点位", BeijingTime.StartOf(From)) { Of = Duty.CheckOrders, Due = BeijingTime.EndOf(Until) },
+                    .. NameList
+                        .In(Guests)
+                        .Select(county => new Turn("检查点位", BeijingTime.StartOf(From))
+                        {
+                            Of = Duty.CheckOrders,
+                            Due = BeijingTime.EndOf(Until),
+                            In = county,
+                        }),
                     new Turn("结束", BeijingTime.StartOf(Until))
                     {
                         Of = Duty.DispatchTasks,

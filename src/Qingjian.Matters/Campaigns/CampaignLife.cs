@@ -20,6 +20,12 @@ internal static class CampaignLife
             Duty.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean).To(PointState.Clean).Or(PointState.Found, PointState.Missed)
         )
+        .Act<DiscoverSource, DiscoverSource.Request>(
+            "discover",
+            "登记新发现",
+            Duty.CheckOrders,
+            From(PointState.Waiting, PointState.Missed, PointState.Clean, PointState.Found)
+        )
         .Act<InspectPoint, Plain>("inspect", "派发检查", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
         .Act<Reasoned>("remove", "移除", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
         .House<MissPoint, MissPoint.For>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))

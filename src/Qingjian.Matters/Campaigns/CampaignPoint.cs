@@ -24,6 +24,10 @@ internal enum PointState
     /// <summary>Does not belong here.</summary>
     [Says("已移除", Tone.Paused)]
     Removed,
+
+    /// <summary>A source that a survey found; it has a file now.</summary>
+    [Says("新发现", Tone.Orange)]
+    Discovered,
 }
 
 /// <summary>点位 of a campaign: an enterprise, a school, a place on a river. It waits on the page of its campaign, not in the inbox.</summary>
@@ -51,5 +55,5 @@ internal sealed class CampaignPoint : ILiving<PointState>
     public PointState State { get; set; }
     public long Version { get; set; }
 
-    public Standing Standing() => new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []);
+    public Standing Standing() => new("campaign-point", "点位", Name, "", State.InChinese(), $"/campaigns/{CampaignId}", []) { EnterpriseId = EnterpriseId };
 }

@@ -44,7 +44,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     private async Task<List<Totals>> All(CancellationToken stop)
     {
         var points = await db.Set<CampaignPoint>()
-            .Where(each => each.State != PointState.Removed)
+            .Where(each => each.State != PointState.Removed && each.State != PointState.Discovered)
             .GroupBy(each => each.CampaignId)
             .Select(of => new
             {
@@ -79,7 +79,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     {
         var points = await db.Set<CampaignPoint>()
             .AsNoTracking()
-            .Where(each => each.CampaignId == id && each.State != PointState.Removed)
+            .Where(each => each.CampaignId == id && each.State != PointState.Removed && each.State != PointState.Discovered)
             .Select(each => new
             {
                 each.Division,

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
@@ -92,8 +93,21 @@ internal static class ListCampaigns
     {
         points.MapGet("/", List).Requires(Duty.ReadCases);
         points.MapGet("/export", Export).Requires(Duty.ReadCases);
+        points.MapGet("/{id}/photos/{file}", Photo).Requires(Duty.ReadCases);
         points.MapFile<CampaignPoint, Point>(Duty.ReadCases, View);
     }
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Photo(
+        string id,
+        string file,
+        MattersDb db,
+        FileStore files,
+        HttpContext http,
+        CancellationToken stop
+    ) =>
+        (await db.Set<CampaignPoint>().AsNoTracking().SingleOrDefaultAsync(point => point.Id == id, stop))?.FileIds.Contains(file) == true
+            ? await files.ShowNamed(file, http, stop)
+            : Problems.NotFound();
 
     private static async Task<Ok<Page<Point>>> List([AsParameters] ListQuery query, string? campaignId, MattersDb db, CancellationToken stop) =>
         TypedResults.Ok((await Rows(db, query, campaignId).ToPage(query, Orders, Tabs, stop)).As(View));

@@ -1,5 +1,6 @@
 using Qingjian.Matters.Mending;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
 
@@ -18,7 +19,7 @@ internal enum PointResult
 }
 
 /// <summary>登记结果 of a visit that is no inspection: help, a survey, a round in the night. What is wrong goes on the list of problems.</summary>
-internal sealed class RecordPoint(MattersDb db, ListProblem list) : ActOn<CampaignPoint, RecordPoint.Request>
+internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore files) : ActOn<CampaignPoint, RecordPoint.Request>
 {
     internal sealed record Request(
         long Version,
@@ -34,6 +35,8 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list) : ActOn<Campai
             return Refusal.OfField("point-note", "note", ask.Result == PointResult.Found ? "请写明有什么问题。" : "请写明为什么没有查成。");
         if ((await db.FindAsync<Campaign>([thing.CampaignId], work.Stop))?.State != CampaignState.Running)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
+        if ((await files.Find([.. ask.FileIds ?? []], work.Stop)).Count < (ask.FileIds?.Distinct().Count() ?? 0))
+            return Refusal.OfField("file-unknown", "fileIds", "有照片没有找到，请重新上传。");
         (thing.Note, thing.FileIds, thing.VisitedBy, thing.VisitedAt) = (note.Length > 0 ? note : null, ask.FileIds ?? [], work.Caller.Name, work.Now);
         work.Say($"登记结果：{ask.Result.InChinese()}");
         if (ask.Result == PointResult.Missed)

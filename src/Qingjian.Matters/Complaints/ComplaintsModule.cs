@@ -8,6 +8,7 @@ using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
+using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;
 
@@ -17,7 +18,9 @@ internal static class ComplaintsModule
     public static IServiceCollection AddComplaints(this IServiceCollection services) =>
         services
             .AddSingleton<RewardLaw>()
-            .AddScoped<ReceiveComplaint>().AddScoped<IMapLayer, ComplaintsOnMap>()
+            .AddScoped<ReceiveComplaint>()
+            .AddScoped<IImportKind, ImportComplaints>()
+            .AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddLife<MattersDb, Complaint>(ComplaintLife.Table)
             .AddLife<MattersDb, Reward>(RewardLife.Table)
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 
@@ -13,10 +14,19 @@ internal sealed class ComplaintsOnMap(MattersDb db) : IMapLayer
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
     {
-        var open = await db.Set<Complaint>().AsNoTracking()
+        var open = await db.Set<Complaint>()
+            .AsNoTracking()
             .Where(c => c.State == ComplaintState.Received || c.State == ComplaintState.Accepted)
-            .OrderByDescending(c => c.ReceivedAt).ToListAsync(stop);
-        return open.ConvertAll(c => new MapMark(c.EnterpriseId, $"{c.Number} {c.Place}", c.Kind.InChinese(), c.State.InChinese(), c.State.ToneOf(), $"/complaints/{c.Id}")
+            .OrderByDescending(c => c.ReceivedAt)
+            .ToListAsync(stop);
+        return open.ConvertAll(c => new MapMark(
+            c.EnterpriseId,
+            $"{c.Number} {c.Place}",
+            c.Kind.InChinese(),
+            c.State.InChinese(),
+            c.State.ToneOf(),
+            $"/complaints/{c.Id}"
+        )
         {
             At = c is { Longitude: { } east, Latitude: { } north } ? (east, north, c.Division) : null,
         });

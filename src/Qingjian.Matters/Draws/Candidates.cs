@@ -7,8 +7,11 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>Who can be drawn today: objects and inspectors of the caller's area as the registry has them, and why the others cannot.</summary>
-internal sealed class Candidates(MattersDb db, ISources sources, IListings listings, IOfficers officers, DrawLaw law)
+internal sealed class Candidates(MattersDb db, ISources sources, IListings listings, IOfficers officers, IThirdParties bodies, DrawLaw law)
 {
+    /// <summary>Class of the bodies that monitor and maintain for others. No ratio binds it.</summary>
+    public const string Bodies = "body";
+
     /// <param name="Quotas">Each class with its objects and the least number to draw this quarter.</param>
     /// <param name="Objects">By class.</param>
     /// <param name="Areas">Inspectors with the divisions where each may enforce.</param>
@@ -70,6 +73,7 @@ internal sealed class Candidates(MattersDb db, ISources sources, IListings listi
                 );
         }
 
+        objects.AddRange((await bodies.NamesById(stop)).Select(body => new DrawObject(Bodies, body.Key, db.Caller.DivisionCode, body.Value)));
         var areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], leftOut, stop);
         var isCounty = DivisionScope.Prefix(db.Caller.DivisionCode).Length > 4;
         var quotas = new List<Quota>();
@@ -90,6 +94,8 @@ internal sealed class Candidates(MattersDb db, ISources sources, IListings listi
             quotas.Add(new(ratio.Code, ratio.Name, all.Count, Math.Min(least, all.Count), Math.Min(least, all.Count)));
         }
 
+        if (objects.Count(each => each.Class == Bodies) is > 0 and var serving)
+            quotas.Add(new(Bodies, "第三方监测、运维机构", serving, 0, 0));
         var interests = await db.Recusals.IgnoreQueryFilters().Where(r => r.EndedAt == null).Select(r => new { r.EnterpriseId, r.PersonId }).ToListAsync(stop);
         var lastCrews = drawn.GroupBy(each => each.EnterpriseId).Select(same => same.MaxBy(each => each.PreparedAt)!);
         return new(

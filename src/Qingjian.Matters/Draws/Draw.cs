@@ -55,6 +55,12 @@ internal sealed class Draw : ILiving<DrawState>
     /// <summary>The public value that nobody knows yet, e.g. the numbers of a lottery draw to come, and the Beijing day it is made known.</summary>
     public required string ValueName { get; init; }
     public DateOnly ValueOn { get; init; }
+
+    /// <summary>When on that day, where that was said; a value of the very day of sealing needs it.</summary>
+    public DateTimeOffset? ValueAt { get; init; }
+
+    /// <summary>Other departments that take part (部门联合抽查).</summary>
+    public IReadOnlyList<string> Partners { get; init; } = [];
     public string? Value { get; set; }
 
     /// <summary>Id of the person who entered it first.</summary>
@@ -76,7 +82,7 @@ internal sealed class Draw : ILiving<DrawState>
             yield return new Turn("录入公开数", PreparedAt)
             {
                 Of = Duty.TriageClues,
-                ShowsFrom = BeijingTime.StartOf(ValueOn),
+                ShowsFrom = ValueAt ?? BeijingTime.StartOf(ValueOn),
                 Due = BeijingTime.EndOf(ValueOn),
                 Urges = true,
             };
@@ -103,7 +109,11 @@ internal sealed class DrawLists
 /// <param name="Number">Number in the lists.</param>
 /// <param name="PersonId">Person.</param>
 /// <param name="Name">Name.</param>
-internal sealed record NumberedInspector(string Number, string PersonId, string Name);
+internal sealed record NumberedInspector(string Number, string PersonId, string Name)
+{
+    /// <summary>Department of one who is not of the bureau; his number stands for his id.</summary>
+    public string? Department { get; init; }
+}
 
 /// <param name="Name">Enterprise or person.</param>
 /// <param name="Reason">Why.</param>

@@ -13,6 +13,6 @@ internal static class DrawLife
         .Act<RunDraw, EnterValue.Request>("draw", "复核并抽取", Duty.TriageClues, From(Entered).To(Drawn))
         .Act<Reasoned>("retype", "退回重录", Duty.TriageClues, From(Entered).To(Sealed))
         .Act<VoidDraw, Reasoned>("void", "作废", Duty.DispatchTasks, From(Sealed, Entered).To(Voided))
-        .House<PublishDraw, PublishDraw.Done>("publish", "公开", From(Drawn).To(Published))
+        .Act<PublishDraw, Plain>("publish", "公开", Duty.DispatchTasks, From(Drawn).To(Published))
         .House<VoidDraw, Reasoned>("lapse", "逾期作废", From(Drawn).To(Voided));
 }

@@ -27,7 +27,11 @@ internal static class DrawsModule
 
     public static void Map(ModelBuilder model)
     {
-        model.Entity<Draw>().Property(draw => draw.Quotas).AsJson();
+        model.Entity<Draw>(draw =>
+        {
+            draw.Property(d => d.Quotas).AsJson();
+            draw.Property(d => d.Partners).AsJson();
+        });
         model.Entity<DrawLists>(lists =>
         {
             lists.Property(l => l.Inspectors).AsJson();

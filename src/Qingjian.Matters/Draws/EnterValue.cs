@@ -1,5 +1,6 @@
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Draws;
@@ -14,8 +15,11 @@ internal sealed class EnterValue : ActOn<Draw, EnterValue.Request>
 
     public override Task<Refusal?> Not(Draw thing, Work work) =>
         Task.FromResult(
-            work.Today < thing.ValueOn
-                ? Refusal.Of("draw-value-unknown", $"{thing.ValueName}在{BeijingTime.InChinese(thing.ValueOn)}公布，到那天再录入。")
+            work.Now < (thing.ValueAt ?? BeijingTime.StartOf(thing.ValueOn))
+                ? Refusal.Of(
+                    "draw-value-unknown",
+                    $"{thing.ValueName}在{(thing.ValueAt is { } at ? PaperWords.Of(at) : PaperWords.Of(thing.ValueOn))}公布，到时再录入。"
+                )
                 : null
         );
 

@@ -34,7 +34,9 @@ internal static class ListDraws
         DateOnly PublishBy,
         DateTimeOffset? PublishedAt,
         string? VoidedFor,
-        DrawState State
+        DrawState State,
+        DateTimeOffset? ValueAt,
+        IReadOnlyList<string> Partners
     );
 
     public static readonly Register<Draw, Row> Register = new(
@@ -61,7 +63,9 @@ internal static class ListDraws
             d.PublishBy,
             d.PublishedAt,
             d.VoidedFor,
-            d.State
+            d.State,
+            d.ValueAt,
+            d.Partners
         )
     )
     {
@@ -86,7 +90,8 @@ internal static class ListDraws
         IReadOnlyList<string> Inspectors,
         string TaskId,
         TaskState Task,
-        string Result
+        string Result,
+        bool IsBody
     );
 
     /// <param name="Picks">What was drawn, in its order; empty before.</param>
@@ -100,7 +105,7 @@ internal static class ListDraws
         if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(draw => draw.Id == id, stop) is not { } draw)
             return Problems.NotFound();
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
-        var names = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Name);
+        var names = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Department is null ? each.Name : $"{each.Name}（{each.Department}）");
         var classes = draw.Quotas.ToDictionary(quota => quota.Code, quota => quota.Name);
         var picks = await Visits(db, id).ToListAsync(stop);
         return TypedResults.Ok(
@@ -113,7 +118,8 @@ internal static class ListDraws
                     [.. each.Source.Crew.Select(person => names[person])],
                     each.Task.Id,
                     each.Task.State,
-                    ResultOf(each.Task)
+                    ResultOf(each.Task),
+                    each.Source.Class == Candidates.Bodies
                 )),
                 lists.LeftOut
             )

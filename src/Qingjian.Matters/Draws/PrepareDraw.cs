@@ -28,7 +28,10 @@ internal static class PrepareDraw
         [Asks("公开数", Most = 60)] string ValueName,
         [Asks("公开数的公布日期")] DateOnly ValueOn,
         [Asks("查完并公开的期限")] DateOnly PublishBy,
-        IReadOnlyDictionary<string, int> Counts
+        IReadOnlyDictionary<string, int> Counts,
+        TimeOnly? ValueTime = null,
+        [Asks("联合抽查的对象", Most = 500_000, Optional = true)] string? JointObjects = null,
+        [Asks("其他部门的检查人员", Most = 50_000, Optional = true)] string? JointInspectors = null
     );
 
     internal sealed record Prepared(string Id);
@@ -55,6 +58,7 @@ internal static class PrepareDraw
         Request request,
         MattersDb db,
         Candidates candidates,
+        ISources sources,
         IOfficers officers,
         DrawLaw law,
         SecretBox secrets,
@@ -65,12 +69,22 @@ internal static class PrepareDraw
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var today = BeijingTime.DayOf(db.Now);
-        if (request.ValueOn <= today)
-            return Refusal.OfField("draw-value-known", "valueOn", "这个数今天已经能知道了，请选一个今天以后才公布的数。").ToProblem();
+        DateTimeOffset? valueAt = request.ValueTime is { } time ? BeijingTime.InstantOf(request.ValueOn.ToDateTime(time)) : null;
+        if ((valueAt ?? BeijingTime.StartOf(request.ValueOn)) <= db.Now)
+            return Refusal
+                .OfField("draw-value-known", "valueOn", "这个数现在已经能知道了，请选一个以后才公布的数；今天晚些时候公布的，请写明时刻。")
+                .ToProblem();
         if (request.PublishBy < request.ValueOn)
             return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。").ToProblem();
-        var lists = await candidates.Today(stop);
-        if (!Decide(lists, request.Counts, law.On(today).Team).Try(out var quotas, out var why))
+        var firms = string.IsNullOrWhiteSpace(request.JointObjects) ? [] : await sources.AllEnterprises(stop);
+        if (
+            !JointLists
+                .Read(await candidates.Today(stop), firms, request.JointObjects, request.JointInspectors, law.On(today).Team)
+                .Try(out var joint, out var why)
+        )
+            return why.ToProblem();
+        var lists = joint.Lists;
+        if (!Decide(lists, request.Counts, law.On(today).Team).Try(out var quotas, out why))
             return why.ToProblem();
 
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
@@ -91,7 +105,10 @@ internal static class PrepareDraw
                     .Avoidances.Where(each => drawable.Contains(each.EnterpriseId) && numbers.ContainsKey(each.PersonId))
                     .Select(each => new DrawAvoidance(each.EnterpriseId, numbers[each.PersonId])),
             ]
-        ).Write();
+        )
+        {
+            Partners = joint.Partners,
+        }.Write();
 
         var bureau = await officers.OrganisationFor(db.Caller.DivisionCode, OrganisationKind.Bureau, stop);
         var (year, quarter) = Candidates.QuarterOf(today);
@@ -111,6 +128,8 @@ internal static class PrepareDraw
             PreparedAt = db.Now,
             ValueName = request.ValueName.Trim(),
             ValueOn = request.ValueOn,
+            ValueAt = valueAt,
+            Partners = joint.Departments,
             PublishBy = request.PublishBy,
         };
         db.Add(
@@ -119,7 +138,7 @@ internal static class PrepareDraw
                 Id = id,
                 Pool = pool,
                 SealedSecret = secrets.Seal(Convert.ToHexStringLower(secret)),
-                Inspectors = inspectors,
+                Inspectors = [.. inspectors, .. joint.Inspectors],
                 LeftOut = lists.LeftOut,
             }
         );

@@ -33,10 +33,12 @@ internal static class PublicDraws
         DateOnly PublishBy,
         DateTimeOffset? PublishedAt,
         string? VoidedFor,
-        DrawState State
+        DrawState State,
+        DateTimeOffset? ValueAt,
+        IReadOnlyList<string> Partners
     );
 
-    internal sealed record Pick(string Id, string Name, string Result);
+    internal sealed record Pick(string Id, string Name, string Result, bool IsBody);
 
     /// <param name="Picks">What was drawn, in its order; empty until the last visit is over.</param>
     internal sealed record File(Row Draw, IReadOnlyList<Pick> Picks);
@@ -62,7 +64,15 @@ internal static class PublicDraws
             return Problems.NotFound();
         var visits = draw.State == DrawState.Published ? await ListDraws.Visits(db, id).ToListAsync(stop) : [];
         return TypedResults.Ok(
-            new File(ViewOf(draw), visits.ConvertAll(each => new Pick(each.Source.EnterpriseId, each.Source.Name, ListDraws.ResultOf(each.Task))))
+            new File(
+                ViewOf(draw),
+                visits.ConvertAll(each => new Pick(
+                    each.Source.EnterpriseId,
+                    each.Source.Name,
+                    ListDraws.ResultOf(each.Task),
+                    each.Source.Class == Candidates.Bodies
+                ))
+            )
         );
     }
 
@@ -103,6 +113,8 @@ internal static class PublicDraws
             draw.PublishBy,
             draw.PublishedAt,
             draw.VoidedFor,
-            draw.State
+            draw.State,
+            draw.ValueAt,
+            draw.Partners
         );
 }

@@ -22,15 +22,25 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeTask maker, Se
         if (EnterValue.Plain(ask.Value) != thing.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
-        var people = lists.Inspectors.ToDictionary(each => each.Number, each => each.PersonId);
+        var people = lists.Inspectors.ToDictionary(each => each.Number);
         var picks = Drawing.Run(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), thing.Value);
+        var objects = DrawPool.Read(lists.Pool).Objects.ToDictionary(each => each.Id);
         var firms = await sources.Enterprises([.. picks.Select(pick => pick.Id)], work.Stop);
-        var matter = $"{thing.Number}抽中，按检查表全面检查。";
         foreach (var (place, pick) in picks.Index())
         {
-            var crew = pick.Inspectors.Select(number => people[number]).ToList();
-            var task = await maker.At(firms[pick.Id], "other", matter, work.Stop, new(thing.Id, crew, thing.PublishBy));
-            work.Begins(task, "initiate", $"{thing.Number}抽中");
+            var team = pick.Inspectors.Select(number => people[number]).ToList();
+            var drawn = new MakeTask.Drawn(thing.Id, [.. team.Where(each => each.Department is null).Select(each => each.PersonId)], thing.PublishBy);
+            var (firm, listed) = (firms.GetValueOrDefault(pick.Id), objects[pick.Id]);
+            var task = firm is null
+                ? await maker.Unfiled(listed.Name, listed.Area, $"{thing.Number}抽中，检查资质、人员、原始记录和出具的数据。", drawn, work.Stop)
+                : await maker.At(firm, "other", $"{thing.Number}抽中，按检查表全面检查。", work.Stop, drawn);
+            if (team.FindAll(each => each.Department is not null) is [_, ..] partners)
+                task.Partners = string.Join("，", partners.Select(each => $"{each.Department} {each.Name}"));
+            // The lists are sealed, so it stays drawn; but nobody of this area may go there any more.
+            var moved = firm is null && pick.Class != Candidates.Bodies;
+            if (moved)
+                (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);
+            work.Begins(task, "initiate", moved ? $"{thing.Number}抽中；封存名单后已迁出本辖区，不再检查" : $"{thing.Number}抽中");
             db.Add(
                 new DrawnSource
                 {
@@ -39,8 +49,8 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeTask maker, Se
                     Place = place + 1,
                     Class = pick.Class,
                     EnterpriseId = pick.Id,
-                    Name = firms[pick.Id].Name,
-                    Crew = crew,
+                    Name = task.Target,
+                    Crew = team.ConvertAll(each => each.PersonId),
                     TaskId = task.Id,
                 }
             );

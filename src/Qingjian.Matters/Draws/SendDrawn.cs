@@ -53,7 +53,7 @@ internal static class SendDrawn
                 continue;
             }
             var why = task.DrawnCrew is [var lead, var second]
-                ? await desk.Take<DispatchTask, DispatchTask.Request>(task, new(task.Version, lead, second, request.VisitOn, null), stop)
+                ? await desk.Take<DispatchTask, DispatchTask.Request>(task, new(task.Version, lead, second, request.VisitOn, null, task.Partners), stop)
                 : Refusal.Of("drawn-nobody", "没有抽到检查人员，请在任务中指定。");
             if (why is null)
                 sent++;

@@ -21,7 +21,7 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
         {
             var visits = await db.Tasks.Where(task => task.DrawId == draw.Id).Select(task => task.State).ToListAsync(stop);
             if (visits.TrueForAll(TaskLife.Ended.Contains))
-                await desk.Each<PublishDraw, PublishDraw.Done>([draw.Id], _ => new(visits.Count), stop);
+                await desk.Each<PublishDraw, Plain>([draw.Id], each => new(each.Version), stop);
             else if (today > draw.PublishBy)
                 await desk.Each<VoidDraw, Reasoned>(
                     [draw.Id],

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Duties;
@@ -12,7 +13,7 @@ namespace Qingjian.Matters.Duties;
 internal static class DutiesModule
 {
     public static IServiceCollection AddDuties(this IServiceCollection services) =>
-        services.AddSingleton<DutyLists>().AddLife<MattersDb, DutyItem>(DutyLife.Table);
+        services.AddSingleton<DutyLists>().AddScoped<CountDuty>().AddRecurring<WatchDuties>(TimeSpan.FromHours(1)).AddLife<MattersDb, DutyItem>(DutyLife.Table);
 
     public static void MapDuties(this IEndpointRouteBuilder app)
     {
@@ -21,5 +22,10 @@ internal static class DutiesModule
         duties.MapLife(DutyLife.Table, ListDuties.Register);
     }
 
-    public static void Map(ModelBuilder model) => model.Entity<DutyItem>().Property(item => item.FileIds).AsJson();
+    public static void Map(ModelBuilder model) =>
+        model.Entity<DutyItem>(item =>
+        {
+            item.Property(i => i.FileIds).AsJson();
+            item.Property(i => i.Milestones).AsJson();
+        });
 }

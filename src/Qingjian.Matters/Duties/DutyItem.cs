@@ -42,6 +42,15 @@ internal sealed class DutyItem : ILiving<DutyState>
     /// <summary>Per cent, as its unit last reported.</summary>
     public int Percent { get; set; }
     public string? Progress { get; set; }
+
+    /// <summary>What the house counts to tell how far it is; null where people report it.</summary>
+    public DutyMeasure? Measure { get; set; }
+
+    /// <summary>Steps on the way, the earliest first.</summary>
+    public IReadOnlyList<Milestone> Milestones { get; set; } = [];
+
+    /// <summary>The last day of the next open milestone, else its own.</summary>
+    public DateOnly NextOn => Milestones.FirstOrDefault(each => each.DoneOn is null)?.DueOn ?? DueOn;
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public string? ReportedBy { get; set; }
     public DateTimeOffset ChangedAt { get; set; }
@@ -65,9 +74,9 @@ internal sealed class DutyItem : ILiving<DutyState>
                         Of = Duty.CheckOrders,
                         Organisation = LeadOrganisationId,
                         People = LeadOrganisationId is null ? [BegunBy] : [],
-                        Due = BeijingTime.EndOf(DueOn),
+                        Due = BeijingTime.EndOf(NextOn),
                         // A list of a year would bury what is to be done today.
-                        ShowsFrom = BeijingTime.StartOf(DueOn.AddDays(-30)),
+                        ShowsFrom = BeijingTime.StartOf(NextOn.AddDays(-30)),
                         Urges = true,
                     },
                 ],

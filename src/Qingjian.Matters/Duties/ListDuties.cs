@@ -21,7 +21,9 @@ internal static class ListDuties
         string? Progress,
         IReadOnlyList<string> FileIds,
         DateTimeOffset ChangedAt,
-        DutyState State
+        DutyState State,
+        DutyMeasure? Measure,
+        IReadOnlyList<Milestone> Milestones
     );
 
     public static readonly Register<DutyItem, Row> Register = new(
@@ -43,7 +45,9 @@ internal static class ListDuties
             d.Progress,
             d.FileIds,
             d.ChangedAt,
-            d.State
+            d.State,
+            d.Measure,
+            d.Milestones
         )
     )
     {

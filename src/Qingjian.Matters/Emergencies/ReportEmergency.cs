@@ -19,7 +19,7 @@ internal enum ReportKind
 
 /// <summary>编发快报 (突发环境事件信息报告办法): what the house knows stands in it, the rest is written.</summary>
 [Issues("EMERGENCY")]
-internal sealed class ReportEmergency : ActOn<Emergency, ReportEmergency.Request>
+internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEmergency.Request>
 {
     internal sealed record Request(
         long Version,
@@ -56,7 +56,11 @@ internal sealed class ReportEmergency : ActOn<Emergency, ReportEmergency.Request
                         )
                 ),
                 new("处置情况和下一步", ask.Text.Trim()),
-            ]
+            ],
+            // A drill leaves no gap in the numbers of real reports.
+            thing.Drill
+                ? $"演练快报〔{work.Today.Year}〕{await db.NextNumber("drill-report", thing.Division, work.Today.Year, work.Stop)}号"
+                : null
         );
     }
 }

@@ -12,6 +12,14 @@ internal sealed class InquiryLaw(IOptions<HouseOptions> house)
     private readonly LawTable<ClueSources> sources = new(house.Value, "clue-sources");
     private readonly LawTable<VisitCaps> caps = new(house.Value, "visit-caps");
     private readonly LawTable<TaskSteps> steps = new(house.Value, "task-steps");
+    private readonly LawTable<PriorityRule> priorities = new(house.Value, "clue-priority");
+    private readonly LawTable<MatterCatalogue> matters = new(house.Value, "enforcement-matters");
+
+    /// <summary>What makes a clue registered on a day urgent.</summary>
+    public PriorityRule Priorities(DateOnly day) => priorities.On(day).Body;
+
+    /// <summary>What is inspected on a day, with the digest of its file.</summary>
+    public LawVersion<MatterCatalogue> Matters(DateOnly day) => matters.On(day);
 
     /// <summary>The codes a clue registered on a day may carry.</summary>
     public ClueSources Sources(DateOnly day) => sources.On(day).Body;

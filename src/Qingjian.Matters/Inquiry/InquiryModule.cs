@@ -71,6 +71,9 @@ internal static class InquiryModule
         ReadTask.Map(tasks);
         PlanCheck.Map(tasks);
         OfferOfficers.Map(tasks);
+        InviteToTask.Map(tasks);
+        ListMatters.Map(tasks);
+        ReadWeek.Map(tasks);
         BeginInspection.Map(tasks);
         tasks.MapLife(TaskLife.Table);
         VisitDoor.Map(tasks, app.MapGroup("/api/public/visits").WithTags("public"));

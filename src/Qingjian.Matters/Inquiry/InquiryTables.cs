@@ -18,11 +18,18 @@ internal static class InquiryTables
             clue.Property(c => c.VerdictIds).AsJson();
             clue.Property(c => c.FileIds).AsJson();
             clue.Property(c => c.FoundBy).AsJson();
+            clue.Property(c => c.Weights).AsJson();
+            clue.Property(c => c.Dispute).AsJson();
         });
         model.Entity<FieldTask>(task =>
         {
             task.Property(t => t.Crew).AsJson();
             task.Property(t => t.DrawnCrew).AsJson();
+            task.Property(t => t.Matters).AsJson();
+            task.Property(t => t.Companions).AsJson();
+            task.Property(t => t.StepRoles).AsJson();
+            task.Property(t => t.StepForm).AsJson();
+            task.Property(t => t.Forms).AsJson();
         });
         model.Entity<Recusal>();
         model.Entity<AlertMode>();

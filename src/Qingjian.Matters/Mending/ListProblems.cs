@@ -6,6 +6,8 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mending;
@@ -93,7 +95,36 @@ internal static class ListProblems
         ["recurred"] = new("回头看", row => row.Recurred is { } again ? (again ? "反弹" : "没有反弹") : "", 10),
     };
 
-    public static void Map(RouteGroupBuilder problems) => problems.MapGet("/standing", Stand).Requires(Duty.ReadCases);
+    private static readonly SheetColumns<Standing> Dispatch = new()
+    {
+        ["owner"] = new("责任单位", row => row.Owner, 34),
+        ["listed"] = new("交办（个）", row => row.Listed, 12),
+        ["closed"] = new("已销号（个）", row => row.Closed, 12),
+        ["open"] = new("未销号（个）", row => row.Open, 12),
+        ["late"] = new("逾期（个）", row => row.Late, 12),
+        ["pressed"] = new("督办、约谈、移交（个）", row => row.Pressed, 22),
+    };
+
+    public static void Map(RouteGroupBuilder problems)
+    {
+        problems.MapGet("/standing", Stand).Requires(Duty.ReadCases);
+        problems.MapGet("/standing/export", Export).Requires(Duty.ReadCases);
+    }
+
+    private static async Task<FileStreamHttpResult> Export(
+        [AsParameters] ListQuery query,
+        [AsParameters] SheetRequest sheet,
+        MattersDb db,
+        CancellationToken stop
+    ) =>
+        await sheet.Answer(
+            $"{BeijingTime.DayOf(db.Now):yyyy年M月}问题整改调度表",
+            query,
+            Dispatch,
+            (await Stand(query, db, stop)).Value!,
+            new Act("problem.export", "problem", "list", "导出问题整改调度表"),
+            stop
+        );
 
     private static async Task<Ok<List<Standing>>> Stand([AsParameters] ListQuery query, MattersDb db, CancellationToken stop)
     {

@@ -29,6 +29,7 @@ internal static class MendingModule
         ListProblem.Map(problems);
         ListProblems.Map(problems);
         ProblemPhotos.Map(problems);
+        OwnPapers.Map(problems);
         problems.MapLife(ProblemLife.Table, ListProblems.Register);
     }
 

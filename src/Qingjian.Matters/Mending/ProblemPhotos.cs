@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Files;
@@ -19,7 +18,7 @@ internal static class ProblemPhotos
         string id,
         string file,
         MattersDb db,
-        IServiceScopeFactory scopes,
+        FileStore files,
         HttpContext http,
         CancellationToken stop
     )
@@ -27,12 +26,6 @@ internal static class ProblemPhotos
         var problem = await db.Set<Problem>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
         if (problem is null || !problem.BeforeIds.Concat(problem.AfterIds).Contains(file))
             return Problems.NotFound();
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-        var store = scope.ServiceProvider.GetRequiredService<FileStore>();
-        if (await store.Find([file], stop) is not [var found])
-            return Problems.NotFound();
-        http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; sandbox";
-        return TypedResults.File(store.Open(found), found.Type, FileKinds.IsShown(found.Type) ? null : found.Name);
+        return await files.ShowNamed(file, http, stop);
     }
 }

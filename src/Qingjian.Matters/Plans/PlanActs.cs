@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Draws;
-using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
@@ -36,10 +36,14 @@ internal static class DraftPlan
     /// <param name="Done">Visits of each quarter so far; those that follow a clue or a problem are not planned and do not count.</param>
     internal sealed record Progress(string Division, IReadOnlyList<int> Done);
 
+    /// <summary>The same for a matter of the catalogue.</summary>
+    internal sealed record MatterProgress(string Code, IReadOnlyList<int> Done);
+
     public static void Map(RouteGroupBuilder plans)
     {
         plans.MapPost("/", Handle).Requires(Duty.DispatchTasks);
         plans.MapGet("/{id}/progress", Count).Requires(Duty.ReadCases);
+        plans.MapGet("/{id}/matters", CountMatters).Requires(Duty.ReadCases);
     }
 
     private static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(
@@ -50,6 +54,7 @@ internal static class DraftPlan
         IOfficers officers,
         IDivisions divisions,
         DrawLaw law,
+        InquiryLaw inquiry,
         Desk<YearPlan> desk,
         CancellationToken stop
     )
@@ -80,12 +85,20 @@ internal static class DraftPlan
             var quarter = ratios.Classes.Where(each => each.Code != "listed").Sum(each => each.County.Least(classes[each.Code].Count(), inspectors));
             lines.Add(new(county.Key, divisions.NameOf(county.Key), county.Count(), [quarter, quarter, quarter, quarter]));
         }
+        var catalogue = inquiry.Matters(today).Body;
+        var visited = working.SelectMany(county => county).Where(firm => !listed[firm.Id].Any(entry => entry.ExemptsFromVisit)).ToList();
         var plan = new YearPlan
         {
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
             Year = request.Year,
             Lines = lines,
+            Matters =
+            [
+                .. catalogue
+                    .Matters.Select(matter => PlannedMatter.Of(matter, visited.Count(matter.Concerns), catalogue.QuarterPercents))
+                    .Where(each => each.Sources > 0),
+            ],
             MadeBy = db.Caller.PersonId,
             MadeByName = db.Caller.Name,
             MadeAt = db.Now,
@@ -94,32 +107,23 @@ internal static class DraftPlan
         return TypedResults.Ok(new Drafted(plan.Id));
     }
 
-    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Count(string id, MattersDb db, CancellationToken stop)
-    {
-        if (await db.Set<YearPlan>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } plan)
-            return Problems.NotFound();
-        var visits = await VisitBudget
-            .In(db.Tasks, plan.Year)
-            .Where(task => task.ClueId == null && task.ProblemId == null)
-            .Select(task => new { task.Division, task.VisitOn })
-            .ToListAsync(stop);
-        return TypedResults.Ok(
-            plan.Lines.Select(line => new Progress(
-                    line.Division,
-                    [
-                        .. Enumerable
-                            .Range(1, 4)
-                            .Select(quarter =>
-                                visits.Count(visit =>
-                                    visit.Division.StartsWith(line.Division, StringComparison.Ordinal)
-                                    && Candidates.QuarterOf(visit.VisitOn!.Value).Quarter == quarter
-                                )
-                            ),
-                    ]
-                ))
-                .ToList()
-        );
-    }
+    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Count(string id, MattersDb db, CancellationToken stop) =>
+        await PlannedVisits.Of(db, id, stop) is { } made
+            ? TypedResults.Ok(
+                made.Plan.Lines.Select(line => new Progress(
+                        line.Division,
+                        made.ByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal))
+                    ))
+                    .ToList()
+            )
+            : Problems.NotFound();
+
+    private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountMatters(string id, MattersDb db, CancellationToken stop) =>
+        await PlannedVisits.Of(db, id, stop) is { } made
+            ? TypedResults.Ok(
+                made.Plan.Matters.Select(line => new MatterProgress(line.Code, made.ByQuarter(visit => visit.Matters.Contains(line.Code)))).ToList()
+            )
+            : Problems.NotFound();
 }
 
 /// <summary>调整 the numbers of a county.</summary>

@@ -13,13 +13,22 @@ namespace Qingjian.Matters.Plans;
 /// <summary>年度现场检查计划.</summary>
 internal static class PlansModule
 {
-    internal sealed record Row(string Id, string Division, int Year, IReadOnlyList<PlanLine> Lines, string MadeByName, DateTimeOffset MadeAt, PlanState State);
+    internal sealed record Row(
+        string Id,
+        string Division,
+        int Year,
+        IReadOnlyList<PlanLine> Lines,
+        string MadeByName,
+        DateTimeOffset MadeAt,
+        PlanState State,
+        IReadOnlyList<PlannedMatter> Matters
+    );
 
     private static readonly Register<YearPlan, Row> Register = new(
         "检查计划",
         Duty.ReadCases,
         p => p.MadeAt,
-        p => new Row(p.Id, p.Division, p.Year, p.Lines, p.MadeByName, p.MadeAt, p.State)
+        p => new Row(p.Id, p.Division, p.Year, p.Lines, p.MadeByName, p.MadeAt, p.State, p.Matters)
     )
     {
         ["year"] = new("年度", row => row.Year, 8),
@@ -38,5 +47,10 @@ internal static class PlansModule
         plans.MapLife(PlanLife.Table, Register);
     }
 
-    public static void Map(ModelBuilder model) => model.Entity<YearPlan>().Property(plan => plan.Lines).AsJson();
+    public static void Map(ModelBuilder model) =>
+        model.Entity<YearPlan>(plan =>
+        {
+            plan.Property(p => p.Lines).AsJson();
+            plan.Property(p => p.Matters).AsJson();
+        });
 }

@@ -1,3 +1,4 @@
+using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
@@ -30,6 +31,7 @@ internal sealed class YearPlan : ILiving<PlanState>
     public required string Division { get; init; }
     public int Year { get; init; }
     public IReadOnlyList<PlanLine> Lines { get; set; } = [];
+    public IReadOnlyList<PlannedMatter> Matters { get; init; } = [];
     public required string MadeBy { get; init; }
     public required string MadeByName { get; init; }
     public DateTimeOffset MadeAt { get; init; }
@@ -46,4 +48,19 @@ internal sealed class YearPlan : ILiving<PlanState>
             $"/year-plans/{Id}",
             State == PlanState.Drafted ? [new Turn("批准", MadeAt) { Of = Duty.ApproveFiling, Except = [MadeBy] }] : []
         );
+}
+
+/// <summary>What is planned of one matter of the catalogue.</summary>
+/// <param name="Body">Who is responsible.</param>
+/// <param name="Sources">Operating sources that it concerns.</param>
+/// <param name="Quarters">Visits of each quarter.</param>
+internal sealed record PlannedMatter(string Code, string Name, string Body, int Sources, IReadOnlyList<int> Quarters)
+{
+    /// <summary>Pure: the share of the sources, rounded up, and parted by the ratios of the quarters so that none is lost.</summary>
+    public static PlannedMatter Of(EnforcementMatter matter, int sources, IReadOnlyList<int> percents)
+    {
+        var year = (sources * matter.Percent + 99) / 100;
+        int Until(int quarter) => (year * percents.Take(quarter).Sum() + percents.Sum() - 1) / percents.Sum();
+        return new(matter.Code, matter.Name, matter.Body, sources, [.. Enumerable.Range(1, 4).Select(quarter => Until(quarter) - Until(quarter - 1))]);
+    }
 }

@@ -34,9 +34,6 @@ internal static class FileEndpoints
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(string id, FileStore store, HttpContext http, CancellationToken stop)
     {
-        if ((await store.Find([id], stop)) is not [var file])
-            return Problems.NotFound();
-        http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; sandbox";
-        return TypedResults.File(store.Open(file), file.Type, FileKinds.IsShown(file.Type) ? null : file.Name);
+        return await store.Find([id], stop) is [var file] ? store.Show(file, http) : Problems.NotFound();
     }
 }

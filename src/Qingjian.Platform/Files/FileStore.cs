@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Log;
 using Qingjian.Platform.Storage;
@@ -131,6 +133,28 @@ public sealed class FileStore
 
     /// <summary>Opens the original bytes.</summary>
     public Stream Open(StoredFile file) => new FileStream(PathOf(file.Sha256), FileMode.Open, FileAccess.Read, FileShare.Read);
+
+    /// <summary>Whether the content of a digest lies in the store and still has that digest.</summary>
+    public async Task<bool> IsWhole(string sha256, CancellationToken stop)
+    {
+        if (!File.Exists(PathOf(sha256)))
+            return false;
+        await using var content = File.OpenRead(PathOf(sha256));
+        return Convert.ToHexStringLower(await SHA256.HashDataAsync(content, stop)) == sha256;
+    }
+
+    /// <summary>Answers a file that the caller may see through a thing that names it, wherever it was uploaded; the route has checked the thing.</summary>
+    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken stop) =>
+        await db.Files.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(file => file.Id == id, stop) is { } found
+            ? Show(found, http)
+            : Edge.Problems.NotFound();
+
+    // Whatever a file holds, it runs nothing under the address of the house.
+    internal FileStreamHttpResult Show(StoredFile file, HttpContext http)
+    {
+        http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; sandbox";
+        return TypedResults.File(Open(file), file.Type, FileKinds.IsShown(file.Type) ? null : file.Name);
+    }
 
     private static string Unknown(string name) =>
         Path.GetExtension(name).ToLowerInvariant() is var ending && FileKinds.Endings.Contains(ending)

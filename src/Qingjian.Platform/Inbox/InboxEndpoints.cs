@@ -42,12 +42,14 @@ internal static class InboxEndpoints
             items.AddRange(slice.Items);
             total += slice.Total;
         }
-        var sorted =
-            box == InboxBox.Done ? items.OrderByDescending(i => i.ArrivedAt) : items.OrderBy(i => i.DueAt ?? DateTimeOffset.MaxValue).ThenBy(i => i.ArrivedAt);
+        var sorted = TurnInbox.LooksBack(box)
+            ? items.OrderByDescending(i => i.ArrivedAt)
+            : items.OrderBy(i => i.DueAt ?? DateTimeOffset.MaxValue).ThenBy(i => i.ArrivedAt);
         return TypedResults.Ok(new Page<InboxItem>([.. sorted.Skip((page - 1) * size).Take(size)], total, page, size));
     }
 
-    private static async Task<Ok<InboxCounts>> Counts(TurnInbox turns, IEnumerable<IInboxSource> sources, CancellationToken stop)
+    // Each open page asks at each change; the two boxes that call for nothing are counted only for who looks at them.
+    private static async Task<Ok<InboxCounts>> Counts(TurnInbox turns, IEnumerable<IInboxSource> sources, CancellationToken stop, bool whole = false)
     {
         var (all, mine) = (sources.ToList(), await turns.Counts(stop));
         return TypedResults.Ok(
@@ -57,7 +59,10 @@ internal static class InboxEndpoints
                 await Total(InboxBox.Urged),
                 await Total(InboxBox.Returned),
                 await Total(InboxBox.Forwarded),
-                await Total(InboxBox.Extended)
+                await Total(InboxBox.Extended),
+                mine.GetValueOrDefault(InboxBox.Copied),
+                whole ? (await turns.Read(InboxBox.Started, null, 0, stop)).Total : null,
+                whole ? (await turns.Read(InboxBox.Waiting, null, 0, stop)).Total : null
             )
         );
 
@@ -71,5 +76,5 @@ internal static class InboxEndpoints
     }
 
     /// <summary>Lines per box.</summary>
-    internal sealed record InboxCounts(int Todo, int Done, int Urged, int Returned, int Forwarded, int Extended);
+    internal sealed record InboxCounts(int Todo, int Done, int Urged, int Returned, int Forwarded, int Extended, int Copied, int? Started, int? Waiting);
 }

@@ -15,22 +15,26 @@ internal sealed class TurnInbox(PlatformDb db)
     /// <param name="stop">Cancels.</param>
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
     {
-        var rows = Mine().Where(row => row.Box == box && (string.IsNullOrEmpty(kind) || row.Kind == kind));
+        var rows = In(box).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
         var total = await rows.CountAsync(stop);
         if (total == 0 || most == 0)
             return new([], total);
-        var sorted =
-            box == InboxBox.Done
-                ? rows.OrderByDescending(row => row.Since)
-                : rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.Since);
+        var sorted = LooksBack(box)
+            ? rows.OrderByDescending(row => row.Since)
+            : rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.Since);
         var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
+        // What the bureau does next, and by when, is not told to enterprises here.
+        if (box == InboxBox.Waiting && db.Caller.EnterpriseId is null)
+            await NameNextSteps(some, stop);
         return new(
             [
                 .. some.Select(row => new InboxItem(
                     row.Kind,
                     row.ObjectId,
                     row.Title,
-                    row.Step.Length > 0 ? row.Step : "已办",
+                    row.Step.Length > 0 ? row.Step
+                        : box == InboxBox.Done ? "已办"
+                        : row.State,
                     row.FromWhom,
                     row.Since,
                     row.DueAt,
@@ -43,6 +47,35 @@ internal sealed class TurnInbox(PlatformDb db)
             ],
             total
         );
+    }
+
+    /// <summary>Whether a box holds what the caller has handled, the latest first.</summary>
+    public static bool LooksBack(InboxBox box) => box is InboxBox.Done or InboxBox.Started or InboxBox.Waiting;
+
+    private IQueryable<TurnRow> In(InboxBox box)
+    {
+        var (person, lying) = (db.Caller.PersonId, LooksBack(box) ? InboxBox.Done : box);
+        var (rows, fitting, all) = (Mine().Where(row => row.Box == lying), Fitting(), db.Set<TurnRow>());
+        return box switch
+        {
+            InboxBox.Started => rows.Where(row =>
+                db.Set<Step>().Any(step => step.ObjectId == row.ObjectId && step.PersonId == person && step.FromState == null && step.ToState != null)
+            ),
+            InboxBox.Waiting => rows.Where(row =>
+                all.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
+                && !fitting.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
+            ),
+            _ => rows,
+        };
+    }
+
+    private async Task NameNextSteps(List<TurnRow> things, CancellationToken stop)
+    {
+        var ids = things.ConvertAll(row => row.ObjectId);
+        var turns = await db.Set<TurnRow>().AsNoTracking().Where(row => row.Box == InboxBox.Todo && ids.Contains(row.ObjectId)).ToListAsync(stop);
+        foreach (var thing in things)
+            if (turns.Where(turn => turn.ObjectId == thing.ObjectId).MinBy(turn => turn.Ordinal) is { } next)
+                (thing.Step, thing.DueAt) = (next.Step, next.DueAt);
     }
 
     /// <summary>Lines in each box; boxes without any are left out.</summary>
@@ -65,6 +98,7 @@ internal sealed class TurnInbox(PlatformDb db)
     {
         var (me, now) = (db.Caller, db.Now);
         var (person, mark, organisation, duties) = (me.PersonId, $"|{me.PersonId}|", me.OrganisationId, me.Duties.ToList());
+        var role = $"|{me.Role}|";
         var (area, enterprise, several) = (me.Division, me.EnterpriseId, me.Enterprises);
         // Of several enterprises he signs only for some.
         var unsigned = me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList();
@@ -84,6 +118,7 @@ internal sealed class TurnInbox(PlatformDb db)
                         && (row.ShowsUntil == null || row.ShowsUntil > now)
                         && (row.People == "" || row.People.Contains(mark))
                         && !row.NotPeople.Contains(mark)
+                        && (row.Roles == "" || row.Roles.Contains(role))
                         && (row.OrganisationId == null || row.OrganisationId == organisation)
             )
         );

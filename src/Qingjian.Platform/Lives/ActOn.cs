@@ -152,12 +152,13 @@ public sealed class Work
     /// act.</summary>
     /// <param name="code">Code in <c>law/documents</c>.</param>
     /// <param name="facts">Label and value of each, with the signature below it where somebody signs.</param>
+    /// <param name="number">Number it has already; null takes the next of its series.</param>
     /// <returns>Which facts are missing that the law asks for; null when the paper is issued.</returns>
-    public async Task<Refusal?> Issue(string code, IReadOnlyList<Field> facts)
+    public async Task<Refusal?> Issue(string code, IReadOnlyList<Field> facts, string? number = null)
     {
         if (FactForm.Missing(services.GetRequiredService<PaperDesk>().KindOf(code, Today), facts) is { } why)
             return why;
-        await Issue(code, head => FactForm.Blocks(head, facts));
+        await Issue(code, head => FactForm.Blocks(head, facts), number: number);
         return null;
     }
 
@@ -180,6 +181,7 @@ public sealed class Work
             Agency = agency,
             Number = number,
             CorrectsId = correctsId,
+            Guests = (thing as IShared)?.Guests ?? "",
         };
         var paper = await services.GetRequiredService<PaperDesk>().Issue(Db, draft, Act, Stop);
         Fixed(paper.DocxSha256).Makes(paper);

@@ -33,6 +33,9 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
     /// <summary>It is done to a part of the thing and offered beside that part.</summary>
     public bool OfPart { get; init; }
 
+    /// <summary>Guests of a shared thing may do it too.</summary>
+    public bool ForGuests { get; set; }
+
     /// <summary>It issues papers, which can be read before it is done.</summary>
     public bool Previews => Act.IsDefined(typeof(IssuesAttribute), inherit: false);
 

@@ -124,7 +124,9 @@ public sealed class Desk<T>
         db.StandFor(thing);
         try
         {
-            foreach (var row in life.Acts.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.Opens(thing)))
+            foreach (
+                var row in life.Acts.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.Opens(thing) && !OnlyWatches(row, thing))
+            )
             {
                 var work = WorkOn(thing, row.Name, row.Word, stop, part);
                 if (!await row.Useful(services, thing, work))
@@ -251,6 +253,8 @@ public sealed class Desk<T>
     {
         if (!row.Opens(thing))
             return await Closed(row, thing, work.Stop);
+        if (OnlyWatches(row, thing))
+            return Refusal.Of("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。") with { OfPerson = true };
         if (ask is IReasoned { Reason: var reason })
         {
             if (string.IsNullOrWhiteSpace(reason))
@@ -268,6 +272,9 @@ public sealed class Desk<T>
         Note(thing, work, was, life.StateOf(thing));
         return null;
     }
+
+    private bool OnlyWatches(ActRow<T> row, T thing) =>
+        thing is IShared && !row.ForGuests && !thing.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
     private async Task<Refusal> Closed(ActRow<T> row, T thing, CancellationToken stop) =>
         row.Closed(services, thing)

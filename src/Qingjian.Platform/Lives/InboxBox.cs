@@ -20,4 +20,13 @@ public enum InboxBox
 
     /// <summary>延期: its time was extended.</summary>
     Extended,
+
+    /// <summary>抄送: for the caller to know, not to do.</summary>
+    Copied,
+
+    /// <summary>我发起的: those of <see cref="Done"/> that began with the caller. No turn names it.</summary>
+    Started,
+
+    /// <summary>等他人: those of <see cref="Done"/> whose next step is somebody else's. No turn names it.</summary>
+    Waiting,
 }

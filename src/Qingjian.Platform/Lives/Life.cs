@@ -178,6 +178,13 @@ public sealed class Life<T, TState> : Life<T>
         return this;
     }
 
+    /// <summary>The act before this may be taken by the guests of an <see cref="Storage.IShared"/> thing too; all others they only watch.</summary>
+    public Life<T, TState> ForGuests()
+    {
+        Acts[^1].ForGuests = true;
+        return this;
+    }
+
     /// <summary>What starts whenever the thing comes into a state, its first included: the clock of the step.</summary>
     /// <typeparam name="TService">Service that knows how.</typeparam>
     /// <param name="start">Changes the thing, which stands in the new state by now.</param>

@@ -20,7 +20,14 @@ public static class StepsAbout
     /// <param name="until">Nothing after this moment; null for all.</param>
     /// <param name="most">Steps wanted.</param>
     /// <param name="stop">Cancels.</param>
-    public static Task<List<StepAbout>> StepsOf(this ModuleDb db, string enterpriseId, IReadOnlyCollection<string> types, DateTimeOffset? until, int most, CancellationToken stop)
+    public static Task<List<StepAbout>> StepsOf(
+        this ModuleDb db,
+        string enterpriseId,
+        IReadOnlyCollection<string> types,
+        DateTimeOffset? until,
+        int most,
+        CancellationToken stop
+    )
     {
         ArgumentNullException.ThrowIfNull(db);
         var area = db.Caller.Division;
@@ -31,6 +38,9 @@ public static class StepsAbout
             where until == null || step.At <= until
             orderby step.Position descending
             select new StepAbout(step, thing.Kind, thing.Title, thing.Path)
-        ).AsNoTracking().Take(most).ToListAsync(stop);
+        )
+            .AsNoTracking()
+            .Take(most)
+            .ToListAsync(stop);
     }
 }

@@ -37,6 +37,12 @@ public sealed record Turn(string Step, DateTimeOffset Since)
     /// <summary>Only posts of this organisation.</summary>
     public string? Organisation { get; init; }
 
+    /// <summary>Only posts of these roles; empty for all that hold the duty.</summary>
+    public IReadOnlyList<Role> Roles { get; init; } = [];
+
+    /// <summary>Division in whose inbox it lies, where that is not the thing's own: that of a guest, or of the bureau above.</summary>
+    public string? In { get; init; }
+
     /// <summary>When the step is due.</summary>
     public DateTimeOffset? Due { get; init; }
 
@@ -78,6 +84,7 @@ internal sealed class TurnRow
     /// <summary>Ids between bars, <c>|a|b|</c>; empty for everybody.</summary>
     public required string People { get; set; }
     public required string NotPeople { get; set; }
+    public string Roles { get; set; } = "";
     public string? OrganisationId { get; set; }
     public DateTimeOffset? DueAt { get; set; }
     public DateTimeOffset? ShowsFrom { get; set; }
@@ -102,7 +109,7 @@ internal sealed class TurnRow
                 ObjectType = standing.ObjectType,
                 ObjectId = thing.Id,
                 Ordinal = at,
-                Division = thing.Division,
+                Division = turn.In ?? thing.Division,
                 EnterpriseId = enterprise,
                 Kind = standing.Kind,
                 Title = standing.Title,
@@ -113,8 +120,9 @@ internal sealed class TurnRow
                 Step = turn.Step,
                 Since = turn.Since,
                 Duty = turn.Of,
-                People = Bars(turn.People),
-                NotPeople = Bars(turn.Except),
+                People = NameList.Of(turn.People),
+                NotPeople = NameList.Of(turn.Except),
+                Roles = NameList.Of(turn.Roles.Select(role => $"{role}")),
                 OrganisationId = turn.Organisation,
                 DueAt = turn.Due,
                 ShowsFrom = turn.ShowsFrom,
@@ -127,7 +135,6 @@ internal sealed class TurnRow
         (Duty is not { } duty || caller.May(duty))
         && (People.Length == 0 || People.Contains($"|{caller.PersonId}|", StringComparison.Ordinal))
         && !NotPeople.Contains($"|{caller.PersonId}|", StringComparison.Ordinal)
+        && (Roles.Length == 0 || Roles.Contains($"|{caller.Role}|", StringComparison.Ordinal))
         && (OrganisationId is null || OrganisationId == caller.OrganisationId);
-
-    private static string Bars(IReadOnlyList<string> people) => people.Count == 0 ? "" : $"|{string.Join('|', people)}|";
 }

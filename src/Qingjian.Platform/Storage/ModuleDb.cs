@@ -55,6 +55,8 @@ public abstract class ModuleDb(DbContextOptions options, CallerContext caller, T
     internal string ScopeDivision => caller.Current.Division;
     internal string? ScopeEnterprise => caller.Current.EnterpriseId;
     internal IReadOnlyList<string> ScopeEnterprises => caller.Current.Enterprises;
+    internal string ScopeArea => $"|{caller.Current.DivisionCode}|";
+    internal string ScopePerson => $"|{caller.Current.PersonId}|";
 
     /// <summary>Label of sources that this request is narrowed to; null for all. Every query of rows that name an enterprise heeds it.</summary>
     protected string? Segment => caller.Segment;
@@ -429,6 +431,14 @@ public abstract class ModuleDb(DbContextOptions options, CallerContext caller, T
                     typeof(ModuleDb).GetProperty(nameof(ScopeDivision), System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.NonPublic)!
                 )
             );
+        if (typeof(IShared).IsAssignableFrom(entity))
+        {
+            Expression<Func<string, bool>> invited = guests => guests != "" && (guests.Contains(ScopeArea) || guests.Contains(ScopePerson));
+            body = Expression.OrElse(
+                body!,
+                ReplacingExpressionVisitor.Replace(invited.Parameters[0], Expression.Property(row, nameof(IShared.Guests)), invited.Body)
+            );
+        }
         if (owned)
         {
             var mine = Expression.Property(

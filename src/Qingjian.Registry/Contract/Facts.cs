@@ -14,3 +14,14 @@ public sealed record MonitorRegistered(string MonitorId, string Mn);
 /// <param name="MonitorId">Which monitor, when it is one.</param>
 [StoredName("Qingjian.Registry.Contract.SourceChanged")]
 public sealed record SourceChanged(string EnterpriseId, string? OutletId, string? MonitorId);
+
+/// <summary>A survey found a source that has no file yet; the registry opens one.</summary>
+/// <param name="Id">The id its file is to have.</param>
+/// <param name="Kind">Kind of source, as <c>law/source-entries</c> names them.</param>
+/// <param name="Name">Its name.</param>
+/// <param name="Division">Where it lies.</param>
+/// <param name="Longitude">Degrees, CGCS2000.</param>
+/// <param name="Latitude">Degrees, CGCS2000.</param>
+/// <param name="Note">Who found it, and whose it is.</param>
+[StoredName("SourceFound")]
+public sealed record SourceFound(string Id, string Kind, string Name, string Division, double Longitude, double Latitude, string Note);

@@ -24,6 +24,12 @@ public interface IOfficers
     /// <summary>Every bureau of the house that has not closed.</summary>
     Task<IReadOnlyList<OrganisationCard>> Bureaux(CancellationToken stop);
 
+    /// <summary>Every bureau and branch of the house, whatever the caller's area: whom one may write to.</summary>
+    Task<IReadOnlyList<OrganisationCard>> Agencies(CancellationToken stop);
+
+    /// <summary>Everybody on post today in the city of a division, by unit and name, whatever the caller's area: whom one may ask to come along.</summary>
+    Task<IReadOnlyList<PersonCard>> Colleagues(string division, CancellationToken stop);
+
     /// <summary>The nearest organisation of a kind that covers a division: the county's own before the city's; null when there is none.</summary>
     Task<OrganisationCard?> OrganisationFor(string division, OrganisationKind kind, CancellationToken stop);
 }

@@ -80,7 +80,11 @@ public sealed record SourceEnterprise(
     double? Latitude,
     EnterpriseState State,
     IReadOnlyList<string> Tags
-);
+)
+{
+    /// <summary>Kind of source, as <c>law/source-entries</c> names them: <c>industry</c>, <c>plot</c>.</summary>
+    public string Kind { get; init; } = "industry";
+}
 
 /// <summary>An outlet as other rooms see it.</summary>
 /// <param name="Id">Object id.</param>

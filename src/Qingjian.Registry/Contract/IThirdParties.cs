@@ -9,6 +9,9 @@ public interface IThirdParties
     /// <summary>Names to offer: of all that are not barred today.</summary>
     Task<IReadOnlyList<string>> Offered(CancellationToken stop);
 
+    /// <summary>The same with their ids.</summary>
+    Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken stop);
+
     /// <summary>Ids of the registered bodies by the key of each name that they bear or bore.</summary>
     Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken stop);
 }

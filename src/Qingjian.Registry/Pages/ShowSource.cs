@@ -124,7 +124,10 @@ internal static class ShowSource
         DateOnly? on,
         RegistryDb db,
         Divisions divisions,
-        ISourceRules rules, Conditions conditions, ListLaw lists, CancellationToken stop
+        ISourceRules rules,
+        Conditions conditions,
+        ListLaw lists,
+        CancellationToken stop
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))

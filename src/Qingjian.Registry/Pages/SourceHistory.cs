@@ -46,7 +46,10 @@ internal static class SourceHistory
             lines.AddRange(await room.Of(id, until, MostOfARoom, stop));
         if (db.Caller.EnterpriseId is null)
         {
-            List<string> types = [.. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
+            List<string> types =
+            [
+                .. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key),
+            ];
             foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, stop))
             {
                 var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：');

@@ -96,6 +96,29 @@ internal sealed class OfficerQuestions(RegistryDb db, IDivisions divisions, IOpt
             ).Select(Card),
         ];
 
+    public async Task<IReadOnlyList<OrganisationCard>> Agencies(CancellationToken stop) =>
+        (
+            await db
+                .Organisations.IgnoreQueryFilters()
+                .AsNoTracking()
+                .Where(o => !o.Closed && (o.Kind == OrganisationKind.Bureau || o.Kind == OrganisationKind.Branch))
+                .OrderBy(o => o.Division)
+                .ToListAsync(stop)
+        ).ConvertAll(Card);
+
+    public async Task<IReadOnlyList<PersonCard>> Colleagues(string division, CancellationToken stop)
+    {
+        var (city, today) = (division[..4], BeijingTime.DayOf(db.Now));
+        var found = await (
+            from person in db.People.IgnoreQueryFilters().AsNoTracking()
+            join unit in db.Organisations on person.OrganisationId equals unit.Id
+            where unit.Division.StartsWith(city) && (person.LeftOn == null || person.LeftOn >= today)
+            orderby unit.Division, unit.Name, person.Name
+            select new { person, unit }
+        ).ToListAsync(stop);
+        return found.ConvertAll(each => new PersonCard(each.person.Id, each.person.Name, Card(each.unit), each.person.JobTitle));
+    }
+
     public async Task<OrganisationCard?> OrganisationFor(string division, OrganisationKind kind, CancellationToken stop)
     {
         var all = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(o => o.Kind == kind && !o.Closed).ToListAsync(stop);

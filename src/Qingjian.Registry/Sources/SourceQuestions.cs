@@ -134,5 +134,8 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions) : ISo
             e.Latitude,
             e.State,
             e.Tags
-        );
+        )
+        {
+            Kind = e.Kind,
+        };
 }

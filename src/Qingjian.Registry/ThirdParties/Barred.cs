@@ -24,6 +24,9 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
     public async Task<IReadOnlyList<string>> Offered(CancellationToken stop) =>
         await db.ThirdParties.Where(p => p.State == ThirdPartyState.Registered).OrderBy(p => p.Name).Select(p => p.Name).ToListAsync(stop);
 
+    public async Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken stop) =>
+        await db.ThirdParties.AsNoTracking().Where(p => p.State == ThirdPartyState.Registered).ToDictionaryAsync(p => p.Id, p => p.Name, stop);
+
     public async Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken stop)
     {
         var bodies = await db.ThirdParties.AsNoTracking().ToListAsync(stop);

@@ -23,9 +23,10 @@ public sealed class FolderTests
             "Mending",
             "Campaigns",
             "Emergencies",
-            "Duties",
             "Measures",
             "Plans",
+            "Duties",
+            "Assistance",
             "Help",
         ],
     };

@@ -7,6 +7,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -153,6 +154,40 @@ public abstract class SignInTests(HostFixture host)
         var id = tokens.EnumerateArray().First(t => t.GetProperty("name").GetString() == "脚本").GetProperty("id").GetString();
         (await officer.DeleteAsync($"/api/tokens/{id}")).StatusCode.ShouldBe(HttpStatusCode.NoContent);
         (await script.GetAsync("/api/tokens")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
+    }
+
+    [Fact]
+    public async Task A_deputy_holds_the_post_from_his_first_day_to_his_last()
+    {
+        var name = await Account(Role.EnforcementOfficer);
+        using var security = await host.As(Role.SecurityAdministrator);
+        var id = (await security.GetFromJsonAsync<JsonElement>($"/api/accounts?q={name}")).Each("items", "id").Single();
+        var today = BeijingTime.DayOf(host.Clock.GetUtcNow());
+        (await Code(await Give(today.AddDays(2), today.AddDays(1)))).ShouldBe("422 post-days");
+        (await Give(today.AddDays(1), today.AddDays(1))).StatusCode.ShouldBe(HttpStatusCode.OK);
+        (await security.GetStringAsync($"/api/accounts/export?q={name}&format=csv")).ShouldContain("代理至");
+        foreach (var posts in new[] { 1, 2, 1 })
+        {
+            using var browser = host.Anonymous();
+            var opened = await browser.PostAsJsonAsync("/api/session", new { name, password = "Right-Pass-2026" });
+            (await opened.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("posts").GetArrayLength().ShouldBe(posts);
+            host.Clock.Advance(TimeSpan.FromDays(1));
+        }
+
+        Task<HttpResponseMessage> Give(DateOnly since, DateOnly until) =>
+            security.PostAsJsonAsync(
+                $"/api/accounts/{id}/posts",
+                new
+                {
+                    title = "支队负责人",
+                    role = "enforcementLead",
+                    organisation = "演示市生态环境局",
+                    division = "611000",
+                    divisionName = "商洛市",
+                    since,
+                    until,
+                }
+            );
     }
 
     [Fact]

@@ -56,12 +56,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law) : ActOnCase<S
                 "otherBasis",
                 $"所选依据{CaseText.Basis(file.Law!)}没有规定{string.Join("、", beyond)}。确有其他条款规定的，请写明法律名称和条款，例如“某法第10条第1款”；没有的，请取消勾选。"
             );
-        var proposed = new Penalty(
-            request.Warning,
-            request.WithFine ? file.Assessment!.Confirmed : null,
-            request.Other,
-            beyond.Count > 0 ? basis : null
-        );
+        var proposed = new Penalty(request.Warning, request.WithFine ? file.Assessment!.Confirmed : null, request.Other, beyond.Count > 0 ? basis : null);
         var evidence = await work.Evidence();
         var paper = await work.Issue("DOC16", _ => InvestigationReport.Blocks(file, evidence, request.Course, request.Conclusion, proposed, work.Today));
         file.Report = new Report(

@@ -1,3 +1,4 @@
+using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
@@ -63,6 +64,14 @@ internal sealed class Clue : ILiving<ClueState>
     public decimal? FactValue { get; init; }
     public decimal? FactLimit { get; init; }
     public List<string> FileIds { get; init; } = [];
+
+    /// <summary>By the rule of the day it was registered; its task begins with it.</summary>
+    public TaskPriority Priority { get; init; }
+    public int Points { get; init; }
+    public IReadOnlyList<Weight> Weights { get; init; } = [];
+
+    /// <summary>Two bodies each hold it to be the other's.</summary>
+    public Dispute? Dispute { get; set; }
 
     // 处理意见, 答复
     public string? Opinion { get; set; }
@@ -141,6 +150,8 @@ internal sealed class Clue : ILiving<ClueState>
     // Once a case is proposed, the next step is that of the case; but the filing clock goes on urging until the decision.
     private IEnumerable<Turn> Turns()
     {
+        if (Dispute is { Outcome: null } dispute && ClueLife.Disputable.Contains(State))
+            yield return new Turn("指定管辖", dispute.At) { Of = Duty.TriageClues, In = dispute.ArbiterDivision };
         if (State is ClueState.Transferred && TransferOutcome is null)
             yield return new Turn(TransferReceivedOn is null ? "登记签收" : "登记办理结果", ReviewedAt ?? RegisteredAt)
             {

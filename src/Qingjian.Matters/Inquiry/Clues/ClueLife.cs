@@ -50,6 +50,9 @@ internal static class ClueLife
     /// <summary>States in which the filing clock runs and further clues on the outlet join the thread.</summary>
     public static readonly ClueState[] Open = [Registered, Verified, Inspecting, Confirmed, Unfounded];
 
+    /// <summary>States in which it can be asked whose it is.</summary>
+    public static readonly ClueState[] Disputable = [Registered, Verified, Transferred];
+
     /// <summary>Its acts. What was obtained before filing may serve as evidence (办法30 art 27), so a verified clue may be filed without a task.</summary>
     public static readonly Life<Clue, ClueState> Table = new Life<Clue, ClueState>("clue", "线索")
         .House<VerifyClue, VerifyClue.Request>("verify", "核实并发起任务", From(Registered, Verified).To(Inspecting), Duty.TriageClues)
@@ -58,6 +61,9 @@ internal static class ClueLife
         .Act<TransferClue, TransferClue.Request>("transfer", "移送", Duty.TriageClues, From(Registered, Verified, Confirmed).To(Transferred))
         .Act<ReceiptOfClue, ReceiptOfClue.Request>("receipt", "登记签收", Duty.TriageClues, From(Transferred))
         .Act<OutcomeOfClue, OutcomeOfClue.Request>("outcome", "登记办理结果", Duty.TriageClues, From(Transferred))
+        .Act<DisputeClue, DisputeClue.Request>("dispute", "报请指定管辖", Duty.TriageClues, From(Disputable))
+        .Act<DesignateClue, DesignateClue.Request>("designate", "指定管辖", Duty.TriageClues, From(Disputable).Or(Registered, Transferred))
+        .House<JoinClue, JoinClue.Into>("join", "一并核实", From(Registered, Verified).To(Inspecting))
         .Act<ReplyToClue, ReplyToClue.Request>("reply", "记录答复", Duty.TriageClues, From(Unfounded, Dismissed, Transferred, Filed, NotFiled))
         .Act<ExtendFiling, Reasoned>("extend-filing", "延长立案期限", Duty.ApproveFiling, From(Open))
         .House<DropTask, DropTask.Dropped>("drop-task", "撤销任务", From(Inspecting).To(Verified))

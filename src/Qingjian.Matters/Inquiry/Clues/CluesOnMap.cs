@@ -26,7 +26,11 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
                 c.EnterpriseId,
                 c.State,
                 c.SourceCode,
-                c.FilingFrom, c.Longitude, c.Latitude, c.Division, })
+                c.FilingFrom,
+                c.Longitude,
+                c.Latitude,
+                c.Division,
+            })
             .ToListAsync(stop);
         return
         [
@@ -36,7 +40,11 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
                 law.Sources(c.FilingFrom).Words(c.SourceCode, null),
                 c.State.InChinese(),
                 c.State.ToneOf(),
-                $"/clues/{c.Id}") { At = c is { Longitude: { } east, Latitude: { } north } ? (east, north, c.Division) : null }),
+                $"/clues/{c.Id}"
+            )
+            {
+                At = c is { Longitude: { } east, Latitude: { } north } ? (east, north, c.Division) : null,
+            }),
         ];
     }
 }

@@ -7,7 +7,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Puts a clue on the register: number, thread, filing clock, time line; one transaction.</summary>
-internal sealed class EnterClue(MattersDb db, IOfficers officers, InquiryLaw law, FilingClock clock, Desk<Clue> desk)
+internal sealed class EnterClue(MattersDb db, IOfficers officers, ISources sources, InquiryLaw law, FilingClock clock, Desk<Clue> desk)
 {
     public async Task<Clue> Enter(NewClue what, CancellationToken stop)
     {
@@ -29,6 +29,9 @@ internal sealed class EnterClue(MattersDb db, IOfficers officers, InquiryLaw law
         var id = NewId.Make();
         var thread = await ThreadOf(what.OutletId, stop) ?? id;
 
+        var rule = law.Priorities(BeijingTime.DayOf(now));
+        var weights = await Weigh(what, rule, stop);
+        var points = weights.Sum(each => each.Points);
         var series = bureau?.Division ?? what.Division;
         var year = BeijingTime.DayOf(now).Year;
         var ordinal = await db.NextNumber("clue", series, year, stop);
@@ -55,7 +58,9 @@ internal sealed class EnterClue(MattersDb db, IOfficers officers, InquiryLaw law
             OutletName = what.OutletName,
             Target = what.Target,
             Division = what.Division,
-            Place = what.Place,Longitude = what.Longitude, Latitude = what.Latitude,
+            Place = what.Place,
+            Longitude = what.Longitude,
+            Latitude = what.Latitude,
             Element = what.Element,
             Content = what.Content,
             FactorCode = what.FactorCode,
@@ -64,10 +69,25 @@ internal sealed class EnterClue(MattersDb db, IOfficers officers, InquiryLaw law
             FactValue = what.FactValue,
             FactLimit = what.FactLimit,
             FileIds = [.. what.FileIds],
+            Priority = rule.Of(points),
+            Points = points,
+            Weights = weights,
             FilingFrom = foundOn,
             FilingWarn = filing.Warn,
             FilingDue = filing.Due,
         };
+    }
+
+    private async Task<IReadOnlyList<Weight>> Weigh(NewClue what, PriorityRule rule, CancellationToken stop)
+    {
+        var (words, since) = (law.Sources(BeijingTime.DayOf(db.Now)), db.Now.AddDays(-rule.RepeatDays));
+        if (what.EnterpriseId is not { } firm)
+            return rule.Weigh(what, words, false, 0);
+        var earlier = await db.Clues.CountAsync(
+            c => c.EnterpriseId == firm && c.RegisteredAt >= since && c.State != ClueState.Dismissed && c.State != ClueState.Unfounded,
+            stop
+        );
+        return rule.Weigh(what, words, (await sources.KeyUnits(stop)).Contains(firm), earlier);
     }
 
     // Clues on one outlet that are open together belong to one matter.

@@ -17,6 +17,7 @@ internal static class ExportClues
     {
         ["number"] = new("线索编号", r => r.Number, 26),
         ["state"] = new("状态", r => r.State.InChinese(), 10),
+        ["priority"] = new("优先级", r => r.Priority.InChinese(), 8),
         ["target"] = new("被反映对象", r => r.Target, 30),
         ["source"] = new("来源", r => r.Source, 24),
         ["elementName"] = new("要素", r => r.ElementName, 10),

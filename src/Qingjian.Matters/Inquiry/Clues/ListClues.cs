@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Vocabulary;
@@ -54,7 +55,8 @@ internal static class ListClues
         string? OrderNumber,
         string? TaskId,
         string? CaseId,
-        string? PatrolId
+        string? PatrolId,
+        TaskPriority Priority
     );
 
     private static readonly Orders<Clue> Orders = new("-registeredAt")
@@ -64,6 +66,7 @@ internal static class ListClues
         ["filingDue"] = c => c.FilingDue,
         ["number"] = c => c.Number,
         ["target"] = c => c.Target,
+        ["priority"] = c => c.Points,
     };
 
     private static readonly Tabs<Clue, ClueState> Tabs = new(c => c.State);
@@ -95,7 +98,8 @@ internal static class ListClues
         c.OrderNumber,
         c.TaskId,
         c.CaseId,
-        c.PatrolId
+        c.PatrolId,
+        c.Priority
     );
 
     public static void Map(RouteGroupBuilder clues)

@@ -87,7 +87,11 @@ internal static class ReadClue
         IReadOnlyList<string> Acts,
         IReadOnlyList<PaperLink> Papers,
         IReadOnlyList<NextAct> Next,
-        PatrolRound? Patrol
+        PatrolRound? Patrol,
+        TaskPriority Priority,
+        IReadOnlyList<Weight> Weights,
+        IReadOnlyList<Sibling> Doubles,
+        Dispute? Dispute
     );
 
     public static void Map(RouteGroupBuilder clues)
@@ -116,7 +120,13 @@ internal static class ReadClue
             .OrderBy(c => c.RegisteredAt)
             .Select(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId))
             .ToListAsync(stop);
-        var tasks = await db.Tasks.AsNoTracking().Where(t => t.ThreadId == clue.ThreadId).OrderBy(t => t.InitiatedAt).ToListAsync(stop);
+        var doubles = clue.State is ClueState.Registered or ClueState.Verified ? await db.DoublesOf(clue, stop) : [];
+        var theirs = doubles.Select(c => c.TaskId).OfType<string>().ToList();
+        var tasks = await db
+            .Tasks.AsNoTracking()
+            .Where(t => t.ThreadId == clue.ThreadId || theirs.Contains(t.Id))
+            .OrderBy(t => t.InitiatedAt)
+            .ToListAsync(stop);
         var records = await db
             .Inspections.AsNoTracking()
             .Where(r => r.ThreadId == clue.ThreadId)
@@ -194,7 +204,11 @@ internal static class ReadClue
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act == "extendFiling" ? "extend" : each.Act)],
                 await db.Papers(id, stop),
                 next,
-                clue.PatrolId is { } round ? await patrols.Find(round, stop) : null
+                clue.PatrolId is { } round ? await patrols.Find(round, stop) : null,
+                clue.Priority,
+                clue.Weights,
+                doubles.ConvertAll(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId)),
+                clue.Dispute
             )
         );
     }

@@ -26,7 +26,9 @@ internal static class RegisterClue
         string Element,
         string Content,
         IReadOnlyList<string>? FileIds,
-        string? PatrolId = null, double? Longitude = null, double? Latitude = null
+        string? PatrolId = null,
+        double? Longitude = null,
+        double? Latitude = null
     );
 
     internal sealed record Answer(string Id, string Number);
@@ -122,8 +124,9 @@ internal static class RegisterClue
             Target = enterprise?.Name ?? request.Target!.Trim(),
             Division = division,
             Place = string.IsNullOrWhiteSpace(request.Place) ? Raised.Place(enterprise, outlet) : request.Place.Trim(),
-            Longitude = request.Longitude, Latitude = request.Latitude,
-Element = request.Element,
+            Longitude = request.Longitude,
+            Latitude = request.Latitude,
+            Element = request.Element,
             Content = request.Content!.Trim(),
             FileIds = request.FileIds ?? [],
         };

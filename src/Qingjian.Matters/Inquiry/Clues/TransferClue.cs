@@ -33,15 +33,21 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law) : ActO
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
-        thing.Review(ask.Reason, work);
         thing.Tell(ask.Reply, work);
-        (thing.TransferredTo, thing.FilingDone) = (ask.To.Trim(), work.Today);
+        await HandOver(thing, ask.To, ask.Reason, work);
+        return null;
+    }
+
+    /// <summary>Ends the clue here and starts the clocks of whoever gets it.</summary>
+    internal async Task HandOver(Clue thing, string to, string reason, Work work)
+    {
+        thing.Review(reason, work);
+        (thing.TransferredTo, thing.FilingDone) = (to.Trim(), work.Today);
         var limits = law.Steps(work.Today).Body;
         thing.TransferReceiptBy = limits.TransferReceiptDays is { } first ? work.Today.AddDays(first) : null;
         thing.TransferOutcomeBy = limits.TransferOutcomeDays is { } whole ? work.Today.AddDays(whole) : null;
         var handling = $"移送{thing.TransferredTo}：{thing.Opinion}";
         work.Say($"线索移送{thing.TransferredTo}").Ends(thing, handling);
         await register.Make(thing, handling, work);
-        return null;
     }
 }

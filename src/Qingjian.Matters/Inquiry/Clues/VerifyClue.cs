@@ -16,8 +16,9 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Opinion">处理意见.</param>
-    /// <param name="JoinTaskId">Open task of the same thread to join; null makes a new one.</param>
-    internal sealed record Request(long Version, string Opinion, string? JoinTaskId) : IAsk;
+    /// <param name="JoinTaskId">Open task of the same thread, or of a double, to join; null makes a new one.</param>
+    /// <param name="Along">Ids of doubles that nobody has verified yet; they go into the same task.</param>
+    internal sealed record Request(long Version, string Opinion, string? JoinTaskId, IReadOnlyList<string>? Along = null) : IAsk;
 
     internal sealed record Answer(string TaskId, string TaskNumber);
 
@@ -38,14 +39,22 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
         var joins = !string.IsNullOrEmpty(ask.JoinTaskId);
         var task = joins ? await db.Tasks.FirstOrDefaultAsync(each => each.Id == ask.JoinTaskId, work.Stop) : await maker.From(thing, work.Stop);
-        if (task is null)
-            return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一排放口的任务。");
+        var doubles = await db.DoublesOf(thing, work.Stop);
+        if (task is null || (task.ThreadId != thing.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))
+            return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");
         if (!joins)
             work.Begins(task, "initiate", $"发起任务，来自线索 {thing.Number}");
         else if (await work.Along<FieldTask, JoinTask, JoinTask.Further>(task, new(thing)) is { } why)
             return why;
 
-        thing.TaskId = task.Id;
+        foreach (var id in ask.Along?.Distinct() ?? [])
+        {
+            if (doubles.Find(each => each.Id == id) is not { } other)
+                return Refusal.OfField("clue-not-double", "along", "所选的线索已经由别人办理，请刷新后重新选择。");
+            if (await work.Along<Clue, JoinClue, JoinClue.Into>(other, new(task, thing.Number, ask.Opinion)) is { } apart)
+                return apart;
+        }
+        (thing.TaskId, thing.ThreadId) = (task.Id, task.ThreadId);
         thing.Review(ask.Opinion, work);
         work.Because(ask.Opinion).Say($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
         await register.Make(thing, $"{thing.Opinion}\n派出检查（任务{task.Number}）。", work);

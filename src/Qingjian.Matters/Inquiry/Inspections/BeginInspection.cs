@@ -16,7 +16,8 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>到达现场: begins the record with everything the house already knows.</summary>
-internal sealed class BeginInspection(MattersDb db, IOfficers officers, ISources sources, Rulebook book) : ActOn<FieldTask, BeginInspection.Request>
+internal sealed class BeginInspection(MattersDb db, IOfficers officers, ISources sources, Rulebook book, InquiryLaw law)
+    : ActOn<FieldTask, BeginInspection.Request>
 {
     /// <param name="Version">Version of the task the page was shown.</param>
     /// <param name="Longitude">Where the device says it is, degrees; null when it cannot say.</param>
@@ -50,7 +51,11 @@ internal sealed class BeginInspection(MattersDb db, IOfficers officers, ISources
         if (!(await Fit(thing, work)).Try(out var crew, out var unfit))
             return unfit;
         var enterprise = thing.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Stop) : null;
-        var checklist = enterprise is null ? null : book.ChecklistFor(enterprise.Industry, work.Today);
+        var checklist = CombinedChecklist.Of(
+            enterprise is null ? null : book.ChecklistFor(enterprise.Industry, work.Today),
+            law.Matters(work.Today),
+            thing.Matters
+        );
         var bureau = await officers.OrganisationFor(thing.Division, OrganisationKind.Bureau, work.Stop);
         var (series, year) = (bureau?.Division ?? thing.Division, work.Today.Year);
         var hearsay = await db.Set<Clue>().AnyAsync(clue => clue.TaskId == thing.Id && clue.SourceCode == "public_complaint", work.Stop);
@@ -70,7 +75,7 @@ internal sealed class BeginInspection(MattersDb db, IOfficers officers, ISources
             StartedAt = work.Now,
             CreatedAt = work.Now,
             Checklist = checklist?.Form,
-            ChecklistSha256 = checklist?.Rule.Digest,
+            ChecklistSha256 = checklist?.Sha256,
             Content = Known(thing, enterprise, ask, hearsay),
         };
         (thing.ArrivedAt, thing.InspectionId) = (work.Now, record.Id);

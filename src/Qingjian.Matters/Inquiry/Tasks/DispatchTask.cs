@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
@@ -9,7 +10,8 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>派发 to two officers whose certificates hold on the day of the visit (处罚法 art 42, 办法30 art 10). Sending them approves the visit.</summary>
 [Issues("DOC02")]
-internal sealed class DispatchTask(MattersDb db, IOfficers officers, IListings listings, VisitBudget budget) : ActOn<FieldTask, DispatchTask.Request>
+internal sealed class DispatchTask(MattersDb db, IOfficers officers, ISources sources, IListings listings, InquiryLaw law, VisitBudget budget)
+    : ActOn<FieldTask, DispatchTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Lead">主办人.</param>
@@ -32,7 +34,7 @@ internal sealed class DispatchTask(MattersDb db, IOfficers officers, IListings l
     public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
         !thing.FollowsUp && thing.EnterpriseId is { } source && await listings.ExemptsFromVisit(source, work.Stop) is { } list
             ? Refusal.Of("visit-exempt", $"{thing.Target}在{list}内，没有线索的不安排现场检查，请改为非现场检查。")
-            : null;
+            : thing.StepFault(work.Caller);
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
@@ -53,6 +55,8 @@ internal sealed class DispatchTask(MattersDb db, IOfficers officers, IListings l
         var day = visitOn ?? work.Today;
         if (day < work.Today)
             return Refusal.OfField("visit-past", "visitOn", "检查日期不能早于今天。");
+        if (await Follow(thing, work) is { } gone)
+            return gone;
         if (await budget.Refuse(thing, day, work.Stop) is { } full)
             return full;
         if (!(await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Stop)).Try(out var crew, out var why))
@@ -63,6 +67,27 @@ internal sealed class DispatchTask(MattersDb db, IOfficers officers, IListings l
         work.Because(instruction).Say($"派发任务：{string.Join("、", crew.Select(member => member.Name))}");
         thing.Instruction = work.Act.Reason ?? thing.Instruction;
         return await Approve(thing, work);
+    }
+
+    // A clue is looked into where the act was done; a planned visit goes where the enterprise is now.
+    private async Task<Refusal?> Follow(FieldTask task, Work work)
+    {
+        if (task.FollowsUp || task.EnterpriseId is not { } id)
+            return null;
+        if (await sources.Enterprise(id, work.Stop) is not { } source)
+            return Refusal.Of("source-moved", $"{task.Target}已经迁出您的辖区。请排除这项任务，或者请上级机关派发。");
+        if (source.Division != task.Division)
+            (task.Division, task.Place) = (source.Division, Raised.Place(source, null));
+        return null;
+    }
+
+    private static Field[] Others(FieldTask task, string label, Joining joining, string? typed)
+    {
+        var all = string.Join(
+            "，",
+            task.Companions.Where(each => each.Joining == joining).Select(each => $"{each.Unit} {each.Name}").Append(typed).OfType<string>()
+        );
+        return all.Length > 0 ? [new(label, all)] : [];
     }
 
     // 行政检查审批表 (DOC02).
@@ -89,8 +114,11 @@ internal sealed class DispatchTask(MattersDb db, IOfficers officers, IListings l
                 new("检查事项", $"{task.Title}\n{task.Facts}{(string.IsNullOrWhiteSpace(task.Instruction) ? "" : $"\n要求：{task.Instruction}")}"),
                 new("检查时间", PaperWords.Of(task.VisitOn!.Value)),
                 new("检查人员及证号", string.Join("\n", task.Crew.Select(o => $"{o.Name}（执法证号：{o.Certificate}）{o.Unit}"))),
-                .. task.Partners is { } partners ? [new Field("协同单位和人员", partners)] : Array.Empty<Field>(),
-                .. task.Samplers is { } samplers ? [new Field("采样人员", samplers)] : Array.Empty<Field>(),
+                .. task.Matters.Count > 0
+                    ? [new Field("事项目录", string.Join("、", law.Matters(work.Today).Body.Of(task.Matters).Select(each => each.Name)))]
+                    : Array.Empty<Field>(),
+                .. Others(task, "协同单位和人员", Joining.Partner, task.Partners),
+                .. Others(task, "采样人员", Joining.Sampler, task.Samplers),
                 // What the house has looked up, and nobody's words: the officers speak when they accept the task.
                 new("资格核对", "两名检查人员的执法证件在检查当日有效，均未申报与检查对象有利害关系。"),
                 new("审批意见", "同意实施检查。", $"审批人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}"),

@@ -1,11 +1,13 @@
+using Qingjian.Judgement;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>任务 (三监联动): from the unit that saw something to the officers who look, and back.</summary>
-internal sealed class FieldTask : ILiving<TaskState>
+internal sealed class FieldTask : ILiving<TaskState>, IShared
 {
     public required string Id { get; init; }
     public required string Number { get; init; }
@@ -39,8 +41,11 @@ internal sealed class FieldTask : ILiving<TaskState>
     public string? OutletId { get; init; }
     public string? OutletName { get; init; }
     public required string Target { get; init; }
-    public required string Division { get; init; }
-    public required string Place { get; init; }
+    public required string Division { get; set; }
+    public required string Place { get; set; }
+
+    /// <summary>Codes of the matters of the catalogue that are looked at; their questions join the checklist.</summary>
+    public IReadOnlyList<string> Matters { get; set; } = [];
 
     public required string InitiatedBy { get; init; }
     public required string InitiatedByName { get; init; }
@@ -70,6 +75,10 @@ internal sealed class FieldTask : ILiving<TaskState>
     /// <summary>People of other units who come along (协同单位), and those who take samples.</summary>
     public string? Partners { get; set; }
     public string? Samplers { get; set; }
+
+    /// <summary>Those with an account who come along, take samples or are kept informed; they see the task from any county.</summary>
+    public IReadOnlyList<Companion> Companions { get; set; } = [];
+    public string Guests { get; set; } = "";
 
     /// <summary>What the officers show at the door, when the enterprise first scanned it, and how it found the visit.</summary>
     public string? VisitCode { get; set; }
@@ -111,6 +120,13 @@ internal sealed class FieldTask : ILiving<TaskState>
     public DateTimeOffset StepSince { get; set; }
     public DateTimeOffset? StepDue { get; set; }
 
+    /// <summary>The only roles that take the present step, and what has to be filled in first; as the bureau's rule said when the step began.</summary>
+    public IReadOnlyList<Role> StepRoles { get; set; } = [];
+    public FormDefinition? StepForm { get; set; }
+
+    /// <summary>The forms of steps that were filled in.</summary>
+    public IReadOnlyList<FilledForm> Forms { get; set; } = [];
+
     /// <summary>Limit of the whole task as triage set it.</summary>
     public DateTimeOffset? DueAt { get; set; }
 
@@ -140,8 +156,26 @@ internal sealed class FieldTask : ILiving<TaskState>
             TaskState.Remote => step with { Of = Duty.Inspect },
             TaskState.Feedback or TaskState.Verified => step with { Of = Duty.TriageClues, Except = crew },
             _ => step with { Of = Duty.HandleTasks, People = crew },
+        } with
+        {
+            Roles = StepRoles,
         };
         yield return mine;
+        foreach (var turn in Companions.SelectMany(each => each.Turns(this, step)))
+            yield return turn;
+        // What stays undone climbs: to the head of enforcement when its time is over, to the leader at the next mark.
+        if (Escalated >= 100)
+            yield return step with
+            {
+                Box = InboxBox.Urged,
+                Of = Duty.DispatchTasks,
+            };
+        if (Escalated > 100)
+            yield return step with
+            {
+                Box = InboxBox.Urged,
+                Of = Duty.ApproveFiling,
+            };
         if (WaitsForExtra && State is TaskState.Triaged or TaskState.Returned)
             yield return step with
             {

@@ -4,7 +4,7 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>并入: a further clue on the outlet is looked into with the task that is out already.</summary>
+/// <summary>并入: a further clue on the same matter is looked into with the task that is out already.</summary>
 internal sealed class JoinTask : ActOn<FieldTask, JoinTask.Further>
 {
     /// <param name="Clue">The clue.</param>
@@ -16,7 +16,7 @@ internal sealed class JoinTask : ActOn<FieldTask, JoinTask.Further>
     public override Task<Refusal?> Do(FieldTask thing, Further ask, Work work)
     {
         if (thing.ThreadId != ask.Clue.ThreadId)
-            return Task.FromResult<Refusal?>(Refusal.OfField("other-thread", "joinTaskId", "只能并入同一排放口的任务。"));
+            thing.Facts += $"\n{ask.Clue.Number}：{ask.Clue.Content}";
         work.Say($"任务并入线索 {ask.Clue.Number}");
         return Task.FromResult<Refusal?>(null);
     }

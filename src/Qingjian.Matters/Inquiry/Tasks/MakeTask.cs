@@ -19,6 +19,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             Number = number,
             ThreadId = clue.ThreadId,
             ClueId = clue.Id,
+            Priority = clue.Priority,
             Title = $"{clue.Target}：{law.Sources(clue.FilingFrom).Element(clue.Element)}线索现场核查",
             Facts = clue.Content,
             Element = clue.Element,
@@ -54,6 +55,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             State = TaskState.Triaged,
             DrawId = drawn?.DrawId,
             DrawnCrew = drawn?.Crew ?? [],
+            Matters = drawn is null ? [] : law.Matters(BeijingTime.DayOf(db.Now)).Body.At(source),
             DueAt = drawn is null ? null : BeijingTime.EndOf(drawn.By),
             Title = $"{source.Name}：{(drawn is null ? "日常检查" : "双随机抽查")}",
             Facts = matter,
@@ -67,6 +69,34 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
             Alert = await alerts.Holds(source.Division, source.Id, element, stop),
+            TriagedBy = db.Caller.PersonId,
+        };
+    }
+
+    /// <summary>For what a draw chose and no file of the area stands for: a service body, or a source that has moved away.</summary>
+    public async Task<FieldTask> Unfiled(string name, string division, string matter, Drawn drawn, CancellationToken stop)
+    {
+        var (number, unit) = await Begun(division, stop);
+        var id = NewId.Make();
+        return new FieldTask
+        {
+            Id = id,
+            Number = number,
+            ThreadId = id,
+            State = TaskState.Triaged,
+            DrawId = drawn.DrawId,
+            DrawnCrew = drawn.Crew,
+            DueAt = BeijingTime.EndOf(drawn.By),
+            Title = $"{name}：双随机抽查",
+            Facts = matter,
+            Element = "other",
+            Target = name,
+            Division = division,
+            Place = "经营场所",
+            InitiatedBy = db.Caller.PersonId,
+            InitiatedByName = db.Caller.Name,
+            InitiatedUnit = unit,
+            InitiatedAt = db.Now,
             TriagedBy = db.Caller.PersonId,
         };
     }

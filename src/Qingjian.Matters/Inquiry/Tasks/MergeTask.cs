@@ -22,6 +22,7 @@ internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Reque
             return why;
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Stop))
             clue.TaskId = thing.Id;
+        thing.Matters = [.. thing.Matters.Union(other.Matters)];
         thing.Facts = $"{thing.Facts}\n{other.Number}：{other.Facts}";
         work.Say($"并入{other.Number}，一次检查");
         return null;

@@ -16,7 +16,8 @@ internal static class PlanCheck
     /// <param name="EnterpriseId">Source.</param>
     /// <param name="Element">Element of the environment, as <c>/api/clues/sources</c> lists them.</param>
     /// <param name="Matter">What is to be looked at.</param>
-    internal sealed record Request(string EnterpriseId, string Element, string Matter);
+    /// <param name="Matters">Codes of the catalogue of matters; with some, the words may stay empty.</param>
+    internal sealed record Request(string EnterpriseId, string Element, string Matter, IReadOnlyList<string>? Matters = null);
 
     internal sealed record Planned(string Id, string Number);
 
@@ -39,11 +40,16 @@ internal static class PlanCheck
             return Refusal.OfField("check-closed", "enterpriseId", $"{source.Name}已关闭，不安排日常检查；有线索的请登记线索。").ToProblem();
         if (law.Sources(BeijingTime.DayOf(db.Now)).Elements.All(element => element.Code != request.Element))
             return Refusal.OfField("check-element", "element", "请选择环境要素。").ToProblem();
-        if (Typed.Text(request.Matter) is not { Length: > 0 and <= 1000 } matter)
+        var chosen = law.Matters(BeijingTime.DayOf(db.Now)).Body.Of(request.Matters ?? []).ToList();
+        if (chosen.Count < (request.Matters?.Distinct().Count() ?? 0))
+            return Refusal.OfField("check-matters", "matters", "事项目录里没有所选的事项，请刷新后重新选择。").ToProblem();
+        var matter = Typed.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
+        if (matter.Length is 0 or > 1000)
             return Refusal.OfField("check-matter", "matter", "请写明检查事项，不超过1000字。").ToProblem();
         if (await listings.ExemptsFromVisit(source.Id, stop) is { } list)
             return Refusal.Of("visit-exempt", $"{source.Name}在{list}内，没有线索的不安排现场检查，请改为非现场检查。").ToProblem();
         var task = await maker.At(source, request.Element, matter, stop);
+        task.Matters = chosen.ConvertAll(each => each.Code);
         await desk.Keep(task, desk.Begin(task, "plan", "发起日常检查", stop));
         return TypedResults.Ok(new Planned(task.Id, task.Number));
     }

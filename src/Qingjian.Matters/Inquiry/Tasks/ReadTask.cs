@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
@@ -79,7 +80,11 @@ internal static class ReadTask
         VisitRating? Rating,
         string? RatingRemark,
         bool HasDoorCode,
-        IReadOnlyList<OtherTask> SameSite
+        IReadOnlyList<OtherTask> SameSite,
+        IReadOnlyList<string> Matters,
+        IReadOnlyList<Companion> Companions,
+        FormDefinition? StepForm,
+        IReadOnlyList<FilledForm> Forms
     );
 
     /// <summary>A task at the same enterprise that could be done on the same visit.</summary>
@@ -182,7 +187,11 @@ internal static class ReadTask
                 t.VisitCode is not null && t.NotOfCrew(db.Caller) is null,
                 t.State is TaskState.Triaged or TaskState.Returned
                     ? await merge.Others(t).OrderBy(each => each.InitiatedAt).Select(each => new OtherTask(each.Id, each.Number, each.Title)).ToListAsync(stop)
-                    : []
+                    : [],
+                [.. law.Matters(BeijingTime.DayOf(t.InitiatedAt)).Body.Of(t.Matters).Select(each => each.Name)],
+                t.Companions,
+                t.StepForm,
+                t.Forms
             )
         );
     }

@@ -4,7 +4,8 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>改派: other officers go, before anybody was on site. It is a dispatch like the first, with a reason and an approval of its own.</summary>
+/// <summary>改派: other officers go, or the same on another day, before anybody was on site. It is a dispatch like the first, with a reason and an
+/// approval of its own.</summary>
 [Issues("DOC02")]
 internal sealed class ReassignTask(DispatchTask dispatch) : ActOn<FieldTask, ReassignTask.Request>
 {
@@ -17,8 +18,8 @@ internal sealed class ReassignTask(DispatchTask dispatch) : ActOn<FieldTask, Rea
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (thing.LeadPersonId == ask.Lead && thing.SecondPersonId == ask.Second)
-            return Refusal.OfField("same-officers", "second", "承办人没有变化，请选择要换上的人员。");
+        if (thing.LeadPersonId == ask.Lead && thing.SecondPersonId == ask.Second && (ask.VisitOn ?? thing.VisitOn) == thing.VisitOn)
+            return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
         var before = string.Join("、", thing.Crew.Select(member => member.Name));
         if (await dispatch.Send(thing, ask.Lead, ask.Second, ask.VisitOn, null, work) is { } why)
             return why;

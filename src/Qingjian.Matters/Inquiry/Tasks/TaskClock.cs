@@ -14,6 +14,10 @@ internal sealed class TaskClock(InquiryLaw law)
             0,
             limits.WaitsFor(task.State) ?? (TaskLife.Ended.Contains(task.State) ? null : task.State.InChinese())
         );
+        // The visit itself has its checklist, and its two officers are chosen by name.
+        var step = task.State is TaskState.Accepted or TaskState.OnSite or TaskState.Remote or TaskState.Rework ? null : limits.Of(task.State);
+        task.StepRoles = step?.Roles ?? [];
+        task.StepForm = step?.Form is [_, ..] questions ? new(step.State, $"{step.WaitsFor}表", "", [], [.. questions.Select(each => each.Under(""))]) : null;
         var due = limits.Due(task.State, task.Priority, task.Alert, now);
         // A draw gives a quarter's visits at once: each is sent out when its turn comes.
         if (task is { DrawId: not null, State: TaskState.Triaged, DueAt: { } quarter })

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Access;
+
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>How long each step of a task may take, as <c>law/task-steps</c> says.</summary>
@@ -38,10 +40,13 @@ internal sealed record TaskSteps(
     /// <summary>What the state waits for, e.g. 接受; null for an ended task.</summary>
     public string? WaitsFor(TaskState state) => Of(state)?.WaitsFor;
 
-    private TaskStepLimit? Of(TaskState state) => Steps.FirstOrDefault(s => string.Equals(s.State, state.ToString(), StringComparison.OrdinalIgnoreCase));
+    /// <summary>The step that a state waits for; null for an ended task.</summary>
+    public TaskStepLimit? Of(TaskState state) => Steps.FirstOrDefault(s => string.Equals(s.State, state.ToString(), StringComparison.OrdinalIgnoreCase));
 }
 
 /// <param name="State">The state, e.g. dispatched.</param>
 /// <param name="WaitsFor">What it waits for, in Chinese.</param>
 /// <param name="Hours">Hours of a task of normal priority.</param>
-internal sealed record TaskStepLimit(string State, string WaitsFor, decimal Hours);
+/// <param name="Roles">Of the roles that hold the duty, those that take the step; null for all.</param>
+/// <param name="Form">What is filled in before it is taken; null for nothing.</param>
+internal sealed record TaskStepLimit(string State, string WaitsFor, decimal Hours, IReadOnlyList<Role>? Roles = null, IReadOnlyList<LawQuestion>? Form = null);

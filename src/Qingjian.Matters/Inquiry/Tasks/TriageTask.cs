@@ -13,6 +13,8 @@ internal sealed class TriageTask : ActOn<FieldTask, TriageTask.Request>
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IAsk;
 
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.StepFault(work.Caller));
+
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
         if (ask.DueOn < work.Today)

@@ -43,8 +43,12 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
     public static IQueryable<FieldTask> In(IQueryable<FieldTask> tasks, int year)
     {
         var (first, last) = (new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
-        return tasks.AsNoTracking().Where(task => Sent.Contains(task.State) && task.VisitOn >= first && task.VisitOn <= last);
+        return Out(tasks).Where(task => task.VisitOn >= first && task.VisitOn <= last);
     }
+
+    /// <summary>The tasks for which officers are sent, or were.</summary>
+    public static IQueryable<FieldTask> Out(IQueryable<FieldTask> tasks) =>
+        tasks.AsNoTracking().Where(task => Sent.Contains(task.State) && task.VisitOn != null);
 
     /// <summary>Why officers cannot be sent on a Beijing day; null when they can. A visit that counts in that year already may change its officers.</summary>
     public async Task<Refusal?> Refuse(FieldTask task, DateOnly day, CancellationToken stop)

@@ -3,7 +3,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Papers;
 
 /// <summary>A paper as issued: content frozen, number fixed, digest in the evidence log. Never changed; a correction is a new paper.</summary>
-public sealed class Paper : IScoped, IVersioned
+public sealed class Paper : IShared, IVersioned
 {
     public required string Id { get; init; }
 
@@ -40,6 +40,9 @@ public sealed class Paper : IScoped, IVersioned
 
     /// <summary>The paper this one corrects, changes or revokes.</summary>
     public string? CorrectsId { get; init; }
+
+    /// <summary>The guests of its thing when it was issued.</summary>
+    public string Guests { get; init; } = "";
     public string? CancelledReason { get; set; }
 }
 

@@ -19,6 +19,9 @@ internal sealed record PaperDraft(string Code, string Division, Func<PaperHead, 
 
     /// <summary>Paper it corrects.</summary>
     public string? CorrectsId { get; init; }
+
+    /// <summary>Who outside the area reads it too.</summary>
+    public string Guests { get; init; } = "";
 }
 
 /// <summary>What a paper has before its words are written.</summary>
@@ -91,6 +94,7 @@ internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, P
             IssuedBy = db.Caller.PersonId,
             IssuedByName = db.Caller.Name,
             CorrectsId = draft.CorrectsId,
+            Guests = draft.Guests,
         };
         db.Add(paper);
         db.Add(new PaperFile { PaperId = id, Docx = docx });

@@ -140,6 +140,7 @@ public class WorkedExamplesTests
             or "credit-scoring"
             or "risk-scoring"
             or "disclosure-items"
+            or "clue-priority"
             or "checklist":
                 break; // run by the tests of the rooms that read them
             default:
@@ -167,6 +168,7 @@ public class WorkedExamplesTests
                 or "credit-scoring"
                 or "risk-scoring"
                 or "disclosure-items"
+                or "enforcement-matters"
                 or "checklist"
                 or "documents"
         )

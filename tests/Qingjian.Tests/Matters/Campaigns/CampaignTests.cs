@@ -1,6 +1,8 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Matters.Campaigns;
+using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Shouldly;
@@ -15,9 +17,10 @@ namespace Qingjian.Tests.Matters.Campaigns;
     typeof(AddPoints),
     typeof(RecordPoint),
     typeof(InspectPoint),
-    typeof(EndPoint),
+    typeof(Qingjian.Matters.Campaigns.EndPoint),
     typeof(IssueBulletin),
-    typeof(EndCampaign)
+    typeof(EndCampaign),
+    typeof(DiscoverSource)
 )]
 public abstract class CampaignTests(HostFixture host)
 {
@@ -118,6 +121,59 @@ public abstract class CampaignTests(HostFixture host)
             .GetProperty("done")
             .GetInt32()
             .ShouldBe(3);
+    }
+
+    [Fact]
+    public async Task A_county_surveys_its_stretch_for_the_city_and_what_it_finds_gets_a_file()
+    {
+        host.Clock.SetBeijing(2026, 11, 2, 10);
+        using var city = await host.As(Role.EnforcementLead, "611000");
+        using var county = await host.As(Role.EnforcementLead, "611022");
+        using var other = await host.As(Role.EnforcementLead, "611026");
+        var id = (
+            await city.PostAsJsonAsync(
+                    "/api/campaigns",
+                    new
+                    {
+                        kind = "survey",
+                        title = "丹江排口排查",
+                        scheme = "沿河步行",
+                        from = "2026-11-01",
+                        until = "2026-11-30",
+                    }
+                )
+                .Done()
+        ).Id();
+        var at = $"/api/campaigns/{id}";
+        await Add(city, at, "丹凤段,110.33,33.69\n商州段,109.94,33.87").Done();
+        await city.Take(at, "start").Done();
+
+        (await other.GetAsync(at)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+        (await county.Box("todo")).ShouldContain(id);
+        (await county.Take(at, "end", new { summary = "我们查完了" }).Code()).ShouldBe("guest-watches");
+        var point =
+            $"/api/campaign-points/{(await county.GetAsync($"/api/campaign-points?campaignId={id}").Done()).Each("items", "id").ShouldHaveSingleItem()}";
+        var found = new
+        {
+            kind = "outfall",
+            name = "龙驹寨桥下排污口",
+            longitude = 110.331,
+            latitude = 33.691,
+            fileIds = new[] { await MattersScene.Upload(county, "排口.png", 5) },
+            owner = "某砂场",
+        };
+        (await county.Take(point, "discover", found with { longitude = 109.94, latitude = 33.87 }).Code()).ShouldBe("survey-place");
+        await county.Take(point, "discover", found).Done();
+        (await county.Take(point, "discover", found).Code()).ShouldBe("survey-known");
+        await county.Take(point, "record", new { result = "clean" }).Done();
+        await host.TellFacts();
+
+        var source = (await county.GetAsync("/api/sources?q=龙驹寨").Done()).GetProperty("items")[0];
+        (source.Text("kind"), source.Text("division")).ShouldBe(("river-outfall", "611022"));
+        (await county.GetStringAsync($"/api/sources/{source.Id()}/history")).ShouldContain("某砂场");
+        var discovered = (await city.GetAsync($"/api/campaign-points?campaignId={id}&state=discovered").Done()).Each("items", "id").Single();
+        (await city.GetByteArrayAsync($"/api/campaign-points/{discovered}/photos/{found.fileIds[0]}")).ShouldNotBeEmpty();
+        (await city.GetAsync($"/api/campaign-points?campaignId={id}&state=waiting").Done()).Each("items", "name").ShouldBe(["商州段"]);
     }
 
     private static async Task<long> Version(HttpClient who, string at) => (await who.GetAsync(at).Done()).GetProperty("version").GetInt64();

@@ -1,4 +1,6 @@
 using System.Net.Http.Json;
+using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Duties;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
@@ -8,7 +10,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Duties;
 
-[Drives(typeof(BeginDuties), typeof(ReportProgress), typeof(Postpone))]
+[Drives(typeof(BeginDuties), typeof(ReportProgress), typeof(Postpone), typeof(AddMilestone), typeof(ReachMilestone), typeof(MeasureDuty), typeof(RecountDuty))]
 public abstract class DutyTests(HostFixture host)
 {
     [Fact]
@@ -93,6 +95,73 @@ public abstract class DutyTests(HostFixture host)
         (await lead.GetAsync(at).Done()).GetProperty("thing").Text("state").ShouldBe("done");
         await leader.PostAsJsonAsync($"{at}/reopen", new { version = 5, reason = "少两台" }).Done();
         await leader.PostAsJsonAsync($"{at}/drop", new { version = 6, reason = "并入明年" }).Done();
+    }
+
+    [Fact]
+    public async Task A_milestone_is_the_next_last_day_and_a_measured_task_follows_the_rows()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        using var lead = await host.As(Role.EnforcementLead, "611021");
+        await lead.PostAsJsonAsync(
+                "/api/duties",
+                new
+                {
+                    template = "own",
+                    dueOn = "2026-12-31",
+                    name = "整改",
+                    lines = "督察问题清零\t分局",
+                }
+            )
+            .Done();
+        var id = (await lead.GetAsync("/api/duties").Done()).Each("items", "id").Single();
+        var at = $"/api/duties/{id}";
+        (await lead.Take(at, "milestone", new { name = "过半", dueOn = "2027-01-01" }).Code()).ShouldBe("milestone-day");
+        await lead.Take(at, "milestone", new { name = "过半", dueOn = "2026-11-20" }).Done();
+        host.Clock.SetBeijing(2026, 11, 21, 10);
+        (await lead.Box("urged")).ShouldBe([id]);
+        await lead.Take(at, "reach").Done();
+        (await lead.Box("urged")).ShouldBeEmpty();
+
+        await lead.Take(at, "measure", new { measure = "problems" }).Done();
+        (await Now()).GetProperty("progress").ValueKind.ShouldBe(JsonValueKind.Null, "nothing to count is not nought");
+        using var officer = await host.As(Role.EnforcementOfficer, "611021");
+        var problem =
+            $"/api/problems/{(await lead.PostAsJsonAsync("/api/problems", new { source = "superior", matter = "渣堆", target = "河滩", division = "611021" }).Done()).Id()}";
+        (await Now()).Text("progress").ShouldBe("2026年问题销号率：0/1");
+        await lead.Take(
+                problem,
+                "assign",
+                new
+                {
+                    owner = "镇政府",
+                    demand = "清运",
+                    mendBy = "2026-12-01",
+                }
+            )
+            .Done();
+        await officer.Take(problem, "report", new { mending = "已清运", afterIds = new[] { await MattersScene.Upload(officer, "后.png", 2) } }).Done();
+        await lead.Take(problem, "close", new { opinion = "到现场看过" }).Done();
+        ((await Now()).GetProperty("percent").GetInt32(), (await Now()).Text("state")).ShouldBe((100, "running"));
+        host.Clock.SetBeijing(2026, 12, 31, 10);
+        (await Now()).Text("state").ShouldBe("reported");
+        (await lead.GetStringAsync("/api/problems/standing/export?format=csv")).ShouldContain("镇政府,1,1,0,0,0");
+        foreach (var (measure, progress) in new[] { ("draws", "0/4"), ("drill", "0/1"), ("plan", "0/1"), ("complaints", "0/1") })
+        {
+            if (measure == "draws")
+                await lead.Take(at, "reopen", new { reason = "换个口径" }).Done();
+            await lead.Take(at, "measure", new { measure }).Done();
+            (await Now()).Text("progress").ShouldEndWith(progress, customMessage: "what has no rows leaves the last count");
+        }
+
+        async Task<JsonElement> Now()
+        {
+            await host.InScope(async services =>
+            {
+                await services.GetRequiredService<WatchDuties>().Run(default);
+                return true;
+            });
+            return (await lead.GetAsync(at).Done()).GetProperty("thing");
+        }
     }
 }
 

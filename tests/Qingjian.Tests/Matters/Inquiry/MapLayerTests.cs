@@ -43,12 +43,39 @@ public abstract class MapLayerTests(HostFixture host)
         using var worker = await host.As(Role.GridWorker, "611022");
         using var lead = await host.As(Role.EnforcementLead, "611022");
         using var stranger = host.Anonymous();
-        var seen = new { sourceCode = "routine_inspection", foundAt = host.Clock.GetUtcNow(), enterpriseId = "", outletId = "", target = "河滩", division = "611022", place = "桥下", element = "solid", content = "堆放渣土", fileIds = Array.Empty<string>(), longitude = 110.33, latitude = 33.69 };
+        var seen = new
+        {
+            sourceCode = "routine_inspection",
+            sourceSubcode = "grid",
+            foundAt = host.Clock.GetUtcNow(),
+            enterpriseId = "",
+            outletId = "",
+            target = "河滩",
+            division = "611022",
+            place = "桥下",
+            element = "solid",
+            content = "堆放渣土",
+            fileIds = Array.Empty<string>(),
+            longitude = 110.33,
+            latitude = 33.69,
+        };
         await MattersScene.Post(worker, "/api/clues", seen);
         (await Marks(worker)).ShouldHaveSingleItem().GetProperty("longitude").GetDouble().ShouldBe(110.33);
         (await worker.PostAsJsonAsync("/api/clues", seen with { latitude = 110.33 })).StatusCode.ShouldBe(HttpStatusCode.UnprocessableEntity);
 
-        await MattersScene.Post(stranger, "/api/public/complaints", new { kind = "smell", lasting = "now", place = "桥头", text = "刺鼻", longitude = 110.33, latitude = 33.69 });
+        await MattersScene.Post(
+            stranger,
+            "/api/public/complaints",
+            new
+            {
+                kind = "smell",
+                lasting = "now",
+                place = "桥头",
+                text = "刺鼻",
+                longitude = 110.33,
+                latitude = 33.69,
+            }
+        );
         (await lead.GetFromJsonAsync<JsonElement>("/api/sources/map/layers/complaints")).GetProperty("marks").GetArrayLength().ShouldBe(1);
         (await lead.GetFromJsonAsync<JsonElement>("/api/sources/map/layers/complaints?division=611002")).GetProperty("marks").GetArrayLength().ShouldBe(0);
         (await worker.GetAsync("/api/sources/map/layers/complaints")).StatusCode.ShouldBe(HttpStatusCode.NotFound);

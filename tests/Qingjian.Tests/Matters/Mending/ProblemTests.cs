@@ -165,6 +165,33 @@ public abstract class ProblemTests(HostFixture host)
         await lead.PostAsJsonAsync($"/api/problems/{id}/withdraw", new { version = 1, reason = "重复登记" }).Done();
     }
 
+    [Fact]
+    public async Task An_enterprise_downloads_the_paper_addressed_to_it_and_no_other_enterprise_does()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        var (scene, neighbour) = (await MattersScene.Set(host), await MattersScene.Set(host));
+        using var lead = await host.As(Role.EnforcementLead, "611002");
+        using var firm = await host.As(Role.Enterprise, "611002", scene.EnterpriseId);
+        using var other = await host.As(Role.Enterprise, "611002", neighbour.EnterpriseId);
+        var at =
+            $"/api/problems/{(await lead.PostAsJsonAsync("/api/problems", new { source = "superior", matter = "料场未封闭", enterpriseId = scene.EnterpriseId }).Done()).Id()}";
+        await lead.Take(
+                at,
+                "assign",
+                new
+                {
+                    owner = "水泥厂",
+                    demand = "封闭料场",
+                    mendBy = "2026-12-01",
+                }
+            )
+            .Done();
+
+        var paper = (await firm.GetAsync($"{at}/papers").Done()).EnumerateArray().ShouldHaveSingleItem().Id();
+        (await firm.GetAsync($"{at}/papers/{paper}")).Content.Headers.ContentType!.MediaType!.ShouldContain("wordprocessingml");
+        (await other.GetAsync($"{at}/papers/{paper}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+    }
+
     private async Task Inspect(MattersScene scene, HttpClient lead, HttpClient wang, string task, bool found, bool triaged = false)
     {
         if (triaged)

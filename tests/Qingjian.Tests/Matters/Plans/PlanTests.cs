@@ -46,6 +46,7 @@ public sealed class PlanTests(SqliteHost host) : IClassFixture<SqliteHost>
                         enterpriseId = scene.EnterpriseId,
                         element = "air",
                         matter = "计划内检查",
+                        matters = new[] { "carbon" },
                     }
                 )
                 .Done()
@@ -62,5 +63,20 @@ public sealed class PlanTests(SqliteHost host) : IClassFixture<SqliteHost>
         );
         var done = (await lead.GetAsync($"/api/year-plans/{id}/progress").Done()).EnumerateArray().Single(line => line.Text("division") == "611002");
         done.GetProperty("done").EnumerateArray().Select(count => count.GetInt32()).ShouldBe([0, 0, 0, 1]);
+        (await lead.GetAsync($"/api/year-plans/{id}").Done()).GetProperty("thing").Each("matters", "code").ShouldBe(["permit", "project", "air", "carbon"]);
+        (await lead.GetAsync($"/api/year-plans/{id}/matters").Done())
+            .EnumerateArray()
+            .Select(line => line.GetProperty("done")[3].GetInt32())
+            .ShouldBe([0, 0, 0, 1]);
+    }
+
+    [Theory]
+    [InlineData(100, 50, "10 15 15 10")]
+    [InlineData(7, 100, "2 2 2 1")]
+    [InlineData(1, 10, "1 0 0 0")]
+    public void The_quarters_of_a_matter_add_up_to_its_share(int sources, int percent, string quarters)
+    {
+        var planned = PlannedMatter.Of(new("", "", "", "", [], [], percent, []), sources, [20, 30, 30, 20]);
+        string.Join(' ', planned.Quarters).ShouldBe(quarters);
     }
 }

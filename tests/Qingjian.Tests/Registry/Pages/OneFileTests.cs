@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using Qingjian.Host;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
@@ -12,13 +11,13 @@ namespace Qingjian.Tests.Registry.Pages;
 public abstract class OneFileTests(HostFixture host)
 {
     [Fact]
-    public async Task A_changed_name_and_county_stand_alike_on_file_list_map_and_export()
+    public async Task A_changed_name_and_place_stand_alike_on_file_list_map_and_export()
     {
         host.Clock.SetBeijing(2026, 9, 1, 10);
         using var engineer = await host.Engineer();
         var id = await engineer.NewEnterprise("一处水泥厂");
         var code = (await engineer.GetAsync($"/api/sources/{id}").Done()).Text("creditCode");
-        await engineer.PutAsJsonAsync($"/api/sources/{id}", RegistryHosts.Enterprise("一处新材料厂", code, version: 1)).Done();
+        await engineer.PutAsJsonAsync($"/api/sources/{id}", RegistryHosts.Enterprise("一处新材料厂", code, lon: 109.94, lat: 33.87, version: 1)).Done();
 
         var file = await engineer.GetAsync($"/api/sources/{id}").Done();
         var row = (await engineer.GetAsync("/api/sources?q=一处").Done()).GetProperty("items").EnumerateArray().Single();
@@ -41,11 +40,50 @@ public abstract class OneFileTests(HostFixture host)
         using var lead = await scene.Lead();
         using var worker = await host.As(Role.GridWorker, "611002");
         var firm = scene.EnterpriseId;
-        var listing = await MattersScene.Post(engineer, "/api/listings", new { enterpriseId = firm, list = "positive", reason = "两年没有违法记录" });
+        var listing = await MattersScene.Post(
+            engineer,
+            "/api/listings",
+            new
+            {
+                enterpriseId = firm,
+                list = "positive",
+                category = "",
+                reason = "两年没有违法记录",
+            }
+        );
         await MattersScene.Post(lead, $"/api/listings/{listing.Id()}/admit", new { version = 1, reason = "符合条件" });
-        await MattersScene.Post(lead, "/api/problems", new { source = "superior", matter = "料场未封闭", enterpriseId = firm });
-        var complaint = await MattersScene.Post(lead, "/api/complaints", new { channel = "hotline", kind = "smell", division = "611002", place = "我家楼下", text = "刺鼻" });
-        await MattersScene.Post(lead, $"/api/complaints/{complaint.Id()}/accept", new { version = 1, matter = "夜间有异味", enterpriseId = firm });
+        await MattersScene.Post(
+            lead,
+            "/api/problems",
+            new
+            {
+                source = "superior",
+                matter = "料场未封闭",
+                enterpriseId = firm,
+            }
+        );
+        var complaint = await MattersScene.Post(
+            lead,
+            "/api/complaints",
+            new
+            {
+                channel = "hotline",
+                kind = "smell",
+                division = "611002",
+                place = "我家楼下",
+                text = "刺鼻",
+            }
+        );
+        await MattersScene.Post(
+            lead,
+            $"/api/complaints/{complaint.Id()}/accept",
+            new
+            {
+                version = 1,
+                matter = "夜间有异味",
+                enterpriseId = firm,
+            }
+        );
 
         (await lead.GetAsync($"/api/sources/{firm}").Done()).GetProperty("lists")[0].GetProperty("exemptsFromVisit").GetBoolean().ShouldBeTrue();
         var pages = await Pages(lead);
@@ -54,7 +92,13 @@ public abstract class OneFileTests(HostFixture host)
         (await lead.GetStringAsync($"/api/sources/{firm}/history")).ShouldNotContain("我家楼下");
 
         async Task<List<string>> Pages(HttpClient who) =>
-            [.. (await who.GetAsync($"/api/sources/{firm}/history").Done()).EnumerateArray().Select(line => line.GetProperty("path").GetString()?.Split('/')[1]).OfType<string>().Distinct()];
+            [
+                .. (await who.GetAsync($"/api/sources/{firm}/history").Done())
+                    .EnumerateArray()
+                    .Select(line => line.GetProperty("path").GetString()?.Split('/')[1])
+                    .OfType<string>()
+                    .Distinct(),
+            ];
     }
 }
 

@@ -45,7 +45,9 @@ public sealed class ClueLifeTests
             if (ClueLife.Open.Contains(state))
                 ClueLife.Table.Open(In(state)).ShouldContain("extend-filing", state.ToString());
             else
-                ClueLife.Table.Open(In(state)).ShouldBe(state == Transferred ? ["receipt", "outcome", "reply"] : ["reply"], state.ToString());
+                ClueLife
+                    .Table.Open(In(state))
+                    .ShouldBe(state == Transferred ? ["receipt", "outcome", "dispute", "designate", "reply"] : ["reply"], state.ToString());
     }
 
     [Fact]

@@ -157,7 +157,7 @@ public abstract class ClueTests(HostFixture host)
         (await StepOf(lead, clue)).ShouldBeNull();
         await MattersScene.Post(lead, $"/api/tasks/{task}/dismiss", new { version = await MattersScene.TaskVersion(lead, task), reason = "企业已停产" });
         (await StepOf(lead, clue)).ShouldBe("重新初核");
-        (await NextOf(lead, clue)).ShouldBe(["verify", "dismiss", "transfer"]);
+        (await NextOf(lead, clue)).ShouldBe(["verify", "dismiss", "transfer", "dispute"]);
     }
 
     [Fact]

@@ -2,22 +2,29 @@
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
+import { whereAmI } from '@/features/matters/tasks/task'
 import { useSession } from '@/frame/session'
 import AskForm from '@/ui/AskForm.vue'
 import { act, confirmAct } from '@/ui/say'
 import { plainText } from '@/ui/words'
 
 /** What can be done at a point of a campaign, or where its result stands. */
-const props = defineProps<{ point: RowOf<'/api/campaign-points'>, running: boolean }>()
+const props = defineProps<{ point: RowOf<'/api/campaign-points'>, running: boolean, survey: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const asking = ref(false)
+const finding = ref(false)
+const place = ref({})
 const version = ref(0)
 const at = () => `/api/campaign-points/${props.point.id}` as const
 
 async function record() {
   version.value = (await get(at())).version
   asking.value = true
+}
+async function discover() {
+  const [file, { longitude, latitude }] = await Promise.all([get(at()), whereAmI()])
+  ;[version.value, place.value, finding.value] = [file.version, { longitude, latitude }, true]
 }
 async function inspect() {
   if (!await confirmAct(`为“${plainText(props.point.name)}”派发现场检查，占用它本年度的检查次数。`, '派发检查')) return
@@ -39,11 +46,16 @@ async function remove() {
       <el-button v-if="session.may('checkOrders')" size="small" @click="record">{{ point.state === 'clean' ? '更正结果' : '登记结果' }}</el-button>
       <el-button v-if="point.enterpriseId && point.state !== 'clean' && session.may('dispatchTasks')" size="small" @click="inspect">派发检查</el-button>
     </template>
+    <el-button v-if="survey && running && ['waiting', 'missed', 'clean', 'found'].includes(point.state) && session.may('checkOrders')" size="small"
+      @click="discover">登记新发现</el-button>
+    <a v-for="(file, number) in point.fileIds" :key="file" :href="`${at()}/photos/${file}`" target="_blank" rel="noopener">照片{{ number + 1 }}</a>
     <el-button v-if="point.state === 'waiting' && session.may('dispatchTasks')" size="small" text @click="remove">移除</el-button>
     <RouterLink v-if="point.problemId" :to="`/problems/${point.problemId}`">看问题</RouterLink>
     <RouterLink v-else-if="point.taskId" :to="`/tasks/${point.taskId}`">看任务</RouterLink>
     <AskForm v-model:open="asking" :path="`${at()}/record`" :title="`登记结果：${plainText(point.name)}`" verb="登记" next="有问题的自动列入问题清单。" :along="{ version }"
       @done="emit('done')" />
+    <AskForm v-model:open="finding" :path="`${at()}/discover`" :title="`新发现：${plainText(point.name)}`" verb="登记" next="同时建立它的污染源档案。" :given="place"
+      :along="{ version }" @done="emit('done')" />
   </div>
 </template>
 

@@ -6,6 +6,7 @@ import ActDialog from '@/ui/ActDialog.vue'
 import AskForm from '@/ui/AskForm.vue'
 import { sayDone } from '@/ui/say'
 import FormField from '@/ui/FormField.vue'
+import { plainText } from '@/ui/words'
 import type { ClueFileView } from './clue'
 
 /** The dialogs of the acts on a clue. */
@@ -14,11 +15,14 @@ const emit = defineEmits<{ done: [] }>()
 const act = defineModel<string>({ required: true })
 const router = useRouter()
 
-const opinion = ref({ opinion: '', joinTaskId: '' })
+const opinion = ref({ opinion: '', joinTaskId: '', along: [] as string[] })
 const why = ref({ reason: '' })
 const joinable = computed(() => props.clue.tasks.filter(task => task.joinable))
+const unverified = computed(() => props.clue.doubles.filter(one => one.state !== 'inspecting'))
 watch(act, () => {
-  opinion.value = { opinion: '', joinTaskId: joinable.value[0]?.id ?? '' }
+  // The same outlet is the same matter; of other doubles whoever verifies decides.
+  const same = joinable.value.find(task => props.clue.thread.some(one => one.taskId === task.id))
+  opinion.value = { opinion: '', joinTaskId: same?.id ?? '', along: [] }
   why.value = { reason: '' }
 })
 const open = (key: string) => computed({ get: () => act.value === key, set: on => { if (!on) act.value = '' } })
@@ -26,6 +30,7 @@ const verifying = open('verify')
 const described = {
   dismiss: { word: '排除', next: '线索结束，理由留在经过里。' }, transfer: { word: '移送', next: '线索转给其他机关，本单位不再办理。' }, reply: { word: '记录答复' },
   receipt: { word: '登记签收' }, outcome: { word: '登记办理结果' },
+  dispute: { word: '报请指定管辖', next: '等待指定期间，立案期限照常计算。' }, designate: { word: '指定管辖', next: '线索交给被指定的单位。' },
 }
 const describedOpen = computed({ get: () => act.value in described, set: on => { if (!on) act.value = '' } })
 const form = computed<{ word: string, next?: string } | undefined>(() => described[act.value as keyof typeof described])
@@ -36,7 +41,7 @@ const version = () => props.clue.version
 const extend = () => call('POST', `${at()}/extend-filing`, { reason: why.value.reason, version: version() })
 
 async function verify() {
-  const made = await call('POST', `${at()}/verify`, { opinion: opinion.value.opinion, joinTaskId: opinion.value.joinTaskId || null, version: version() })
+  const made = await call('POST', `${at()}/verify`, { ...opinion.value, joinTaskId: opinion.value.joinTaskId || null, version: version() })
   sayDone(`已${opinion.value.joinTaskId ? '并入' : '发起'}任务 ${made.taskNumber}`)
   await router.push(`/tasks/${made.taskId}`)
 }
@@ -47,10 +52,15 @@ async function verify() {
     <FormField v-slot="{ id }" field="opinion" label="处理意见" required>
       <el-input :id="id" v-model="opinion.opinion" type="textarea" :rows="3" placeholder="例如：情况具体，建议现场核查" />
     </FormField>
-    <FormField v-if="joinable.length" v-slot="{ id }" field="joinTaskId" label="并入任务" hint="同一排放口已有任务在办，可以并入一起检查。">
+    <FormField v-if="joinable.length" v-slot="{ id }" field="joinTaskId" label="并入任务" hint="同一对象已有任务在办，可以并入一起检查。">
       <el-select :id="id" v-model="opinion.joinTaskId" clearable placeholder="不并入，发起新任务">
         <el-option v-for="task in joinable" :key="task.id" :value="task.id" :label="`${task.number} ${task.title}`" />
       </el-select>
+    </FormField>
+    <FormField v-if="unverified.length" field="along" label="一并核实" hint="是同一件事的，并入同一项任务，只去一次。">
+      <el-checkbox-group v-model="opinion.along" class="doubles" aria-label="一并核实">
+        <el-checkbox v-for="one in unverified" :key="one.id" :value="one.id">{{ one.number }} {{ plainText(one.content).slice(0, 60) }}</el-checkbox>
+      </el-checkbox-group>
     </FormField>
   </ActDialog>
   <AskForm v-model:open="describedOpen" :path="`${at()}/${act}`" :title="`${form?.word} ${clue.number}`" :verb="form?.word ?? ''" :next="form?.next"
@@ -59,3 +69,7 @@ async function verify() {
     <FormField v-slot="{ id }" field="reason" label="理由" required><el-input :id="id" v-model="why.reason" type="textarea" :rows="3" /></FormField>
   </ActDialog>
 </template>
+
+<style scoped>
+.doubles :deep(.el-checkbox) { display: flex; height: auto; margin: 0 0 var(--gap-2); white-space: normal; }
+</style>

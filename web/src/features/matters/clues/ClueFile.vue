@@ -2,9 +2,11 @@
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
-import { taskStates } from '@/features/matters/tasks/task'
+import { priorities, taskStates } from '@/features/matters/tasks/task'
 import { recordStates } from '@/features/matters/inspections/record'
 import { usePage } from '@/frame/usePage'
+import { useSession } from '@/frame/session'
+import AskForm from '@/ui/AskForm.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FilePage from '@/ui/FilePage.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -14,7 +16,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, sizeText } from '@/ui/words'
+import { plainText, sizeText, today } from '@/ui/words'
 import ClueActs from './ClueActs.vue'
 import { clueStates } from './clue'
 
@@ -27,6 +29,8 @@ useLive('clues', () => void load.reload())
 useLive('tasks', () => void load.reload())
 
 const acting = ref('')
+const session = useSession()
+const assisting = ref(false)
 const acts = computed(() => buttons(load.data.value?.next, { verify: { primary: true }, openCase: { primary: true } }))
 
 function press(key: string) {
@@ -46,9 +50,22 @@ function press(key: string) {
           { key: 'review', title: '初核与答复' },
           { key: 'tasks', title: '任务', count: data.tasks.length },
           { key: 'records', title: '检查笔录', count: data.inspections.length },
-          { key: 'thread', title: '同一排放口的线索', count: data.thread.length }
+          { key: 'thread', title: '同一件事的线索', count: data.thread.length }
         ]">
+        <template #acts>
+          <el-button v-if="session.may('handleTasks') && (!data.filingDone || data.state === 'filed')" @click="assisting = true">请求协查</el-button>
+        </template>
         <template #section-facts>
+          <div v-if="data.doubles.length" class="note">
+            可能是同一件事，核实时可以一并办理：
+            <p v-for="one in data.doubles" :key="one.id">
+              <RouterLink :to="`/clues/${one.id}`">{{ one.number }}</RouterLink> {{ clueStates[one.state].word }}：{{ plainText(one.content).slice(0, 80) }}
+            </p>
+          </div>
+          <p v-if="data.dispute" class="note">
+            与{{ plainText(data.dispute.with) }}对管辖有争议，{{ plainText(data.dispute.arbiter) }}{{
+              data.dispute.outcome ? `指定由${plainText(data.dispute.outcome)}管辖` : '尚未指定' }}。
+          </p>
           <el-descriptions :column="columns" border size="small">
             <el-descriptions-item label="线索来源">{{ data.source }}</el-descriptions-item>
             <el-descriptions-item label="发现时间"><DateTimeText :value="data.foundAt" /></el-descriptions-item>
@@ -59,6 +76,9 @@ function press(key: string) {
             <el-descriptions-item label="排放口">{{ data.outletName ?? '未指明' }}</el-descriptions-item>
             <el-descriptions-item label="地点" :span="columns">{{ plainText(data.place) }}</el-descriptions-item>
             <el-descriptions-item label="事项" :span="columns"><span class="text">{{ plainText(data.content) }}</span></el-descriptions-item>
+            <el-descriptions-item label="优先级" :span="columns">
+              <StateTag v-bind="priorities[data.priority]" /> {{ data.weights.map(one => `${one.why}，${one.points} 分`).join('；') || '没有加分的情形' }}
+            </el-descriptions-item>
             <el-descriptions-item label="环境要素">{{ data.element }}</el-descriptions-item>
             <el-descriptions-item label="督办单">
               <RouterLink v-if="data.orderId" :to="`/orders/${data.orderId}`">{{ data.orderNumber }}</RouterLink>
@@ -111,7 +131,7 @@ function press(key: string) {
           </ul>
         </template>
         <template #section-thread>
-          <p v-if="!data.thread.length" class="hint">这个排放口没有其他在办线索。</p>
+          <p v-if="!data.thread.length" class="hint">没有与它一并办理的线索。</p>
           <ul class="rows">
             <li v-for="one in data.thread" :key="one.id">
               <RouterLink :to="`/clues/${one.id}`">{{ one.number }}</RouterLink> <StateTag v-bind="clueStates[one.state]" /> <span>
@@ -121,6 +141,8 @@ function press(key: string) {
           </ul>
         </template>
       </FilePage>
+      <AskForm v-model:open="assisting" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据连同取证经过交回后，由您核对接收。"
+        :given="{ dueOn: today(15) }" :along="{ clueId: id }" @done="made => router.push(`/assist-requests/${(made as { id: string }).id}`)" />
       <ClueActs v-model="acting" :clue="data" @done="load.reload()" />
     </template>
   </LoadState>
@@ -131,4 +153,5 @@ function press(key: string) {
 .files, .rows { list-style: none; margin: var(--gap-2) 0 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-2); }
 .rows li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
 .way { margin-top: var(--gap-3); }
+.note { margin-bottom: var(--gap-3); padding: var(--gap-2) var(--gap-3); background: #fdf6e3; border: 1px solid #ecd9a0; border-radius: var(--radius); }
 </style>

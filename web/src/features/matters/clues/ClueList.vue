@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
+import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
@@ -15,6 +16,7 @@ const sources = useLoad(() => get('/api/clues/sources'))
 const columns: Column<ClueRow>[] = [
   { key: 'target', label: '被反映对象', minWidth: 220, sort: true },
   { key: 'state', label: '状态', kind: 'state', width: 100, words: clueStates },
+  { key: 'priority', label: '优先级', kind: 'state', width: 96, words: words.TaskPriority, sort: true },
   { key: 'content', label: '事项', minWidth: 240 },
   { key: 'filingDue', label: '立案期限', kind: 'due', width: 170, sort: true },
   { key: 'source', label: '来源', minWidth: 190 },
@@ -41,8 +43,11 @@ const columns: Column<ClueRow>[] = [
       </el-select>
       <el-checkbox :model-value="filter.overdue === 'true'" label="只看逾期" @change="on => { filter.overdue = on ? 'true' : '' }" />
     </template>
-    <template #actions><el-button @click="router.push('/clues/ledger')">线索台账</el-button><el-button v-if="session.may('registerClues')" type="primary"
-      @click="router.push('/clues/new')">登记线索</el-button></template>
+    <template #actions>
+      <el-button v-if="session.may('readCases')" @click="router.push('/assist-requests')">协助调查</el-button>
+      <el-button @click="router.push('/clues/ledger')">线索台账</el-button>
+      <el-button v-if="session.may('registerClues')" type="primary" @click="router.push('/clues/new')">登记线索</el-button>
+    </template>
     <template #drawer="{ row, close }"><ClueCard :id="row.id" @leave="close" /></template>
   </ListPage>
 </template>

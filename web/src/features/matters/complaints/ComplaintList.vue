@@ -3,6 +3,7 @@ import { ElMessageBox } from 'element-plus'
 import { get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
 import { words } from '@/api/words'
+import { useSession } from '@/frame/session'
 import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf, type Column } from '@/ui/list/columns'
@@ -22,6 +23,7 @@ const columns: Column<RowOf<'/api/complaints'>>[] = [
   { key: 'dueAt', label: '本环节期限', kind: 'due', sort: true, done: row => row.repliedAt !== null },
   { key: 'satisfaction', label: '评价', kind: 'state', words: words.Satisfaction, none: '未评价' },
 ]
+const session = useSession()
 const rates = useLoad(() => get('/api/complaints/rates', { from: today(-365) }))
 useLive('complaints', () => void rates.reload())
 /** Whoever called or came follows his complaint by the code. */
@@ -38,6 +40,7 @@ const share = (part: number, of: number) => `${Math.round(part / of * 100)}%`
     :empty="{ title: '还没有举报', detail: '群众在公开网站上投诉的、12369和12345转来的，都在这里办理。' }">
     <template #actions="{ reload }">
       <el-button @click="$router.push('/rewards')">举报奖励</el-button>
+      <el-button v-if="session.may('triageClues')" @click="$router.push('/complaints/import?kind=complaints')">导入工单</el-button>
       <AskButton path="/api/complaints" word="登记举报" next="登记后待受理；举报人的姓名和电话单独加密保存。" duty="triageClues"
         @done="answer => { void reload(); tell(answer) }" />
     </template>

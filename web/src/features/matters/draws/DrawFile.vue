@@ -8,8 +8,9 @@ import { useSession } from '@/frame/session'
 import AskButton from '@/ui/AskButton.vue'
 import LifePage from '@/ui/LifePage.vue'
 import { sayDone } from '@/ui/say'
+import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, fullText, plainText, today } from '@/ui/words'
+import { dayText, fullText, plainText, shortText, today } from '@/ui/words'
 
 /** One draw: what is fixed, what was drawn, and how far the visits are. */
 const id = String(useRoute().params.id)
@@ -23,6 +24,7 @@ async function sent(answer: unknown) {
   await ElMessageBox.alert(left.map(one => `${plainText(one.name)}：${plainText(one.reason)}`).join('\n'), `${done}，${left.length} 家没有派发`)
 }
 const inside = useLoad(() => get(`/api/draws/${id}/lists`), session.may('dispatchTasks'))
+for (const topic of ['draws', 'tasks']) useLive(topic, () => { if (session.may('dispatchTasks')) void inside.reload() })
 </script>
 
 <template>
@@ -30,7 +32,8 @@ const inside = useLoad(() => get(`/api/draws/${id}/lists`), session.may('dispatc
     :state="it => words.DrawState[it.state]" :due="it => it.publishBy" :looks="{ enter: { primary: true }, draw: { primary: true } }"
     :facts="it => [['抽取', it.quotas.filter(quota => Number(quota.objects))
       .map(quota => `${quota.name} ${quota.objects} 家抽 ${quota.count} 家`).join('；')], ['检查人员', `${it.inspectors} 名`],
-      ['封存', `${plainText(it.preparedBy)}，${fullText(it.preparedAt)}`], ['公开数', `${plainText(it.valueName)}，${dayText(it.valueOn)}公布`], ['录入的数', it.value],
+      ['封存', `${plainText(it.preparedBy)}，${fullText(it.preparedAt)}`], ['联合部门', it.partners.join('、')],
+      ['公开数', `${plainText(it.valueName)}，${it.valueAt ? shortText(it.valueAt) : dayText(it.valueOn)} 公布`], ['录入的数', it.value],
       ['名单指纹', it.poolDigest], ['密数指纹', it.secretDigest], ['作废理由', it.voidedFor]]">
     <template #default="{ thing }">
       <p><a :href="`/public/draws/${id}`" target="_blank" rel="noopener">公众看到的页面</a></p>
@@ -40,7 +43,8 @@ const inside = useLoad(() => get(`/api/draws/${id}/lists`), session.may('dispatc
         <table v-if="inside.data.value.picks.length" class="picks">
           <thead><tr><th>序号</th><th>抽中的企业</th><th>检查人员</th><th>任务</th><th>结果</th></tr></thead>
           <tbody><tr v-for="pick in inside.data.value.picks" :key="pick.taskId">
-            <td>{{ pick.place }}</td><td><RouterLink :to="`/sources/${pick.enterpriseId}`">{{ plainText(pick.name) }}</RouterLink></td>
+            <td>{{ pick.place }}</td>
+            <td><RouterLink :to="`/${pick.isBody ? 'third-parties' : 'sources'}/${pick.enterpriseId}`">{{ plainText(pick.name) }}</RouterLink></td>
             <td>{{ plainText(pick.inspectors.join('、')) || '没有可派的人，请指定' }}</td>
             <td><RouterLink :to="`/tasks/${pick.taskId}`">{{ words.TaskState[pick.task].word }}</RouterLink></td><td>{{ pick.result }}</td>
           </tr></tbody>

@@ -10,13 +10,15 @@ import { plainText, today } from '@/ui/words'
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
 const proposal = useLoad(() => get('/api/draws/proposal'), false)
-const empty = () => ({ valueName: '', valueOn: today(3), publishBy: today(60), counts: {} as Record<string, number> })
+const empty = () => ({
+  valueName: '', valueOn: today(3), valueTime: '', publishBy: today(60), counts: {} as Record<string, number>, jointObjects: '', jointInspectors: '',
+})
 const model = ref(empty())
 watch(open, async now => {
   if (!now) return
   model.value = empty()
   await proposal.reload()
-  model.value.counts = Object.fromEntries((proposal.data.value?.quotas ?? []).map(quota => [quota.code, Number(quota.least)]))
+  model.value.counts = { joint: 1, ...Object.fromEntries((proposal.data.value?.quotas ?? []).map(quota => [quota.code, Number(quota.least)])) }
 })
 /** Reasons with their names: a long list is not read line by line. */
 const leftOut = computed(() => {
@@ -25,7 +27,9 @@ const leftOut = computed(() => {
   return [...by]
 })
 let made = ''
-async function save() { made = (await call('POST', '/api/draws', model.value)).id }
+async function save() {
+  made = (await call('POST', '/api/draws', { ...model.value, valueTime: model.value.valueTime ? `${model.value.valueTime}:00` : null })).id
+}
 </script>
 
 <template>
@@ -54,9 +58,21 @@ async function save() { made = (await call('POST', '/api/draws', model.value)).i
     <FormField v-slot="{ id }" field="valueOn" label="公布日期" required hint="当天由两人先后录入，随即抽取。">
       <el-date-picker :id="id" v-model="model.valueOn" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
+    <FormField v-slot="{ id }" field="valueTime" label="公布时刻" :required="model.valueOn === today()" hint="北京时间；今天晚些时候公布的必须写明。">
+      <el-input :id="id" v-model="model.valueTime" type="time" class="time" />
+    </FormField>
     <FormField v-slot="{ id }" field="publishBy" label="查完并公开的期限" required hint="到期没有查完并公开，这次抽查作废。">
       <el-date-picker :id="id" v-model="model.publishBy" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
+  <details class="joint"><summary>与其他部门联合抽查</summary>
+      <FormField v-slot="{ id }" field="jointObjects" label="共同监管的企业" hint="每行一家：名称或者信用代码，可从表格复制。它们单列一类抽取。">
+        <el-input :id="id" v-model="model.jointObjects" type="textarea" :rows="3" />
+      </FormField>
+      <FormField v-slot="{ id }" field="jointInspectors" label="其他部门的检查人员" hint="每行一人：部门、姓名。每家企业从每个部门抽两人，同一次进门。">
+        <el-input :id="id" v-model="model.jointInspectors" type="textarea" :rows="3" placeholder="市场监管局 王某" />
+      </FormField>
+      <FormField v-slot="{ id }" field="jointCount" label="联合抽取（家）"><el-input-number :id="id" v-model="model.counts.joint" :min="1" /></FormField>
+    </details>
   </ActDialog>
 </template>
 
@@ -65,4 +81,5 @@ async function save() { made = (await call('POST', '/api/draws', model.value)).i
 .quotas th { text-align: left; font-weight: 400; color: var(--ink-2); }
 .quotas th, .quotas td { padding: 6px 8px 6px 0; border-bottom: 1px solid var(--line); }
 details p { margin: var(--gap-2) 0; }
+.time { width: 140px; } .joint summary { margin-bottom: var(--gap-2); color: var(--accent); cursor: pointer; }
 </style>

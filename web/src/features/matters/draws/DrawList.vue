@@ -1,17 +1,23 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
+import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf, type Column } from '@/ui/list/columns'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
 import DrawForm from './DrawForm.vue'
 
 /** 双随机抽查 by quarter. */
 const session = useSession()
 const router = useRouter()
 const preparing = ref(false)
+const quota = useLoad(() => get('/api/draws/proposal'), session.may('dispatchTasks'))
+const owed = computed(() => quota.data.value?.quotas.filter(one => Number(one.least)).map(one => `${one.name} ${one.least} 家`).join('，'))
+useLive('draws', () => { if (quota.data.value) void quota.reload() })
 type Row = RowOf<'/api/draws'>
 const sum = (row: Row, of: 'objects' | 'count') => row.quotas.reduce((all, quota) => all + Number(quota[of]), 0)
 const columns: Column<Row>[] = [
@@ -35,5 +41,12 @@ const columns: Column<Row>[] = [
         <DrawForm v-model:open="preparing" @done="id => { reload(); router.push(`/draws/${id}`) }" />
       </template>
     </template>
+    <template v-if="quota.data.value" #above>
+      <p class="quota">第{{ quota.data.value.quarter }}季度{{ owed ? `还须抽取：${owed}` : '的抽查比例已经达到' }}。</p>
+    </template>
   </ListPage>
 </template>
+
+<style scoped>
+.quota { padding: var(--gap-3) var(--gap-4); color: var(--ink-2); }
+</style>

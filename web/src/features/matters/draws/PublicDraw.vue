@@ -4,7 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText, shortText } from '@/ui/words'
 import { compare, readDraw, type Compared, type DrawText } from './draw'
 
 /** One draw: was it fair? Drawn again in this browser, with any number the visitor likes to try. */
@@ -52,6 +52,7 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
           <h1>{{ picks.length ? '抽中谁，您自己算一遍' : draw.state === 'voided' ? '这次抽查已作废' : '名单已经封存，还没有公开' }}</h1>
           <p class="hint">
             {{ plainText(draw.agency) }}{{ draw.year }}年第{{ draw.quarter }}季度，{{ total(draw.classes, 'objects') }} 家抽 {{ total(draw.classes, 'count') }} 家
+            <template v-if="draw.partners.length">，与{{ plainText(draw.partners.join('、')) }}联合</template>
           </p>
           <p v-if="draw.voidedFor" class="card said">{{ plainText(draw.voidedFor) }}</p>
           <div v-if="picks.length" class="verdict" :class="{ wrong: result && !right }" role="status">
@@ -67,7 +68,7 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
             <li><time>{{ dayText(draw.sealedAt) }}</time><div><b>先封存名单和密数</b><p class="hint">只公布指纹，之后改一个字都会露出来</p>
               <p v-if="picks.length" class="code">名单 {{ print(draw.poolDigest) }}…　密数 {{ print(draw.secretDigest) }}…</p>
               <p v-else class="code">名单 {{ draw.poolDigest }}<br>密数 {{ draw.secretDigest }}</p></div></li>
-            <li><time>{{ dayText(draw.valueOn) }}</time><div><b>再等一个谁也猜不到的数</b>
+            <li><time>{{ draw.valueAt ? shortText(draw.valueAt) : dayText(draw.valueOn) }}</time><div><b>再等一个谁也猜不到的数</b>
               <p class="hint">{{ plainText(draw.valueName) }}{{ picks.length ? '，改一位试试' : draw.value ? `：${draw.value}` : '' }}</p>
               <form v-if="file" @submit.prevent="again">
                 <input v-model="value" aria-label="公开数" autocomplete="off"><button type="submit" :disabled="busy">用它算</button>
@@ -80,7 +81,9 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
         <table v-if="picks.length">
           <thead><tr><th /><th>抽中的企业</th><th>一致</th><th>检查结果</th></tr></thead>
           <tbody><tr v-for="(pick, at) in picks" :key="pick.id">
-            <td class="hint">{{ at + 1 }}</td><td><RouterLink :to="`/sources/${pick.id}`">{{ plainText(pick.name) }}</RouterLink></td>
+            <td class="hint">{{ at + 1 }}</td>
+            <td v-if="pick.isBody">{{ plainText(pick.name) }}</td>
+            <td v-else><RouterLink :to="`/sources/${pick.id}`">{{ plainText(pick.name) }}</RouterLink></td>
             <td>{{ !result ? '…' : result.same[at] ? '✓' : '不同' }}</td>
             <td :class="{ found: pick.result === '发现问题' || pick.result === '已立案' }">{{ pick.result }}</td>
           </tr></tbody>

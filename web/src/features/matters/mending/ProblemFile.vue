@@ -1,14 +1,19 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
+import { download, get } from '@/api/client'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import LifePage from '@/ui/LifePage.vue'
 import PhotoRow from '@/ui/PhotoRow.vue'
+import { act } from '@/ui/say'
+import { useLoad } from '@/ui/useLoad'
 import { dateText, fullText, plainText } from '@/ui/words'
 
 /** One problem: before and after side by side, and how far it was pressed. */
 const id = String(useRoute().params.id)
 const session = useSession()
+/** The bureau finds every paper above. */
+const own = useLoad(() => get(`/api/problems/${id}/papers`), !session.may('readCases'))
 </script>
 
 <template>
@@ -21,6 +26,10 @@ const session = useSession()
       ['回头看', it.recurred === null ? it.recheckOn && `${dateText(it.recheckOn)}起` : it.recurred ? '问题反弹' : '没有反弹'],
     ]">
     <template #default="{ thing }">
+      <p v-for="paper in own.data.value" :key="paper.id" class="ways">
+        {{ paper.title }} {{ paper.number }}
+        <button type="button" class="as-link" @click="act(() => download(`/api/problems/${id}/papers/${paper.id}`))">下载</button>
+      </p>
       <h3>问题</h3>
       <p class="said">{{ plainText(thing.matter) }}</p>
       <div class="pair">

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { get } from '@/api/client'
+import { download, get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf, type Column } from '@/ui/list/columns'
+import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, today } from '@/ui/words'
 
@@ -32,6 +33,7 @@ const standing = useLoad(() => get('/api/problems/standing', { from: today(-365)
     :row-path="row => `/problems/${row.id}`"
     :empty="{ title: '清单上没有问题', detail: '检查查实的、行动中发现的自动列入；其他渠道发现的在这里登记，或者在“导入”中按表格录入。' }">
     <template #actions="{ reload }">
+      <el-button v-if="session.may('readCases')" @click="act(() => download('/api/problems/standing/export', { from: today(-365) }))">月调度表</el-button>
       <el-button v-if="session.may('checkOrders')" @click="$router.push('/problems/import?kind=problems')">导入</el-button>
       <AskButton path="/api/problems" word="列入清单" next="列入后交办责任单位整改。" duty="checkOrders" @done="reload" />
     </template>

@@ -5,11 +5,12 @@ import { words } from '@/api/words'
 import LifePage from '@/ui/LifePage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { fullText } from '@/ui/words'
+import QuarterCells from './QuarterCells.vue'
 
-/** Planned and made visits, by county and quarter. */
+/** Planned and made visits, by county, matter and quarter. */
 const id = String(useRoute().params.id)
 const progress = useLoad(() => get(`/api/year-plans/${id}/progress`))
-const done = (division: string, quarter: number) => progress.data.value?.find(one => one.division === division)?.done[quarter] ?? 0
+const byMatter = useLoad(() => get(`/api/year-plans/${id}/matters`))
 const quarters = ['一季度', '二季度', '三季度', '四季度']
 </script>
 
@@ -24,20 +25,22 @@ const quarters = ['一季度', '二季度', '三季度', '四季度']
         <thead><tr><th>区县</th><th>在产企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th></tr></thead>
         <tbody><tr v-for="line in thing.lines" :key="line.division">
           <td>{{ line.name }}</td><td>{{ line.enterprises }}</td>
-          <td v-for="(planned, at) in line.quarters" :key="at">
-            <span class="bar" aria-hidden="true"><i :style="{ width: `${planned ? Math.min(100, done(line.division, at) / planned * 100) : 0}%` }" /></span>
-            {{ done(line.division, at) }}/{{ planned }}
-          </td>
+          <QuarterCells :planned="line.quarters" :done="progress.data.value?.find(one => one.division === line.division)?.done" />
         </tr></tbody>
       </table>
-      <p class="hint">每格是已派检查和计划检查的家数；由线索和回头看引起的检查不在计划内。</p>
+      <table v-if="thing.matters.length">
+        <thead><tr><th>事项和责任主体</th><th>涉及</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th></tr></thead>
+        <tbody><tr v-for="line in thing.matters" :key="line.code">
+          <td>{{ line.name }}<p class="hint">{{ line.body }}</p></td><td>{{ line.sources }}</td>
+          <QuarterCells :planned="line.quarters" :done="byMatter.data.value?.find(one => one.code === line.code)?.done" />
+        </tr></tbody>
+      </table>
+      <p class="hint">每格是已派检查和计划检查的家数；由线索和回头看引起的检查不在计划内。一次检查可以完成几个事项。</p>
     </template>
   </LifePage>
 </template>
 
 <style scoped>
 table { width: 100%; margin-top: var(--gap-4); border-collapse: collapse; } th { color: var(--ink-2); font-weight: 400; text-align: left; }
-th, td { padding: 7px 16px 7px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
-.bar { display: inline-block; width: 60px; height: 6px; margin-right: 6px; border-radius: 3px; background: var(--line); overflow: hidden; }
-.bar i { display: block; height: 100%; background: var(--accent); }
+th, table :deep(td) { padding: 7px 16px 7px 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
 </style>

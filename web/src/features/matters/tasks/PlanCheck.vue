@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import ActDialog from '@/ui/ActDialog.vue'
@@ -11,8 +11,16 @@ const props = defineProps<{ source: { id: string, name: string }, /** What it di
 const open = defineModel<boolean>('open', { required: true })
 const router = useRouter()
 const law = useLoad(() => get('/api/clues/sources'))
-const model = ref({ element: '', matter: '' })
-watch(open, now => { if (now) model.value = { element: props.element ?? '', matter: '' } })
+const catalogue = useLoad(() => get('/api/tasks/matters', { enterpriseId: props.source.id }), false)
+const model = ref({ element: '', matter: '', matters: [] as string[] })
+watch(open, now => {
+  if (!now) return
+  model.value = { element: props.element ?? '', matter: '', matters: [] }
+  void catalogue.reload()
+})
+/** Those that concern this source come first. */
+const matters = computed(() => [...catalogue.data.value ?? []].sort((one, other) => Number(other.concerns) - Number(one.concerns)))
+watch(() => model.value.matters, ([first]) => { model.value.element ||= matters.value.find(one => one.code === first)?.element ?? '' })
 
 async function save() {
   const task = await call('POST', '/api/tasks', { ...model.value, enterpriseId: props.source.id })
@@ -22,12 +30,17 @@ async function save() {
 
 <template>
   <ActDialog v-model="model" v-model:open="open" :title="`派发检查：${source.name}`" verb="发起任务" next="任务列入待派发，接着选择检查日期和两名执法人员。" :save="save">
+    <FormField v-slot="{ id }" field="matters" label="目录中的事项" hint="可以选几项，一次查完；各项的问题合并进现场检查表。">
+      <el-select :id="id" v-model="model.matters" multiple placeholder="请选择">
+        <el-option v-for="one in matters" :key="one.code" :value="one.code" :label="`${one.name}${one.concerns ? '' : '（一般不适用）'}`" />
+      </el-select>
+    </FormField>
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">
         <el-radio v-for="one in law.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>
       </el-radio-group>
     </FormField>
-    <FormField v-slot="{ id }" field="matter" label="检查事项" required>
+    <FormField v-slot="{ id }" field="matter" label="检查事项" :required="!model.matters.length">
       <el-input :id="id" v-model="model.matter" type="textarea" :rows="3" maxlength="1000" placeholder="例如：治污设施运行、危险废物台账" />
     </FormField>
   </ActDialog>

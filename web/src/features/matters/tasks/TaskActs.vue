@@ -2,15 +2,18 @@
 import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { RowOf, Schemas } from '@/api/served'
+import { words as known } from '@/api/words'
+import type { FormAnswer } from '@/ui/answers'
+import FormFields from '@/ui/FormFields.vue'
 import ActDialog from '@/ui/ActDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
-import { today } from '@/ui/words'
+import { plainText, today } from '@/ui/words'
 import DispatchForm from './DispatchForm.vue'
 import { priorities, type TaskFileView } from './task'
 
 /** The dialogs of the acts on a task. */
-const props = defineProps<{ task: TaskFileView }>()
+const props = defineProps<{ task: TaskFileView, /** Chosen already, in the calendar. */ chosen?: { lead: string, visitOn: string } }>()
 const emit = defineEmits<{ done: [] }>()
 const act = defineModel<string>({ required: true })
 
@@ -20,6 +23,9 @@ const dispatch = ref({ lead: '', second: '', visitOn: '', instruction: '', reaso
 const laterOf = (day?: string | null) => (day && day > today() ? day : today())
 const words = ref({ reason: '', organisationId: '', until: '', measures: '' })
 const units = ref<RowOf<'/api/organisations'>[]>([])
+const invited = ref({ personId: '', joining: 'partner' as Schemas['Joining'] })
+const colleagues = ref<Schemas['InviteToTaskColleague'][]>([])
+const filled = ref({ answers: [] as FormAnswer[] })
 
 watch(act, async key => {
   triage.value = { priority: 'normal', alert: false, dueOn: null, instruction: '' }
@@ -29,8 +35,15 @@ watch(act, async key => {
     ...(key === 'reassign' ? { lead: props.task.crew[0]?.personId ?? '', second: props.task.crew[1]?.personId ?? '', visitOn: laterOf(props.task.visitOn) }
       : {}),
   }
+  if (props.chosen) {
+    const { lead, second } = dispatch.value
+    // Whoever was second and takes the lead changes places with the other.
+    dispatch.value = { ...dispatch.value, ...props.chosen, second: second === props.chosen.lead ? lead : second }
+  }
+  [invited.value, filled.value] = [{ personId: '', joining: 'partner' }, { answers: [] }]
   words.value = { reason: '', organisationId: '', until: '', measures: props.task.measures ?? '' }
   if (key === 'transfer') units.value = (await get('/api/organisations', { size: 200 })).items
+  if (key === 'invite') colleagues.value = await get(`${at()}/colleagues`)
 })
 
 const at = () => `/api/tasks/${props.task.id}` as const
@@ -42,8 +55,8 @@ const remarked = () => ({ remark: words.value.reason || null, version: version()
 const reasons: Record<string, { title: string, verb: string, label: string, next?: string, optional?: boolean, save: () => Promise<unknown> }> = {
   dismiss: { title: '排除任务', verb: '排除', label: '理由', next: '任务结束，线索回到“已核实”。', save: () => call('POST', `${at()}/dismiss`, because()) },
   return: { title: '退回任务', verb: '退回', label: '退回理由', next: '退给派发单位重新安排。', save: () => call('POST', `${at()}/return`, because()) },
-  'ask-extra': { title: '申请超频次检查', verb: '申请', label: '依据和理由', next: '局领导批准后才能派发。', save: () => call('POST', `${at()}/ask-extra`, because()) },
-  'deny-extra': { title: '不批准超频次检查', verb: '不批准', label: '理由', save: () => call('POST', `${at()}/deny-extra`, because()) },
+  askExtra: { title: '申请超频次检查', verb: '申请', label: '依据和理由', next: '局领导批准后才能派发。', save: () => call('POST', `${at()}/ask-extra`, because()) },
+  denyExtra: { title: '不批准超频次检查', verb: '不批准', label: '理由', save: () => call('POST', `${at()}/deny-extra`, because()) },
   urge: { title: '督办任务', verb: '督办', label: '督办要求', next: '出现在承办人的“督办”里。', save: () => call('POST', `${at()}/urge`, because()) },
   sendBack: { title: '退回返工', verb: '退回返工', label: '哪里不够、要补什么', next: '承办人重新检查或补充反馈。', save: () => call('POST', `${at()}/send-back`, because()) },
   verify: { title: '核验反馈', verb: '核验通过', label: '核验意见', optional: true, save: () => call('POST', `${at()}/verify`, remarked()) },
@@ -58,6 +71,10 @@ const reassigning = open(key => key === 'reassign')
 const transferring = open(key => key === 'transfer')
 const extending = open(key => key === 'extend')
 const feeding = open(key => key === 'giveFeedback')
+const inviting = open(key => key === 'invite')
+const filling = open(key => key === 'fill')
+const invite = () => call('POST', `${at()}/invite`, { ...invited.value, version: version() })
+const fill = () => call('POST', `${at()}/fill`, { ...filled.value, version: version() })
 const doTriage = () =>
   call('POST', `${at()}/triage`, { ...triage.value, dueOn: triage.value.dueOn || null, instruction: triage.value.instruction || null, version: version() })
 const doDispatch = () => {
@@ -122,5 +139,22 @@ const giveFeedback = () => call('POST', `${at()}/feedback`, { findings: words.va
     @done="emit('done')">
     <FormField v-slot="{ id }" field="findings" label="补充情况" required><el-input :id="id" v-model="words.reason" type="textarea" :rows="4" /></FormField>
     <FormField v-slot="{ id }" field="measures" label="措施"><el-input :id="id" v-model="words.measures" type="textarea" :rows="2" /></FormField>
+  </ActDialog>
+  <ActDialog v-model="invited" v-model:open="inviting" :title="`协同或抄送 ${task.number}`" verb="通知" next="对方在“抄送我”里看到这项任务，不在本辖区的也能打开。"
+    :save="invite" @done="emit('done')">
+    <FormField field="joining" label="做什么" required>
+      <el-radio-group v-model="invited.joining" aria-label="做什么">
+        <el-radio-button v-for="(one, key) in known.Joining" :key="key" :value="key">{{ one.word }}</el-radio-button>
+      </el-radio-group>
+    </FormField>
+    <FormField v-slot="{ id }" field="personId" label="人员" required hint="其他部门没有账号的人员，派发时写在协同单位里。">
+      <el-select :id="id" v-model="invited.personId" filterable placeholder="按姓名或者单位查找">
+        <el-option v-for="one in colleagues" :key="one.personId" :value="one.personId" :label="plainText(`${one.name} · ${one.unit} ${one.jobTitle}`)" />
+      </el-select>
+    </FormField>
+  </ActDialog>
+  <ActDialog v-if="task.stepForm" v-model="filled" v-model:open="filling" :title="task.stepForm.title" verb="提交" :next="`之后可以${task.waitsFor}。`" :save="fill"
+    @done="emit('done')">
+    <FormFields v-model="filled.answers" :form="task.stepForm" />
   </ActDialog>
 </template>

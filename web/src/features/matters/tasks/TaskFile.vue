@@ -36,7 +36,8 @@ const acts = computed(() => buttons(load.data.value?.next, {
   accept: { primary: true },
   arrive: { primary: true, confirm: '确认已到达现场？将开始制作现场检查笔录，并记录到达时间和位置。' },
   verify: { primary: true },
-  'approve-extra': { primary: true, confirm: '批准超过年度上限的检查？申请的理由见“经过”。' },
+  fill: { primary: true },
+  approveExtra: { primary: true, confirm: '批准超过年度上限的检查？申请的理由见“经过”。' },
   close: { primary: true },
   remote: { confirm: '不到现场，改为看监测数据、信用和企业提交的材料？' },
   dismiss: { danger: true },
@@ -51,6 +52,7 @@ watch(load.data, task => {
 /** Acts whose form the server describes. */
 const described: Record<string, { word: string, next: string }> = {
   merge: { word: '并入其他任务', next: '那个任务随这次检查一起办，不再另外派人。' }, outreach: { word: '登记普法', next: '计入普法人次。' },
+  note: { word: '登记协同情况', next: '记在任务上，不改变笔录。' },
 }
 const asking = computed({ get: () => acting.value in described, set: on => { if (!on) acting.value = '' } })
 const asked = computed(() => described[acting.value])
@@ -58,7 +60,7 @@ const openRecord = computed(() => load.data.value?.inspections.find(one => one.s
 
 async function press(key: string) {
   const task = load.data.value!
-  if (key === 'approve-extra') {
+  if (key === 'approveExtra') {
     await doing(() => call('POST', `/api/tasks/${id}/approve-extra`, { version: task.version }), '已批准，可以派发')
     await load.reload()
   }
@@ -111,6 +113,7 @@ async function press(key: string) {
             <el-descriptions-item label="排放口">{{ data.outletName ?? '未指明' }}</el-descriptions-item>
             <el-descriptions-item label="地点" :span="columns">{{ plainText(data.place) }}</el-descriptions-item>
             <el-descriptions-item label="事由" :span="columns"><span class="text">{{ plainText(data.facts) }}</span></el-descriptions-item>
+            <el-descriptions-item v-if="data.matters.length" label="事项目录" :span="columns">{{ data.matters.join('、') }}</el-descriptions-item>
             <el-descriptions-item label="检查要求" :span="columns">{{ data.instruction ? plainText(data.instruction) : '无特别要求' }}</el-descriptions-item>
             <el-descriptions-item label="发起">
               {{ plainText(data.initiatedUnit ?? data.initiatedByName) }} · <DateTimeText :value="data.initiatedAt" />
@@ -119,6 +122,10 @@ async function press(key: string) {
             <el-descriptions-item label="督办">{{ data.urged ? `${data.urged} 次` : '无' }}</el-descriptions-item>
             <el-descriptions-item label="延期">{{ data.extended ? `${data.extended} 次` : '无' }}</el-descriptions-item>
           </el-descriptions>
+          <div v-for="form in data.forms" :key="form.at" class="day">
+            <b>{{ form.title }}</b> <span class="hint">{{ plainText(form.by) }} <DateTimeText :value="form.at" /></span>
+            <p v-for="line in form.lines" :key="line" class="text">{{ plainText(line) }}</p>
+          </div>
           <p v-if="data.sameSite.length" class="note same">
             这家企业还有待派发的任务，可以一次查完：<template v-for="(one, at) in data.sameSite" :key="one.id">{{ at ? '、' : '' }}<RouterLink :to="`/tasks/${one.id}`">
               {{ one.number }}</RouterLink></template>
@@ -143,6 +150,9 @@ async function press(key: string) {
             <TableColumn v-slot="{ row }" :of="data.crew" label="执法证号">{{ row.certificate }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.crew" label="单位">{{ row.unit }}</TableColumn>
           </el-table>
+          <p v-for="one in data.companions" :key="one.personId" class="day text">
+            <b>{{ words.Joining[one.joining].word }}</b> {{ plainText(`${one.unit} ${one.name}${one.note ? `：${one.note}` : ''}`) }}
+          </p>
           <p v-if="data.partners" class="day">协同单位和人员：{{ plainText(data.partners) }}</p>
           <p v-if="data.samplers">采样人员：{{ plainText(data.samplers) }}</p>
           <figure v-if="data.hasDoorCode" class="door">

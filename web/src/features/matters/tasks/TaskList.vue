@@ -1,10 +1,12 @@
 <script setup lang="ts">
+import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
 import StateTag from '@/ui/StateTag.vue'
 import TaskCard from './TaskCard.vue'
 import { priorities, taskStates, taskTabs, type TaskRow } from './task'
 
+const session = useSession()
 const columns: Column<TaskRow>[] = [
   { key: 'title', label: '任务', minWidth: 290 },
   { key: 'state', label: '状态', kind: 'state', width: 100, words: taskStates },
@@ -30,6 +32,7 @@ const columns: Column<TaskRow>[] = [
       <el-checkbox :model-value="filter.late === 'true'" label="本环节逾期" @change="on => { filter.late = on ? 'true' : '' }" />
     </template>
     <template #actions>
+      <el-button v-if="session.may('readCases')" @click="$router.push('/tasks/week')">排班日历</el-button>
       <el-button @click="$router.push('/linkage')">三监联动</el-button>
       <el-button @click="$router.push('/remote-checks')">非现场检查</el-button>
       <el-button @click="$router.push('/alert-modes')">平战结合</el-button>

@@ -69,6 +69,9 @@ export const ruleWords: Readonly<Record<string, string>> = {
   claim_days: '领取天数', without_fine: '没有罚款时（元）', major_minutes: '重大以上（分钟）', urge_after: '逾期几天督办', summon_after: '逾期几天约谈',
   hand_over_after: '逾期几天移交', look_back_after: '销号几天后回头看', look_back_percent: '回头看比例（%）', goal: '目标', task: '任务', summary: '内容',
   lead: '牵头单位', support: '配合单位', alarm_to_task_hours: '报警到派任务（小时）', transfer_receipt_days: '移送签收（天）', transfer_outcome_days: '移送反馈（天）',
+  urgent_from: '紧急自（分）', critical_from: '特急自（分）', key_unit_points: '重点单位（分）', repeat_days: '重复线索回溯（天）', repeat_clues: '此前线索（条）',
+  repeat_points: '重复线索（分）', quarter_percents: '各季度比例（%）', matters: '事项',
+  kinds: '源的种类', form: '表单', roles: '办理岗位',
 }
 
 /** The word of a field; a Chinese text has that of the field it puts into words. */

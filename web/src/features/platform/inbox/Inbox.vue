@@ -16,7 +16,8 @@ import { boxes, useInbox, type BoxKey, type InboxItem } from './boxes'
 
 const route = useRoute()
 const router = useRouter()
-const counts = computed(() => inbox.counts)
+const whole = useLoad(() => get('/api/inbox/counts', { whole: true }))
+const counts = computed(() => ({ ...inbox.counts, ...whole.data.value }))
 const inbox = useInbox()
 const session = useSession()
 
@@ -31,7 +32,7 @@ const load = useLoad(() => get('/api/inbox', { box: box.value, kind: kind.value 
 watch(() => route.query.box, now => { if (now !== undefined) pick(chosen(now)) })
 watch([box, kind], () => { page.value = 1; load.data.value = undefined; void load.reload() })
 watch(page, () => load.reload())
-useLive('inbox', () => void load.reload())
+useLive('inbox', () => { void load.reload(); void whole.reload() })
 
 const words = computed(() => boxes.find(one => one.key === box.value)!)
 const kinds = computed(() => [...new Set(load.data.value?.items.map(item => item.kind) ?? [])])
@@ -45,14 +46,25 @@ function pick(key: BoxKey) {
   kind.value = ''
   box.value = key
 }
+
+const past = computed(() => box.value === 'done' || box.value === 'started')
+function turn(by: number) {
+  const at = (boxes.findIndex(one => one.key === box.value) + by + boxes.length) % boxes.length
+  pick(boxes[at]!.key)
+  body.value?.querySelectorAll<HTMLElement>('[role=tab]')[at]?.focus()
+}
+function step(by: number) {
+  const links = [...body.value?.querySelectorAll<HTMLElement>('.rows a, .cards a') ?? []]
+  links[Math.min(links.length - 1, Math.max(0, links.indexOf(document.activeElement as HTMLElement) + by))]?.focus()
+}
 </script>
 
 <template>
-  <div ref="body" class="inbox">
+  <div ref="body" class="inbox" @keydown.down.prevent="step(1)" @keydown.up.prevent="step(-1)">
     <h1 class="only-read">待办</h1>
-    <div class="boxes" role="tablist" aria-label="事项分类">
+    <div class="boxes" role="tablist" aria-label="事项分类" title="左右键换分类，上下键选事项，回车打开" @keydown.right="turn(1)" @keydown.left="turn(-1)">
       <button v-for="one in boxes" :key="one.key" type="button" role="tab" :aria-selected="one.key === box" @click="pick(one.key)">
-        {{ one.word }}<span v-if="counts[one.key] !== undefined" class="count" :class="{ calls: one.calls && counts[one.key] }">{{ counts[one.key] }}</span>
+        {{ one.word }}<span v-if="counts[one.key] != null" class="count" :class="{ calls: one.calls && counts[one.key] }">{{ counts[one.key] }}</span>
       </button>
     </div>
     <LoadState :load="load" :rows="8">
@@ -68,7 +80,7 @@ function pick(key: BoxKey) {
           <ul v-if="narrow" class="cards">
             <li v-for="item in data.items" :key="item.id">
               <RouterLink :to="item.path">
-                <span class="kind">{{ item.kind }}</span> <DueClock :due="item.dueAt" :done="box === 'done'" />
+                <span class="kind">{{ item.kind }}</span> <DueClock :due="item.dueAt" :done="past" />
                 <b>{{ plainText(item.title) }}</b>
                 <span v-if="session.together" class="hint">{{ session.plantOf(item.enterpriseId) ?? '企业见事项' }}</span>
                 <span class="hint">{{ item.step ?? item.state ?? '' }} · {{ item.from ? plainText(item.from) : '系统' }}</span>
@@ -94,7 +106,7 @@ function pick(key: BoxKey) {
               <DateTimeText :value="row.arrivedAt" none="未记录" />
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.items" label="时限" width="170" fixed="right">
-              <DueClock :due="row.dueAt" :done="box === 'done'" />
+              <DueClock :due="row.dueAt" :done="past" />
             </TableColumn>
           </el-table>
           <el-pagination v-if="data.total > SIZE" v-model:current-page="page" :page-size="SIZE" :total="data.total" layout="total, prev, pager, next" background

@@ -3,11 +3,14 @@ import { shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 
-export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended'
+export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended' | 'waiting' | 'started' | 'copied'
 
 /** The inbox words everybody knows; `calls` marks those that ask something of the reader. */
 export const boxes: readonly { key: BoxKey, word: string, empty: string, calls: boolean }[] = [
   { key: 'todo', word: '待办', empty: '没有等您办理的事项。新事项到达时这里会自动出现。', calls: true },
+  { key: 'waiting', word: '等他人', empty: '您办过的事项都不在等别人。', calls: false },
+  { key: 'started', word: '我发起的', empty: '您还没有发起过事项。', calls: false },
+  { key: 'copied', word: '抄送我', empty: '没有抄送您、或者请您协同的任务。', calls: false },
   { key: 'done', word: '已办', empty: '您还没有办理过事项。办过的每一步都会留在这里。', calls: false },
   { key: 'urged', word: '督办', empty: '没有被督办的事项。上级催办或超期升级的事项会出现在这里。', calls: true },
   { key: 'returned', word: '退回', empty: '没有被退回的事项。审核不通过退回补正的事项会出现在这里。', calls: true },
@@ -19,7 +22,7 @@ export type InboxItem = Schemas['InboxItem']
 
 /** Numbers of each box, asked once for menu, bell and page together. */
 export const useInbox = defineStore('inbox', () => {
-  const counts = shallowRef<Partial<Record<BoxKey, number>>>({})
+  const counts = shallowRef<Partial<Record<BoxKey, number | null>>>({})
   // A failure here must not disturb the page: the inbox itself tells what is wrong.
   const ask = () => get('/api/inbox/counts').then(now => { counts.value = now }, () => {})
   return { counts, ask }

@@ -1,0 +1,43 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Assistance;
+
+/// <summary>交回证据: the files with their digests and their custody, all in the evidence log with the step.</summary>
+internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, AnswerAssist.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("调查情况", Most = 4000)] string Answer,
+        [Asks("证据")] IReadOnlyList<string> FileIds,
+        [Asks("取证人", Most = 100, Hint = "两名执法人员的姓名和证号")] string TakenBy,
+        [Asks("取证时间")] DateTimeOffset TakenAt,
+        [Asks("取证地点")] string TakenWhere,
+        [Asks("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
+    ) : IAsk;
+
+    public override Task<Refusal?> Not(AssistRequest thing, Work work) => Task.FromResult(thing.NotHelper(work.Caller));
+
+    public override async Task<Refusal?> Do(AssistRequest thing, Request ask, Work work)
+    {
+        if (ask.TakenAt > work.Now)
+            return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");
+        var found = await files.Find([.. ask.FileIds], work.Stop);
+        if (found.Count < ask.FileIds.Distinct().Count())
+            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
+        var custody = new Custody(
+            ask.TakenBy.Trim(),
+            ask.TakenAt,
+            ask.TakenWhere.Trim(),
+            ask.How.Trim(),
+            work.Caller.Name,
+            work.Now,
+            [.. found.Select(file => new Exhibit(file.Id, file.Name, file.Sha256))]
+        );
+        (thing.Answer, thing.Custodies) = (ask.Answer.Trim(), [.. thing.Custodies, custody]);
+        work.Say($"交回证据{found.Count}件").Because(ask.Answer).Keep(custody);
+        return null;
+    }
+}

@@ -1,0 +1,99 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Assistance;
+
+/// <summary>请求协查 for a clue or the case that came of it: the letter (DOC11) goes out, and the other bureau's clock starts.</summary>
+[Issues("DOC11")]
+internal static class AskForAssist
+{
+    internal sealed record Request(
+        string ClueId,
+        [Asks("请哪个单位协助", Most = 60, Hint = "本系统中的分局写名称即可，例如：丹凤分局；它会收到待办")] string Helper,
+        [Asks("协助事项", Most = 2000, Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
+        [Asks("期限")] DateOnly DueOn,
+        [Asks("联系人和电话", Most = 60)] string Contact
+    );
+
+    internal sealed record Sent(string Id, string Number);
+
+    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Duty.HandleTasks);
+
+    private static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        IOfficers officers,
+        Desk<AssistRequest> desk,
+        CancellationToken stop
+    )
+    {
+        if (AskedFields.Fault(request) is { } fault)
+            return fault.ToProblem();
+        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, stop) is not { } clue)
+            return Problems.NotFound();
+        var today = BeijingTime.DayOf(db.Now);
+        if (request.DueOn < today)
+            return Refusal.OfField("assist-due", "dueOn", "期限已经过去，请改正。").ToProblem();
+        var (agencies, name) = (await officers.Agencies(stop), Typed.NameKey(request.Helper));
+        var helper = agencies.FirstOrDefault(each => Typed.NameKey(each.Name) == name || Typed.NameKey(each.ShortName) == name);
+        if (helper?.Division == db.Caller.DivisionCode)
+            return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。").ToProblem();
+        // Half a name would be taken for a bureau outside, and nobody would hear of the request.
+        if (
+            helper is null
+            && agencies.FirstOrDefault(each => Typed.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))
+                is { } near
+        )
+            return Refusal.OfField("assist-unclear", "helper", $"是“{near.ShortName}”吗？请写它的名称；是其他单位的，请写全称。").ToProblem();
+
+        var own = agencies.FirstOrDefault(each => each.Division == db.Caller.DivisionCode);
+        var assist = new AssistRequest
+        {
+            Id = NewId.Make(),
+            Number =
+                $"{own?.DocumentPrefix ?? db.Caller.DivisionCode}协查〔{today.Year}〕{await db.NextNumber("assist", db.Caller.DivisionCode, today.Year, stop)}号",
+            Division = db.Caller.DivisionCode,
+            Asker = own?.Name ?? db.Caller.PostTitle,
+            AskedById = db.Caller.PersonId,
+            AskedAt = db.Now,
+            Helper = helper?.Name ?? request.Helper.Trim(),
+            HelperDivision = helper?.Division,
+            Guests = NameList.Of(helper is null ? [] : [helper.Division]),
+            ClueId = clue.Id,
+            Target = clue.Target,
+            Matter = request.Matter.Trim(),
+            Contact = request.Contact.Trim(),
+            DueOn = request.DueOn,
+        };
+        var work = desk.Begin(assist, "ask", $"请{assist.Helper}协助调查", stop);
+        if (
+            await work.Issue(
+                "DOC11",
+                [
+                    new("协助机关", assist.Helper),
+                    new("请求机关", assist.Asker),
+                    new("调查对象", assist.Target),
+                    new("协助事项", assist.Matter),
+                    new("期限", PaperWords.Of(assist.DueOn)),
+                    new("联系人", assist.Contact),
+                ],
+                assist.Number
+            ) is
+            { } why
+        )
+            return why.ToProblem();
+        db.Note(new Act("clue.assist", "clue", clue.Id, $"请{assist.Helper}协助调查：{assist.Number}"), path: $"/assist-requests/{assist.Id}");
+        await desk.Keep(assist, work);
+        return TypedResults.Ok(new Sent(assist.Id, assist.Number));
+    }
+}

@@ -1,0 +1,101 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Assistance;
+
+internal enum AssistState
+{
+    [Says("待签收", Tone.Blue)]
+    Asked,
+
+    [Says("协查中", Tone.Accent)]
+    Taken,
+
+    [Says("待接收", Tone.Near)]
+    Answered,
+
+    [Says("已接收", Tone.Good)]
+    Received,
+
+    [Says("未能协助", Tone.Paused)]
+    Declined,
+
+    [Says("已撤回", Tone.Paused)]
+    Withdrawn,
+}
+
+/// <summary>A piece of evidence as it was handed over.</summary>
+/// <param name="Sha256">Its digest then, in hex.</param>
+internal sealed record Exhibit(string FileId, string Name, string Sha256);
+
+/// <summary>Who obtained evidence, when, where and how, and who handed it over.</summary>
+internal sealed record Custody(
+    string TakenBy,
+    DateTimeOffset TakenAt,
+    string TakenWhere,
+    string How,
+    string HandedBy,
+    DateTimeOffset HandedAt,
+    IReadOnlyList<Exhibit> Exhibits
+);
+
+/// <summary>协助调查 (办法30 art 22): another bureau obtains evidence in its own area, and it comes back with its custody.</summary>
+internal sealed class AssistRequest : ILiving<AssistState>, IShared
+{
+    public required string Id { get; init; }
+    public required string Number { get; init; }
+
+    /// <summary>Area of whoever asks.</summary>
+    public required string Division { get; init; }
+    public required string Asker { get; init; }
+    public required string AskedById { get; init; }
+    public DateTimeOffset AskedAt { get; init; }
+    public required string Helper { get; init; }
+
+    /// <summary>Area of the bureau that is asked, where it works in this house; else whoever asks enters what its letters say.</summary>
+    public string? HelperDivision { get; init; }
+    public string Guests { get; init; } = "";
+
+    /// <summary>The clue that it serves.</summary>
+    public required string ClueId { get; init; }
+    public required string Target { get; init; }
+    public required string Matter { get; init; }
+    public required string Contact { get; init; }
+
+    /// <summary>Last Beijing day.</summary>
+    public DateOnly DueOn { get; init; }
+    public string? Answer { get; set; }
+
+    /// <summary>One for each time that something was handed over; nothing leaves it.</summary>
+    public IReadOnlyList<Custody> Custodies { get; set; } = [];
+    public AssistState State { get; set; }
+    public long Version { get; set; }
+
+    public Standing Standing() => new("assist-request", "协助调查", $"{Number} {Target}", Asker, State.InChinese(), $"/assist-requests/{Id}", [.. Turns()]);
+
+    /// <summary>A refusal when the caller does not speak for the bureau that is asked.</summary>
+    public Refusal? NotHelper(Caller caller) =>
+        HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.Of("not-helper", $"这一步由{Helper}办理。") with { OfPerson = true };
+
+    /// <summary>A refusal when he does: a bureau above sees the request as its own area's, and is still not who asked.</summary>
+    public Refusal? NotAsker(Caller caller) =>
+        HelperDivision == caller.DivisionCode ? Refusal.Of("not-asker", $"这一步由{Asker}办理。") with { OfPerson = true } : null;
+
+    private IEnumerable<Turn> Turns()
+    {
+        if (State is AssistState.Asked or AssistState.Taken)
+            yield return new Turn(State == AssistState.Asked ? "签收" : "交回证据", AskedAt)
+            {
+                Of = Duty.HandleTasks,
+                In = HelperDivision,
+                People = HelperDivision is null ? [AskedById] : [],
+                Except = HelperDivision is null ? [] : [AskedById],
+                Due = BeijingTime.EndOf(DueOn),
+                Urges = true,
+            };
+        if (State == AssistState.Answered)
+            yield return new Turn("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt) { Of = Duty.HandleTasks, People = [AskedById] };
+    }
+}

@@ -1,0 +1,92 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Assistance;
+
+/// <summary>Evidence that another bureau obtains.</summary>
+internal static class AssistanceModule
+{
+    /// <param name="InHouse">The bureau that is asked answers here itself.</param>
+    internal sealed record Row(
+        string Id,
+        string Number,
+        string Asker,
+        string Helper,
+        bool InHouse,
+        string ClueId,
+        string Target,
+        string Matter,
+        string Contact,
+        DateTimeOffset AskedAt,
+        DateOnly DueOn,
+        string? Answer,
+        IReadOnlyList<Custody> Custodies,
+        AssistState State
+    );
+
+    private static readonly Register<AssistRequest, Row> Register = new(
+        "协助调查",
+        Duty.ReadCases,
+        r => r.AskedAt,
+        r => new Row(
+            r.Id,
+            r.Number,
+            r.Asker,
+            r.Helper,
+            r.HelperDivision != null,
+            r.ClueId,
+            r.Target,
+            r.Matter,
+            r.Contact,
+            r.AskedAt,
+            r.DueOn,
+            r.Answer,
+            r.Custodies,
+            r.State
+        )
+    )
+    {
+        ["number"] = new("编号", row => row.Number, 24),
+        ["state"] = new("状态", row => row.State.InChinese(), 10),
+        ["target"] = new("调查对象", row => row.Target, 30),
+        ["asker"] = new("请求单位", row => row.Asker, 26),
+        ["helper"] = new("协助单位", row => row.Helper, 26),
+        ["matter"] = new("协助事项", row => row.Matter, 50),
+        ["dueOn"] = new("期限", row => row.DueOn, 12),
+    };
+
+    public static IServiceCollection AddAssistance(this IServiceCollection services) => services.AddLife<MattersDb, AssistRequest>(AssistLife.Table);
+
+    public static void MapAssistance(this IEndpointRouteBuilder app)
+    {
+        var requests = app.MapGroup("/api/assist-requests").WithTags("clues");
+        AskForAssist.Map(requests);
+        requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Duty.ReadCases);
+        requests.MapLife(AssistLife.Table, Register);
+    }
+
+    public static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+        string id,
+        string file,
+        MattersDb db,
+        FileStore files,
+        HttpContext http,
+        CancellationToken stop
+    ) =>
+        await db.Set<AssistRequest>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } request
+        && request.Custodies.SelectMany(each => each.Exhibits).Any(each => each.FileId == file)
+            ? await files.ShowNamed(file, http, stop)
+            : Problems.NotFound();
+}

@@ -1,0 +1,21 @@
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Assistance;
+
+/// <summary>核对并接收: every file is read again and must have the digest with which it was handed over.</summary>
+internal sealed class ReceiveExhibits(FileStore files) : ActOn<AssistRequest, Plain>
+{
+    public override Task<Refusal?> Not(AssistRequest thing, Work work) => Task.FromResult(thing.NotAsker(work.Caller));
+
+    public override async Task<Refusal?> Do(AssistRequest thing, Plain ask, Work work)
+    {
+        List<Exhibit> exhibits = [.. thing.Custodies.SelectMany(custody => custody.Exhibits)];
+        foreach (var exhibit in exhibits)
+            if (!await files.IsWhole(exhibit.Sha256, work.Stop))
+                return Refusal.Of("exhibit-changed", $"“{exhibit.Name}”与交回时的指纹不符，或者已经丢失。请系统管理员从备份恢复后再接收。");
+        work.Say($"接收证据{exhibits.Count}件，指纹与交回时一致").Keep(exhibits);
+        return null;
+    }
+}

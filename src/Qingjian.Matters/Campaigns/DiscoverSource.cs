@@ -1,0 +1,90 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Campaigns;
+
+/// <summary>What a survey can come upon.</summary>
+internal enum FoundKind
+{
+    [Says("入河排污口")]
+    Outfall,
+
+    [Says("工厂、作坊")]
+    Plant,
+
+    [Says("畜禽养殖场")]
+    Farm,
+
+    [Says("施工工地")]
+    Site,
+}
+
+/// <summary>登记新发现 on a stretch of a survey (排查): what was found gets a file of its own, and a point with its photo beside the stretch.</summary>
+internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions divisions, FileStore files) : ActOn<CampaignPoint, DiscoverSource.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("种类")] FoundKind Kind,
+        [Asks("名称", Most = 100, Example = "例如：丹江左岸二龙桥下排污口")] string Name,
+        [Asks("经度")] double Longitude,
+        [Asks("纬度")] double Latitude,
+        [Asks("照片")] IReadOnlyList<string> FileIds,
+        [Asks("责任主体", Most = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
+    ) : IAsk;
+
+    public override async Task<bool> Useful(CampaignPoint thing, Work work) => await Not(thing, work) is null;
+
+    public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
+        await db.FindAsync<Campaign>([thing.CampaignId], work.Stop) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
+            ? null
+            : Refusal.Of("survey-not-running", "只有进行中的排查可以登记新发现的污染源。");
+
+    public override async Task<Refusal?> Do(CampaignPoint thing, Request ask, Work work)
+    {
+        if (divisions.At(ask.Longitude, ask.Latitude) is not { } division || !division.StartsWith(work.Caller.Division, StringComparison.Ordinal))
+            return Refusal.OfField("survey-place", "longitude", "位置不在管辖范围内，请核对经度和纬度是否填反。");
+        if (
+            (await files.Find([.. ask.FileIds], work.Stop)).Count(file => file.Type.StartsWith("image/", StringComparison.Ordinal))
+            < ask.FileIds.Distinct().Count()
+        )
+            return Refusal.OfField("survey-photos", "fileIds", "请上传现场的照片，不要用其他文件。");
+        var (name, key) = (Typed.Line(ask.Name), Typed.NameKey(ask.Name));
+        var found = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Stop);
+        if ((await sources.AllEnterprises(work.Stop)).Select(each => each.Name).Concat(found).Any(known => Typed.NameKey(known) == key))
+            return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
+        var owner = $"责任主体：{(Typed.Text(ask.Owner) is { Length: > 0 } named ? named : "待查")}";
+        var point = new CampaignPoint
+        {
+            Id = NewId.Make(),
+            CampaignId = thing.CampaignId,
+            Division = division,
+            Name = name,
+            EnterpriseId = NewId.Make(),
+            Longitude = ask.Longitude,
+            Latitude = ask.Latitude,
+            Near = thing.Name,
+            Group = thing.Group,
+            Note = owner,
+            FileIds = ask.FileIds,
+            VisitedBy = work.Caller.Name,
+            VisitedAt = work.Now,
+            State = PointState.Discovered,
+        };
+        var kind = ask.Kind switch
+        {
+            FoundKind.Outfall => "river-outfall",
+            FoundKind.Farm => "livestock",
+            FoundKind.Site => "building-site",
+            _ => "industry",
+        };
+        work.Say($"发现{name}")
+            .Begins(point, "discover", $"在{thing.Name}排查发现，{owner}")
+            .Tell(new SourceFound(point.EnterpriseId, kind, name, division, ask.Longitude, ask.Latitude, $"{work.Caller.Name}在{thing.Name}排查发现。{owner}"));
+        return null;
+    }
+}

@@ -1,0 +1,133 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Registry.Contract.Imports;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Complaints;
+
+/// <summary>Orders of 12345 and other hotlines as their table. Names and telephones of callers are no columns of it: rows wait unsealed until they are taken
+/// in, and the hotline calls back itself.</summary>
+internal sealed class ImportComplaints(MattersDb db, IDivisions divisions, ReceiveComplaint receive, Desk<Complaint> desk, LiveSignals live) : IImportKind
+{
+    private const string Number = "工单编号",
+        From = "渠道",
+        Kind = "类型",
+        Division = "区县",
+        Place = "地点",
+        Text = "经过",
+        Received = "收到时间",
+        Due = "办理期限";
+
+    private static readonly (string, Channel)[] Channels =
+    [
+        .. Enum.GetValues<Channel>().Select(each => (each.InChinese(), each)),
+        ("12345", Channel.CityLine),
+        ("12369", Channel.Hotline),
+    ];
+
+    // Hotlines sort by element, people by what they notice.
+    private static readonly (string[] Words, Nuisance Kind)[] Kinds =
+    [
+        (["黑烟", "烟尘", "扬尘", "粉尘"], Nuisance.Smoke),
+        (["味", "臭", "油烟", "大气", "废气"], Nuisance.Smell),
+        (["水"], Nuisance.Sewage),
+        (["噪"], Nuisance.Noise),
+        (["垃圾", "固废", "废物"], Nuisance.Waste),
+    ];
+
+    public string Key => "complaints";
+    public string Name => "热线工单";
+    public Duty Duty => Duty.TriageClues;
+    public int Order => 81;
+    public ModuleDb Db => db;
+
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+        Task.FromResult<IReadOnlyList<TemplateColumn>>([
+            new(Number, "来源平台的编号；同一工单只登记一次。", Required: true, Example: "DH20261201001", Width: 22)
+            {
+                Also = ["工单号", "受理编号", "来源编号", "编号"],
+            },
+            new(From, "不填为12345热线。", Choices: [.. Enum.GetValues<Channel>().Select(each => each.InChinese())], Width: 12) { Also = ["来源渠道"] },
+            new(Kind, "气味、黑烟、污水、噪声、垃圾，或者平台的分类；都不是的记为“别的”。", Width: 12) { Also = ["污染类型", "问题分类", "事项分类", "类别"] },
+            new(Division, "县（市、区）的名称或者6位代码。", Required: true, Width: 14) { Also = ["所在区县", "所属区县", "县区", "行政区"] },
+            new(Place, "事情发生在哪里。", Required: true, Width: 30) { Also = ["事发地点", "事发地址", "详细地址", "地址"] },
+            new(Text, "群众反映的内容。", Required: true, Width: 60) { Also = ["诉求内容", "工单内容", "反映内容", "投诉内容", "内容"] },
+            new(Received, "法定期限从这天起算；不填为导入时。", Example: "2026-12-01 09:30", Width: 18)
+            {
+                Also = ["来电时间", "受理时间", "派单时间", "交办时间"],
+            },
+            new(Due, "来源平台的期限；只有日期的算到当天结束。", Example: "2026-12-08", Width: 18) { Also = ["办理时限", "截止时间", "办结期限", "回复期限"] },
+        ]);
+
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    {
+        var stored = await db.Set<Complaint>()
+            .Where(each => each.OuterNumber != null)
+            .Select(each => new
+            {
+                each.Channel,
+                each.OuterNumber,
+                each.Number,
+            })
+            .ToListAsync(stop);
+        var known = stored.DistinctBy(each => (each.Channel, each.OuterNumber)).ToDictionary(each => (each.Channel, each.OuterNumber!), each => each.Number);
+        return row =>
+        {
+            var cells = new Cells(columns, row);
+            var (number, channel) = (cells.Check.Required(Number, Number, cells.Text(Number), 60), cells.Choice(From, Channels, Channel.CityLine));
+            if (number.Length > 0 && !known.TryAdd((channel, number), row.Place()))
+                cells.Fault(Number, $"这个工单已经登记：{known[(channel, number)]}。");
+            var division = divisions.CodeOf(cells.Text(Division), db.Caller.Division);
+            if (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
+                cells.Fault(Division, "请填写管辖范围内的县（市、区）。");
+            var (place, text) = (cells.Check.Required(Place, Place, cells.Text(Place)), cells.Check.Lines(Text, Text, cells.Text(Text), 2000));
+            if (text.Length == 0)
+                cells.Fault(Text, "请填写经过。");
+            var (received, due) = (Instant(cells, Received, BeijingTime.StartOf), Instant(cells, Due, BeijingTime.EndOf));
+            if (received > db.Now)
+                cells.Fault(Received, "收到时间不能晚于现在。");
+            if (due < db.Now)
+                cells.Check.Note(Due, "期限已经过去，导入后显示为逾期。");
+            var what = new ReceiveComplaint.What(channel, KindOf(cells), Lasting.Now, place, text, division, "", "")
+            {
+                OuterNumber = number,
+                OuterDueAt = due,
+                ReceivedAt = received,
+            };
+            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), async () =>
+                {
+                    desk.Bear(await receive.Make(what, stop), "receive", $"收到举报：{what.Kind.InChinese()}");
+                    return null;
+                }));
+        };
+    }
+
+    public Task Taken(CancellationToken stop)
+    {
+        live.Raise("complaints");
+        live.Raise("inbox");
+        return Task.CompletedTask;
+    }
+
+    private static DateTimeOffset? Instant(Cells cells, string title, Func<DateOnly, DateTimeOffset> ofDay) =>
+        Typed.HasClock(cells.Text(title)) ? (cells.Moment(title) is { } clock ? BeijingTime.InstantOf(clock) : null)
+        : cells.Day(title) is { } day ? ofDay(day)
+        : null;
+
+    private static Nuisance KindOf(Cells cells)
+    {
+        var typed = cells.Text(Kind);
+        var kind = Kinds
+            .Where(each => each.Words.Any(word => typed.Contains(word, StringComparison.Ordinal)))
+            .Select(each => each.Kind)
+            .FirstOrDefault(Nuisance.Other);
+        if (typed.Length > 0 && typed != kind.InChinese())
+            cells.Check.Note(Kind, $"记为“{kind.InChinese()}”。");
+        return kind;
+    }
+}

@@ -1,0 +1,95 @@
+using Qingjian.Evidence.Draws;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Draws;
+
+/// <summary>部门联合抽查: the enterprises that other departments supervise too form a class of their own, and each department brings its inspectors.</summary>
+/// <param name="Lists">The lists with that class.</param>
+/// <param name="Inspectors">Those of the other departments.</param>
+internal sealed record JointLists(Candidates.Lists Lists, IReadOnlyList<NumberedInspector> Inspectors)
+{
+    /// <summary>Code of the class.</summary>
+    public const string Class = "joint";
+
+    public IReadOnlyList<string> Departments => [.. Inspectors.Select(each => each.Department!).Distinct()];
+
+    public IReadOnlyList<DrawPartner> Partners =>
+        [.. Inspectors.GroupBy(each => each.Department).Select((of, at) => new DrawPartner($"{at + 1:00}", Class, [.. of.Select(each => each.Number)]))];
+
+    /// <summary>Pure: what was pasted in; the lists, or what is wrong with it, out. Without anything pasted the lists stay as they are.</summary>
+    /// <param name="lists">The bureau's own lists.</param>
+    /// <param name="firms">Every enterprise of the area.</param>
+    /// <param name="objects">A name or a credit code in each line.</param>
+    /// <param name="inspectors">Department and name in each line.</param>
+    /// <param name="team">Inspectors that each department needs at least.</param>
+    public static Outcome<JointLists> Read(Candidates.Lists lists, IReadOnlyList<SourceEnterprise> firms, string? objects, string? inspectors, int team)
+    {
+        var (named, people) = (Rows(objects, "名称"), Rows(inspectors, "姓名"));
+        if (named.Count == 0 && people.Count == 0)
+            return new JointLists(lists, []);
+        if (named.Count == 0 || people.Count == 0)
+            return Refusal.OfField(
+                "joint-half",
+                named.Count == 0 ? "jointObjects" : "jointInspectors",
+                "联合抽查要同时有对象和其他部门的检查人员，请补齐，或者都清空。"
+            );
+        if (people.Find(row => row.Length < 2) is [var alone])
+            return Refusal.OfField("joint-inspectors", "jointInspectors", $"“{alone}”这一行要有部门和姓名两项。");
+        people = [.. people.DistinctBy(row => (row[0], row[1]))];
+        if (people.CountBy(row => row[0]).FirstOrDefault(each => each.Value < team).Key is { } few)
+            return Refusal.OfField("joint-inspectors", "jointInspectors", $"{few}的检查人员不足{team}名，请补齐。");
+
+        var known = firms
+            .SelectMany(firm => new[] { firm.Name, firm.CreditCode }.OfType<string>(), (firm, name) => (Key: Typed.NameKey(name), firm.Id))
+            .ToLookup(each => each.Key, each => each.Id);
+        var ids = named.ConvertAll(row => (Row: row, Ids: row.SelectMany(cell => known[Typed.NameKey(cell)]).ToList()));
+        if (ids.FindAll(each => each.Ids.Count == 0) is [_, ..] strange)
+            return Refusal.OfField(
+                "joint-objects",
+                "jointObjects",
+                $"{strange.Count}家不在本辖区的档案里，请核对名称或者先建档：{string.Join("、", strange.Take(5).Select(each => string.Join(' ', each.Row)))}。"
+            );
+        // Whoever is exempt from visits stays in the class that is checked off-site.
+        var joint = ids.SelectMany(each => each.Ids).ToHashSet();
+        List<DrawObject> all = [.. lists.Objects.Select(each => joint.Contains(each.Id) && each.Class != "listed" ? each with { Class = Class } : each)];
+        var left = all.CountBy(each => each.Class).ToDictionary();
+        List<Quota> quotas =
+        [
+            .. lists.Quotas.Select(quota =>
+                quota with
+                {
+                    Objects = left.GetValueOrDefault(quota.Code),
+                    Least = Math.Min(quota.Least, left.GetValueOrDefault(quota.Code)),
+                }
+            ),
+            new(Class, "部门联合抽查对象", left.GetValueOrDefault(Class), 1, 1),
+        ];
+        return left.ContainsKey(Class)
+            ? new JointLists(
+                lists with
+                {
+                    Objects = all,
+                    Quotas = quotas,
+                },
+                [.. people.Select((row, at) => new NumberedInspector($"P{at + 1:000}", $"P{at + 1:000}", row[1]) { Department = row[0] })]
+            )
+            : Refusal.OfField("joint-objects", "jointObjects", "这些企业都不在本次可抽的名单里（停产、本年度已抽中或者免于现场检查），请换一批。");
+    }
+
+    // The heads of a table come along when it is copied, and so do running numbers.
+    private static List<string[]> Rows(string? pasted, string head) =>
+        [
+            .. (pasted ?? "")
+                .Split('\n')
+                .Select(line =>
+                    line.Split(['\t', ',', '，', ';', '；', ' ', '　'])
+                        .Select(Typed.Text)
+                        .Where(cell => cell.Length > 0)
+                        .SkipWhile(cell => cell.Length < 6 && cell.All(char.IsDigit))
+                        .ToArray()
+                )
+                .Where(row => row.Length > 0)
+                .Where((row, at) => at > 0 || !row.Any(cell => cell.EndsWith(head, StringComparison.Ordinal))),
+        ];
+}

@@ -1,0 +1,92 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Draws;
+using Qingjian.Matters.Emergencies;
+using Qingjian.Matters.Mending;
+using Qingjian.Matters.Plans;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Duties;
+
+/// <summary>Counts how far a task is by its measure.</summary>
+internal sealed class CountDuty(MattersDb db)
+{
+    /// <param name="Words">The count as people read it.</param>
+    /// <param name="Reached">The goal is met for good: a rate may still fall until the last day.</param>
+    internal sealed record Counted(int Percent, string Words, bool Reached)
+    {
+        /// <summary>A task whose goal is met waits for somebody to confirm it.</summary>
+        public void Enter(DutyItem item, Work work)
+        {
+            // Whoever sent it back knows more than the count: it is not reported again by itself.
+            if (Reached && item.ReportedBy is null)
+                (item.ReportedBy, item.State) = (Caller.System.PersonId, DutyState.Reported);
+            (item.Percent, item.Progress, item.ChangedAt) = (Percent, Words, work.Now);
+        }
+    }
+
+    /// <summary>Null without a measure, and while there is nothing to count.</summary>
+    public async Task<Counted?> Of(DutyItem item, CancellationToken stop)
+    {
+        if (item.Measure is not { } measure)
+            return null;
+        var (area, year) = (item.Division, item.DueOn.Year);
+        var (days, now) = (new ListQuery(From: new(year, 1, 1), To: new(year, 12, 31)), db.Now);
+        var problems = db.Set<Problem>().In(area).Between(days, each => each.ListedAt).Where(each => each.State != ProblemState.Withdrawn);
+        var complaints = db.Set<Complaint>().In(area).Between(days, each => each.ReceivedAt).Where(each => each.RepliedAt != null || each.DueAt < now);
+        var (done, of) = measure switch
+        {
+            DutyMeasure.Plan => await Planned(area, year, stop),
+            DutyMeasure.Draws => (
+                await db.Set<Draw>()
+                    .Where(each => each.Division == area && each.Year == year && each.State == DrawState.Published)
+                    .Select(each => each.Quarter)
+                    .Distinct()
+                    .CountAsync(stop),
+                4
+            ),
+            DutyMeasure.Drill => (
+                await db.Set<Emergency>()
+                    .In(area)
+                    .Between(days, each => each.ReportedAt)
+                    .CountAsync(each => each.Drill && each.State == EmergencyState.Reviewed, stop),
+                1
+            ),
+            DutyMeasure.Problems => (await problems.CountAsync(each => each.State == ProblemState.Closed, stop), await problems.CountAsync(stop)),
+            _ => (await complaints.CountAsync(each => each.RepliedAt <= each.DueAt, stop), await complaints.CountAsync(stop)),
+        };
+        var isRate = measure is DutyMeasure.Problems or DutyMeasure.Complaints;
+        return of == 0
+            ? null
+            : new(
+                Math.Min(100, done * 100 / of),
+                $"{year}年{measure.InChinese()}：{done}/{of}",
+                done >= of && (!isRate || BeijingTime.DayOf(now) >= item.DueOn)
+            );
+    }
+
+    private async Task<(int, int)> Planned(string area, int year, CancellationToken stop) =>
+        await db.Set<YearPlan>()
+            .Where(each => each.Division == area && each.Year == year && each.State == PlanState.Approved)
+            .Select(each => each.Id)
+            .FirstOrDefaultAsync(stop)
+            is { } id
+        && await PlannedVisits.Of(db, id, stop) is { } made
+            ? (made.Visits.Count, made.Plan.Lines.Sum(line => line.Quarters.Sum()))
+            : (0, 0);
+}
+
+/// <summary>Keeps the tasks that have a measure up to date.</summary>
+internal sealed class WatchDuties(MattersDb db, CountDuty count, Desk<DutyItem> desk) : IRecurring
+{
+    public async Task Run(CancellationToken stop)
+    {
+        foreach (var item in await db.Set<DutyItem>().AsNoTracking().Where(each => each.Measure != null && each.State == DutyState.Running).ToListAsync(stop))
+            if (await count.Of(item, stop) is { } now && (now.Words != item.Progress || (now.Reached && item.ReportedBy is null)))
+                await desk.Each<RecountDuty, CountDuty.Counted>([item.Id], _ => now, stop);
+    }
+}

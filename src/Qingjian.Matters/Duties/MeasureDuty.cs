@@ -1,0 +1,53 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Duties;
+
+/// <summary>What the house can count of a task by itself, in its area and the year of its last day.</summary>
+internal enum DutyMeasure
+{
+    [Says("年度检查计划的完成数")]
+    Plan,
+
+    [Says("开展双随机抽查的季度数")]
+    Draws,
+
+    [Says("开展应急演练")]
+    Drill,
+
+    [Says("问题销号率")]
+    Problems,
+
+    [Says("举报按期答复率")]
+    Complaints,
+}
+
+/// <summary>按系统数据计算: from now on the house says how far the task is. Without a measure people report it again.</summary>
+internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("按什么计算", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null
+    ) : IAsk;
+
+    public override async Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
+    {
+        thing.Measure = ask.Measure;
+        if (await count.Of(thing, work.Stop) is { } counted)
+            counted.Enter(thing, work);
+        work.Say(ask.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
+        return null;
+    }
+}
+
+/// <summary>The count has changed.</summary>
+internal sealed class RecountDuty : ActOn<DutyItem, CountDuty.Counted>
+{
+    public override Task<Refusal?> Do(DutyItem thing, CountDuty.Counted ask, Work work)
+    {
+        ask.Enter(thing, work);
+        work.Say($"进展{thing.Percent}%：{thing.Progress}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,38 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Duties;
+
+/// <summary>A step on the way of a task; Beijing days.</summary>
+internal sealed record Milestone(string Name, DateOnly DueOn, DateOnly? DoneOn = null);
+
+/// <summary>添加节点.</summary>
+internal sealed class AddMilestone : ActOn<DutyItem, AddMilestone.Request>
+{
+    internal sealed record Request(long Version, [Asks("节点", Most = 100, Example = "例如：完成招标")] string Name, [Asks("期限")] DateOnly DueOn) : IAsk;
+
+    public override Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
+    {
+        if (ask.DueOn < work.Today || ask.DueOn > thing.DueOn)
+            return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{thing.DueOn:yyyy-MM-dd}之间。"));
+        thing.Milestones = [.. thing.Milestones.Append(new(ask.Name.Trim(), ask.DueOn)).OrderBy(each => each.DueOn)];
+        work.Say($"添加节点：{ask.DueOn:yyyy-MM-dd}前{ask.Name.Trim()}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>完成节点: the next open one.</summary>
+internal sealed class ReachMilestone : ActOn<DutyItem, Plain>
+{
+    public override Task<bool> Useful(DutyItem thing, Work work) => Task.FromResult(thing.Milestones.Any(each => each.DoneOn is null));
+
+    public override Task<Refusal?> Do(DutyItem thing, Plain ask, Work work)
+    {
+        if (thing.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
+            return Task.FromResult<Refusal?>(Refusal.Of("milestone-none", "没有未完成的节点。"));
+        (thing.Milestones, thing.ChangedAt) = ([.. thing.Milestones.Select(each => each == next ? next with { DoneOn = work.Today } : each)], work.Now);
+        work.Say($"完成节点：{next.Name}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,56 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Clues;
+
+internal enum Designation
+{
+    [Says("登记线索的单位")]
+    Ours,
+
+    [Says("对方单位")]
+    Theirs,
+}
+
+/// <summary>指定管辖: by the arbiter, or as its letter says. The clue comes back, or goes to the other body.</summary>
+internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, DesignateClue.Request>
+{
+    internal sealed record Request(long Version, [Asks("由谁管辖")] Designation To, [Asks("理由或者指定管辖的文号", Most = 2000)] string Reason)
+        : IAsk,
+            IReasoned;
+
+    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.Dispute is { Outcome: null });
+
+    public override Task<Refusal?> Not(Clue thing, Work work) =>
+        Task.FromResult(
+            thing.Dispute is not { Outcome: null } dispute ? Refusal.Of("dispute-none", "没有等待指定的管辖争议。")
+            : dispute.ArbiterDivision?.StartsWith(work.Caller.Division, StringComparison.Ordinal) == false
+                ? Refusal.Of("dispute-party", $"由{dispute.Arbiter}指定，请等待它的决定。")
+            : thing.InCase()
+        );
+
+    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    {
+        var dispute = thing.Dispute!;
+        thing.Dispute = dispute with { Outcome = ask.To == Designation.Theirs ? dispute.With : "登记线索的单位" };
+        if (ask.To == Designation.Theirs && thing.State != ClueState.Transferred)
+        {
+            await transfer.HandOver(thing, dispute.With, ask.Reason, work);
+            thing.State = ClueState.Transferred;
+        }
+        else if (ask.To == Designation.Ours && thing.State == ClueState.Transferred)
+        {
+            (thing.TransferredTo, thing.TransferReceiptBy, thing.TransferOutcomeBy, thing.TransferReceivedOn, thing.TransferOutcome) = (
+                null,
+                null,
+                null,
+                null,
+                null
+            );
+            (thing.FilingDone, thing.State) = (null, ClueState.Registered);
+        }
+        work.Say($"{dispute.Arbiter}指定由{thing.Dispute.Outcome}管辖");
+        return null;
+    }
+}

@@ -1,0 +1,46 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Clues;
+
+/// <summary>Two bodies each hold a clue to be the other's.</summary>
+/// <param name="With">The other body.</param>
+/// <param name="Arbiter">Who decides.</param>
+/// <param name="ArbiterDivision">Its area, where it works in this house; null where its decision comes by letter.</param>
+/// <param name="At">When it was asked.</param>
+/// <param name="Outcome">Whom it named; null until then.</param>
+internal sealed record Dispute(string With, string Arbiter, string? ArbiterDivision, DateTimeOffset At, string? Outcome = null);
+
+/// <summary>报请指定管辖 (办法30 arts 13 to 16): the level above decides. The time to decide on filing runs on.</summary>
+internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("对方单位", Most = 60)] string With,
+        [Asks("争议的理由", Most = 2000)] string Reason,
+        [Asks("报请哪个机关指定", Most = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
+    ) : IAsk, IReasoned;
+
+    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.Dispute is null);
+
+    public override Task<Refusal?> Not(Clue thing, Work work) =>
+        Task.FromResult(
+            thing.InCase() ?? (thing.Dispute is { } known ? Refusal.Of("dispute-known", $"已经报请{known.Arbiter}指定管辖，不能再次报请。") : null)
+        );
+
+    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    {
+        var (named, area) = (Typed.Text(ask.Arbiter), work.Caller.Division);
+        var above =
+            named.Length > 0 || area.Length <= 2
+                ? null
+                : await officers.OrganisationFor(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Stop);
+        if (above is null && named.Length == 0)
+            return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
+        thing.Dispute = new(ask.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
+        work.Say($"与{thing.Dispute.With}对管辖有争议，报请{thing.Dispute.Arbiter}指定");
+        return null;
+    }
+}

@@ -1,0 +1,21 @@
+using Microsoft.EntityFrameworkCore;
+
+namespace Qingjian.Matters.Inquiry.Clues;
+
+/// <summary>Which open clues may be the same matter. It is a suggestion: whoever verifies decides.</summary>
+internal static class Doubles
+{
+    /// <summary>Those at the same enterprise; without one, those of the same element, county and place or target. The oldest first, at most 20.</summary>
+    public static Task<List<Clue>> DoublesOf(this MattersDb db, Clue clue, CancellationToken stop)
+    {
+        var open = db.Clues.Where(c =>
+            c.Id != clue.Id && c.CaseId == null && (c.State == ClueState.Registered || c.State == ClueState.Verified || c.State == ClueState.Inspecting)
+        );
+        var same = clue.EnterpriseId is { } firm
+            ? open.Where(c => c.EnterpriseId == firm)
+            : open.Where(c =>
+                c.EnterpriseId == null && c.Division == clue.Division && c.Element == clue.Element && (c.Place == clue.Place || c.Target == clue.Target)
+            );
+        return same.OrderBy(c => c.RegisteredAt).Take(20).ToListAsync(stop);
+    }
+}

@@ -1,0 +1,24 @@
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Clues;
+
+/// <summary>一并核实: a double goes into the task of the clue that is being verified, and hears what the one visit finds.</summary>
+internal sealed class JoinClue(ClueRegister register) : ActOn<Clue, JoinClue.Into>
+{
+    /// <param name="Task">The task.</param>
+    /// <param name="Clue">Number of the clue that was verified.</param>
+    /// <param name="Reason">The opinion on both.</param>
+    internal sealed record Into(FieldTask Task, string Clue, string Reason) : IReasoned;
+
+    public override async Task<Refusal?> Do(Clue thing, Into ask, Work work)
+    {
+        (thing.TaskId, thing.ThreadId) = (ask.Task.Id, ask.Task.ThreadId);
+        thing.Review(ask.Reason, work);
+        ask.Task.Facts += $"\n{thing.Number}：{thing.Content}";
+        work.Say($"与{ask.Clue}一并核实，并入任务 {ask.Task.Number}");
+        await register.Make(thing, $"{thing.Opinion}\n与{ask.Clue}一并检查（任务{ask.Task.Number}）。", work);
+        return null;
+    }
+}

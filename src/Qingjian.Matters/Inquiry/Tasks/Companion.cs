@@ -1,0 +1,41 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+internal enum Joining
+{
+    [Says("协同检查")]
+    Partner,
+
+    [Says("采样")]
+    Sampler,
+
+    [Says("抄送")]
+    Informed,
+}
+
+/// <summary>Somebody on a task beside its two officers.</summary>
+/// <param name="Division">Area of his unit.</param>
+/// <param name="Note">What he found or sampled; null until he says so.</param>
+internal sealed record Companion(string PersonId, string Name, string Unit, string Division, Joining Joining, string? Note = null)
+{
+    /// <summary>He is told of the task while it runs; whoever goes along says what he did once the officers were there.</summary>
+    public IEnumerable<Turn> Turns(FieldTask task, Turn step)
+    {
+        yield return step with
+        {
+            Box = InboxBox.Copied,
+            People = [PersonId],
+            In = Division,
+        };
+        if (Joining != Joining.Informed && Note is null && task.ArrivedAt is { } since)
+            yield return new Turn("登记协同情况", since)
+            {
+                Of = Duty.RegisterClues,
+                People = [PersonId],
+                In = Division,
+            };
+    }
+}

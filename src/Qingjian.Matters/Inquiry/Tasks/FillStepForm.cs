@@ -1,0 +1,38 @@
+using Qingjian.Judgement;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>The form of a step as it was filled in.</summary>
+/// <param name="Lines">Each question with its answer in words.</param>
+internal sealed record FilledForm(string Title, string By, DateTimeOffset At, IReadOnlyList<string> Lines);
+
+/// <summary>填写环节表单: what a bureau asks of its own before a step is taken (<c>form</c> in <c>law/task-steps</c>).</summary>
+internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
+{
+    internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IAsk;
+
+    public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.StepForm is not null);
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) =>
+        Task.FromResult(thing.StepForm is null ? Refusal.Of("step-no-form", "这一环节没有要填写的表单。") : thing.NotHisStep(work.Caller));
+
+    public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    {
+        var (form, answers) = (thing.StepForm!, ask.Answers.DistinctBy(each => each.ItemId).ToList());
+        if (answers.Exists(each => each.Answer.Length + each.Note.Length > 2000))
+            return Task.FromResult<Refusal?>(Refusal.OfField("step-form", "answers", "每题不超过2000个字。"));
+        if (form.Faults(answers, new HashSet<string>()).Select(fault => fault.Message).ToList() is [_, ..] faults)
+            return Task.FromResult<Refusal?>(Refusal.OfField("step-form", "answers", string.Concat(faults)));
+        List<string> lines =
+        [
+            .. from each in form.Asked(answers)
+            where each.Answer is { Answer.Length: > 0 }
+            select $"{each.Question.Question}：{each.Question.InWords(each.Answer!.Answer)} {each.Answer.Note}".Trim(),
+        ];
+        (thing.Forms, thing.StepForm) = ([.. thing.Forms, new(form.Title, work.Caller.Name, work.Now, lines)], null);
+        work.Say($"填写{form.Title}").Keep(lines);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,51 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>协同或抄送: somebody of any unit of the city comes along, takes samples, or is kept informed.</summary>
+internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<FieldTask, InviteToTask.Request>
+{
+    internal sealed record Request(long Version, string PersonId, Joining Joining) : IAsk;
+
+    internal sealed record Colleague(string PersonId, string Name, string Unit, string JobTitle);
+
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/colleagues", Offer).Requires(Duty.DispatchTasks);
+
+    private static async Task<Results<Ok<List<Colleague>>, ProblemHttpResult>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken stop) =>
+        await db.Tasks.AsNoTracking().In(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, stop) is { } task
+            ? TypedResults.Ok(
+                (await invite.Free(task, stop)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
+            )
+            : Problems.NotFound();
+
+    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    {
+        if ((await Free(thing, work.Stop)).Find(each => each.PersonId == ask.PersonId) is not { } person)
+            return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
+        thing.Companions = [.. thing.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, ask.Joining)];
+        thing.Guests = NameList.Of(thing.Companions.Select(each => each.PersonId));
+        work.Say($"{ask.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
+        return null;
+    }
+
+    private async Task<List<PersonCard>> Free(FieldTask task, CancellationToken stop)
+    {
+        HashSet<string> taken =
+        [
+            .. (await db.Recused(task.EnterpriseId, stop)).Keys,
+            .. task.Crew.Select(each => each.PersonId),
+            .. task.Companions.Select(each => each.PersonId),
+        ];
+        return [.. (await officers.Colleagues(task.Division, stop)).Where(each => !taken.Contains(each.PersonId))];
+    }
+}

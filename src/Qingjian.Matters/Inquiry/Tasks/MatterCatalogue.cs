@@ -1,0 +1,34 @@
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>执法事项目录, as <c>law/enforcement-matters</c> says: what is inspected, at which sources, by whom and how often.</summary>
+/// <param name="QuarterPercents">Share of a year's visits in each of the four quarters.</param>
+internal sealed record MatterCatalogue(IReadOnlyList<int> QuarterPercents, IReadOnlyList<EnforcementMatter> Matters)
+{
+    /// <summary>The matters of some codes, in the order of the catalogue.</summary>
+    public IEnumerable<EnforcementMatter> Of(IReadOnlyList<string> codes) => Matters.Where(matter => codes.Contains(matter.Code));
+
+    /// <summary>Codes of the matters that concern a source.</summary>
+    public IReadOnlyList<string> At(SourceEnterprise source) => [.. Matters.Where(matter => matter.Concerns(source)).Select(matter => matter.Code)];
+}
+
+/// <param name="Body">Who is responsible.</param>
+/// <param name="Kinds">Kinds of source that it concerns.</param>
+/// <param name="Industries">Of these only such whose industry begins so; empty for all.</param>
+/// <param name="Percent">Share of them that is visited in a year.</param>
+/// <param name="Form">What is asked on site.</param>
+internal sealed record EnforcementMatter(
+    string Code,
+    string Name,
+    string Element,
+    string Body,
+    IReadOnlyList<string> Kinds,
+    IReadOnlyList<string> Industries,
+    int Percent,
+    IReadOnlyList<LawQuestion> Form
+)
+{
+    public bool Concerns(SourceEnterprise source) =>
+        Kinds.Contains(source.Kind) && (Industries.Count == 0 || Industries.Any(code => source.Industry.StartsWith(code, StringComparison.Ordinal)));
+}

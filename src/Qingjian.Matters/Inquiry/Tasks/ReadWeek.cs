@@ -1,0 +1,90 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>排班日历: who goes where in one week, how much each has on his hands, and what waits for officers.</summary>
+internal static class ReadWeek
+{
+    private const int MostWaiting = 100;
+
+    /// <param name="Open">Tasks of his that have not ended, of any week.</param>
+    /// <param name="Off">Days of the week on which he cannot be sent.</param>
+    internal sealed record Person(string PersonId, string Name, string Unit, int Open, IReadOnlyList<DateOnly> Off);
+
+    /// <param name="Crew">Ids of its officers, the leading one first.</param>
+    internal sealed record Entry(
+        string Id,
+        string Target,
+        TaskState State,
+        TaskPriority Priority,
+        DateOnly? VisitOn,
+        DateTimeOffset? StepDue,
+        IReadOnlyList<string> Crew
+    );
+
+    /// <param name="Days">Monday to Sunday, Beijing days.</param>
+    /// <param name="Waiting">Those due first; <paramref name="AllWaiting"/> says how many there are.</param>
+    internal sealed record Week(
+        IReadOnlyList<DateOnly> Days,
+        IReadOnlyList<Person> People,
+        IReadOnlyList<Entry> Planned,
+        IReadOnlyList<Entry> Waiting,
+        int AllWaiting
+    );
+
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases);
+
+    private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, CancellationToken stop)
+    {
+        var day = on is { Year: >= 2000 and <= 2100 } asked ? asked : BeijingTime.DayOf(db.Now);
+        var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
+        List<DateOnly> days = [.. Enumerable.Range(0, 7).Select(monday.AddDays)];
+        var area = division is { Length: 6 } && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode;
+        var (tasks, sunday) = (db.Tasks.AsNoTracking().In(area), days[^1]);
+        var planned = await VisitBudget.Out(tasks).Where(task => task.VisitOn >= monday && task.VisitOn <= sunday).ToListAsync(stop);
+        var waiting = tasks.Where(task => task.State == TaskState.Triaged || task.State == TaskState.Returned);
+        var running = await VisitBudget
+            .Out(db.Tasks)
+            .Where(task => task.State != TaskState.Closed)
+            .Select(task => new { task.LeadPersonId, task.SecondPersonId })
+            .ToListAsync(stop);
+        var load = running.SelectMany(task => new[] { task.LeadPersonId!, task.SecondPersonId! }).CountBy(person => person).ToDictionary();
+
+        var fit = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
+        foreach (var each in days)
+            fit[each] = await officers.Qualified(area, BeijingTime.StartOf(each), stop);
+        // Officers of a county stand in the city's week too once they have a visit in it; their days off are their county's to know.
+        var people = fit
+            .Values.SelectMany(some => some)
+            .Select(officer => (officer.PersonId, officer.Name, Unit: officer.OrganisationName, Own: true))
+            .Concat(planned.SelectMany(task => task.Crew).Select(member => (member.PersonId, member.Name, member.Unit, Own: false)))
+            .DistinctBy(person => person.PersonId)
+            .Select(person => new Person(
+                person.PersonId,
+                person.Name,
+                person.Unit,
+                load.GetValueOrDefault(person.PersonId),
+                days.FindAll(each => person.Own && fit[each].All(officer => officer.PersonId != person.PersonId))
+            ));
+        return TypedResults.Ok(
+            new Week(
+                days,
+                [.. people],
+                planned.ConvertAll(View),
+                (await waiting.OrderBy(task => task.StepDue).Take(MostWaiting).ToListAsync(stop)).ConvertAll(View),
+                await waiting.CountAsync(stop)
+            )
+        );
+    }
+
+    private static Entry View(FieldTask task) =>
+        new(task.Id, task.Target, task.State, task.Priority, task.VisitOn, task.StepDue, [.. task.Crew.Select(member => member.PersonId)]);
+}

@@ -1,0 +1,19 @@
+namespace Qingjian.Platform.Storage;
+
+/// <summary>A row that some outside its area see too: the county that takes part in a campaign, the bureau that is asked for help. Of its acts they take
+/// only those that its life declares for guests.</summary>
+public interface IShared : IScoped
+{
+    /// <summary>Ids of persons and six-digit codes of the areas of posts, as <see cref="NameList.Of"/> writes them.</summary>
+    string Guests { get; }
+}
+
+/// <summary>Several names in one column, so that a query finds one of them by <c>|name|</c>.</summary>
+public static class NameList
+{
+    /// <summary><c>|a|b|</c>; empty for none.</summary>
+    public static string Of(IEnumerable<string> names) => string.Join('|', names.Distinct()) is { Length: > 0 } all ? $"|{all}|" : "";
+
+    /// <summary>The names of such a text.</summary>
+    public static string[] In(string list) => list.Split('|', StringSplitOptions.RemoveEmptyEntries);
+}

@@ -1,0 +1,32 @@
+using Qingjian.Platform.Facts;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Registry.Sources;
+
+/// <summary>Opens the file of a source that a survey found. What was not seen on site stays empty until somebody fills it in.</summary>
+[StoredName("RegisterFound", Title = "为排查发现的污染源建档")]
+internal sealed class RegisterFound(RegistryDb db, LiveSignals live) : IHear<SourceFound>
+{
+    public async Task Hear(SourceFound fact, CancellationToken stop)
+    {
+        db.Enterprises.Add(
+            new Enterprise
+            {
+                Id = fact.Id,
+                Kind = fact.Kind,
+                Name = fact.Name,
+                Division = fact.Division,
+                Industry = "",
+                Longitude = fact.Longitude,
+                Latitude = fact.Latitude,
+                Datum = Datum.Cgcs2000,
+                Note = fact.Note,
+                CreatedAt = db.Now,
+            }
+        );
+        await db.Commit(new Act("source.register", "source", fact.Id, $"排查发现，登记{fact.Name}").Tell(new SourceChanged(fact.Id, null, null)), stop);
+        live.Raise("sources");
+    }
+}

@@ -1,0 +1,36 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Qingjian.Tests.Registry;
+
+namespace Qingjian.Tests.Fixtures;
+
+/// <summary>Takes acts as a page does: on the version that is there now.</summary>
+internal static class Acting
+{
+    /// <param name="who">Who acts.</param>
+    /// <param name="thing">Address of the thing, e.g. <c>/api/tasks/1</c>.</param>
+    /// <param name="act">Last part of the route of the act.</param>
+    /// <param name="body">Its fields without the version.</param>
+    public static async Task<HttpResponseMessage> Take(this HttpClient who, string thing, string act, object? body = null)
+    {
+        var json = JsonSerializer.SerializeToNode(body ?? new { })!.AsObject();
+        json["version"] = (await who.GetFromJsonAsync<JsonElement>(thing)).GetProperty("version").GetInt64();
+        return await who.PostAsJsonAsync($"{thing}/{act}", json);
+    }
+
+    /// <summary>Ids of what lies in a box of his inbox.</summary>
+    public static async Task<List<string>> Box(this HttpClient who, string box) =>
+        [
+            .. (await who.GetFromJsonAsync<JsonElement>($"/api/inbox?box={box}&size=200"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(item => item.GetProperty("id").GetString()!),
+        ];
+
+    /// <summary>One text of each element of a list in an answer.</summary>
+    public static List<string> Each(this JsonElement answer, string list, string field) =>
+        [.. answer.GetProperty(list).EnumerateArray().Select(item => item.GetProperty(field).GetString()!)];
+
+    /// <summary>The code with which a call was refused.</summary>
+    public static async Task<string> Code(this Task<HttpResponseMessage> call) => (await call.Refused()).Problem.Text("code");
+}

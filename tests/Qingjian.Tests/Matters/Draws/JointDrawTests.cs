@@ -1,0 +1,92 @@
+using System.Net.Http.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Evidence.Draws;
+using Qingjian.Matters.Draws;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry;
+using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Registry;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Matters.Draws;
+
+/// <summary>A draw with another department and with service bodies, whose lists change after they were sealed.</summary>
+[Drives(typeof(PublishDraw))]
+public sealed class JointDrawTests(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    [Fact]
+    public async Task Each_department_sends_two_and_gets_its_results_and_a_firm_that_moved_away_ends_its_visit()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        await MattersScene.Set(host);
+        using var engineer = await host.Engineer();
+        var (stays, moves) = (await engineer.NewEnterprise("联合甲厂"), await engineer.NewEnterprise("联合乙厂"));
+        await engineer
+            .PostAsJsonAsync(
+                "/api/third-parties",
+                new
+                {
+                    name = "联合检测有限公司",
+                    services = "监测",
+                    creditCode = "",
+                    person = "",
+                    phone = "",
+                    qualification = "",
+                    qualifiedUntil = (string?)null,
+                    staff = "",
+                }
+            )
+            .Done();
+        using var lead = await host.As(Role.EnforcementLead, "611000");
+        using var leader = await host.As(Role.BureauLeader, "611000");
+        using var stranger = host.Anonymous();
+        var wanted = new
+        {
+            valueName = "今晚的开奖号码",
+            valueOn = "2026-11-18",
+            valueTime = "21:15:00",
+            publishBy = "2026-12-31",
+            counts = new { joint = 2, body = 1 },
+            jointObjects = "序号\t企业名称\n1\t联合甲厂\r\n2\t联合乙厂\n",
+            jointInspectors = "部门\t姓名\n市场监管局\t甲\n市场监管局　乙\n市场监管局，丙",
+        };
+        (await lead.PostAsJsonAsync("/api/draws", wanted with { valueTime = "09:00:00" }).Code()).ShouldBe("draw-value-known");
+        (await lead.PostAsJsonAsync("/api/draws", wanted with { jointObjects = "没有这家" }).Code()).ShouldBe("joint-objects");
+        (await lead.PostAsJsonAsync("/api/draws", wanted with { jointInspectors = "公安局 丁" }).Code()).ShouldBe("joint-inspectors");
+        var id = (await lead.PostAsJsonAsync("/api/draws", wanted).Done()).Id();
+        var at = $"/api/draws/{id}";
+        (await lead.Take(at, "enter", new { value = "7" }).Code()).ShouldBe("draw-value-unknown");
+
+        await Change(async db => (await db.Enterprises.FindAsync(moves))!.Division = "610102");
+        host.Clock.SetBeijing(2026, 11, 18, 22);
+        await lead.Take(at, "enter", new { value = "7" }).Done();
+        await leader.Take(at, "draw", new { value = "7" }).Done();
+        var picks = (await lead.GetAsync($"{at}/lists").Done()).GetProperty("picks").EnumerateArray().ToList();
+        picks.Single(pick => pick.Text("enterpriseId") == moves).Text("task").ShouldBe("dismissed");
+        picks.Single(pick => pick.GetProperty("isBody").GetBoolean()).Text("name").ShouldBe("联合检测有限公司");
+        var joint = picks.Single(pick => pick.Text("enterpriseId") == stays);
+        joint.GetProperty("inspectors").EnumerateArray().Count(name => name.GetString()!.EndsWith("（市场监管局）", StringComparison.Ordinal)).ShouldBe(2);
+        (await lead.GetAsync($"/api/tasks/{joint.Text("taskId")}").Done()).Text("partners").ShouldStartWith("市场监管局 ");
+
+        (await lead.Take(at, "publish").Code()).ShouldBe("draw-unfinished");
+        foreach (var pick in picks.Where(pick => pick.Text("task") != "dismissed"))
+            await lead.Take($"/api/tasks/{pick.Text("taskId")}", "dismiss", new { reason = "停产" }).Done();
+        await lead.Take(at, "publish").Done();
+        var letter = await lead.GetStringAsync($"/api/papers/{(await lead.GetAsync(at).Done()).Each("papers", "id").ShouldHaveSingleItem()}");
+        (letter.Contains("联合甲厂：没有检查", StringComparison.Ordinal), letter.Contains("联合检测", StringComparison.Ordinal)).ShouldBe((true, false));
+        var file = await stranger.GetStringAsync($"/api/public/draws/{id}/file");
+        DrawFile.Read(file).Check().Right.ShouldBeTrue();
+        file.ShouldContain("partner\t01\tjoint\tP001,P002,P003\n");
+    }
+
+    private Task<bool> Change(Func<RegistryDb, Task> change) =>
+        host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<RegistryDb>();
+            await change(db);
+            await db.Commit(new Act("test.scene", "scene", "move", "迁址"), default);
+            return true;
+        });
+}

@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { get } from '@/api/client'
+import type { RowOf } from '@/api/served'
+import { words } from '@/api/words'
+import LoadState from '@/ui/LoadState.vue'
+import StateBox from '@/ui/StateBox.vue'
+import StateTag from '@/ui/StateTag.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { plainText, today } from '@/ui/words'
+
+type Item = RowOf<'/api/duties'>
+
+/** Each list by its goals, with how far each task is, and who is late. */
+const load = useLoad(async () => {
+  const all: Item[] = []
+  for (let page = 1; ; page++) {
+    const { items, total } = await get('/api/duties', { sort: 'place', size: 200, page })
+    all.push(...items)
+    if (!items.length || all.length >= total) return all.filter(one => one.state !== 'dropped')
+  }
+})
+useLive('duties', () => void load.reload())
+const by = (items: readonly Item[], key: 'list' | 'goal' | 'lead') =>
+  [...new Set(items.map(one => one[key]))].map(name => [name, items.filter(one => one[key] === name)] as const)
+const late = (one: Item) => one.state === 'running' && (one.milestones.find(step => !step.doneOn)?.dueOn ?? one.dueOn) < today()
+</script>
+
+<template>
+  <h1 class="only-read">责任清单进展</h1>
+  <LoadState :load="load">
+    <template #default="{ data }">
+      <StateBox v-if="!data.length" kind="empty" title="还没有责任清单" detail="在“行动 › 责任清单”中建立。" />
+      <section v-for="[list, items] in by(data, 'list')" :key="list" class="card">
+        <h2>{{ plainText(list) }} <span class="hint">已完成 {{ items.filter(one => one.state === 'done').length }}/{{ items.length }}</span></h2>
+        <p v-if="items.some(late)" class="late">
+          逾期：{{ by(items.filter(late), 'lead').map(([lead, some]) => `${plainText(lead)} ${some.length} 项`).join('，') }}
+        </p>
+        <template v-for="[goal, some] in by(items, 'goal')" :key="goal">
+          <h3 v-if="goal">{{ plainText(goal) }}</h3>
+          <ul><li v-for="one in some" :key="one.id">
+            <RouterLink :to="`/duties/${one.id}`">{{ plainText(one.task) }}</RouterLink>
+            <span class="hint">{{ plainText(one.lead) }}牵头{{ one.support ? `，${plainText(one.support)}配合` : '' }}</span>
+            <span><span class="bar" aria-hidden="true"><i :style="{ width: `${one.percent}%` }" /></span>{{ one.percent }}%</span>
+            <span><StateTag v-if="late(one)" word="逾期" tone="bad" /><StateTag v-else v-bind="words.DutyState[one.state]" /></span>
+          </li></ul>
+        </template>
+      </section>
+    </template>
+  </LoadState>
+</template>
+
+<style scoped>
+section + section { margin-top: var(--gap-4); } h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; } .late { color: var(--overdue-text); }
+ul { margin: var(--gap-2) 0 0; padding: 0 0 0 var(--gap-4); border-left: 2px solid var(--line); list-style: none; }
+li { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr) 130px 80px; gap: var(--gap-3); align-items: center; padding: 5px 0; }
+.bar { display: inline-block; width: 80px; height: 6px; margin-right: 6px; border-radius: 3px; background: var(--line); overflow: hidden; }
+.bar i { display: block; height: 100%; background: var(--accent); }
+@media (max-width: 700px) { li { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); gap: 4px; } }
+</style>

@@ -1,0 +1,128 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, shallowRef, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { get } from '@/api/client'
+import type { Schemas } from '@/api/served'
+import { useSession } from '@/frame/session'
+import CountyPicker from '@/ui/CountyPicker.vue'
+import DueClock from '@/ui/DueClock.vue'
+import LoadState from '@/ui/LoadState.vue'
+import { sayProblem } from '@/ui/say'
+import StateTag from '@/ui/StateTag.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { dateText, DAY, plainText, today, toMillis } from '@/ui/words'
+import TaskActs from './TaskActs.vue'
+import { priorities, taskStates, type TaskFileView } from './task'
+
+type Entry = Schemas['ReadWeekEntry']
+type Person = Schemas['ReadWeekPerson']
+
+/** Officers by day. A task is dragged onto an officer's day, or picked and then put there; the form of dispatch does the rest. */
+const [route, router, session] = [useRoute(), useRouter(), useSession()]
+const on = computed(() => String(route.query.on ?? today()))
+const division = computed(() => (route.query.division ? String(route.query.division) : null))
+const show = (change: Record<string, string | undefined>) => void router.replace({ query: { ...route.query, ...change } })
+const load = useLoad(() => get('/api/tasks/week', { on: on.value, division: division.value ?? undefined }))
+watch([on, division], () => void load.reload())
+useLive('tasks', () => void load.reload())
+const most = computed(() => Math.max(1, ...load.data.value?.people.map(one => one.open) ?? []))
+
+const held = shallowRef<Entry>()
+const movable = (entry: Entry) => session.may('dispatchTasks') && ['triaged', 'returned', 'dispatched', 'accepted'].includes(entry.state)
+const takes = (person: Person, day: string) => Boolean(held.value) && day >= today() && !person.off.includes(day)
+const visitsOf = (person: Person, day: string) => load.data.value!.planned.filter(one => one.visitOn === day && one.crew.includes(person.personId))
+function lift(event: DragEvent, entry: Entry) {
+  event.dataTransfer?.setData('text/plain', entry.target)
+  held.value = entry
+}
+
+const task = shallowRef<TaskFileView>()
+const chosen = ref<{ lead: string, visitOn: string }>()
+const acting = ref('')
+async function put(person: Person, day: string) {
+  if (!takes(person, day)) return
+  const { id } = held.value!
+  held.value = undefined
+  try { task.value = await get(`/api/tasks/${id}`) }
+  catch (thrown) { return sayProblem(thrown) }
+  chosen.value = { lead: person.personId, visitOn: day }
+  await nextTick()
+  acting.value = task.value.next.some(one => one.act === 'reassign') ? 'reassign' : 'dispatch'
+}
+</script>
+
+<template>
+  <div class="head">
+    <h1>排班日历</h1>
+    <el-button-group>
+      <el-button @click="show({ on: dateText(toMillis(on) - 7 * DAY) })">上一周</el-button>
+      <el-button @click="show({ on: undefined })">本周</el-button>
+      <el-button @click="show({ on: dateText(toMillis(on) + 7 * DAY) })">下一周</el-button>
+    </el-button-group>
+    <label for="week-county">区县</label>
+    <CountyPicker id="week-county" class="county" :model-value="division" @update:model-value="code => show({ division: code ?? undefined })" />
+  </div>
+  <LoadState :load="load">
+    <template #default="{ data }">
+      <div class="week" @keydown.esc="held = undefined">
+        <aside class="card">
+          <h2>待派发 {{ data.allWaiting }}</h2>
+          <p class="hint">{{ !data.allWaiting ? '没有等待派人的任务。' : session.may('dispatchTasks') ? '拖到某人的某一天，或者先点“安排”。' : '' }}</p>
+          <div v-for="one in data.waiting" :key="one.id" class="entry" :class="{ held: held?.id === one.id }" :draggable="movable(one)"
+            @dragstart="lift($event, one)" @dragend="held = undefined">
+            <RouterLink :to="`/tasks/${one.id}`" draggable="false">{{ plainText(one.target) }}</RouterLink>
+            <p>
+              <StateTag v-if="one.priority !== 'normal'" v-bind="priorities[one.priority]" /><DueClock :due="one.stepDue" />
+              <button v-if="movable(one)" type="button" class="as-link" @click="held = held?.id === one.id ? undefined : one">
+                {{ held?.id === one.id ? '取消' : '安排' }}
+              </button>
+            </p>
+          </div>
+          <RouterLink v-if="data.allWaiting > data.waiting.length" to="/tasks?state=triaged">看全部</RouterLink>
+        </aside>
+        <div class="card grid">
+          <table>
+            <thead><tr>
+              <th>执法人员</th>
+              <th v-for="(day, at) in data.days" :key="day" :class="{ now: day === today() }">周{{ '一二三四五六日'[at] }} {{ day.slice(5) }}</th>
+            </tr></thead>
+            <tbody><tr v-for="person in data.people" :key="person.personId">
+              <th>
+                <b>{{ plainText(person.name) }}</b><p class="hint">{{ plainText(person.unit) }}</p>
+                <p class="hint"><span class="bar" aria-hidden="true"><i :style="{ width: `${person.open / most * 100}%` }" /></span>在办 {{ person.open }}</p>
+              </th>
+              <td v-for="day in data.days" :key="day" :class="{ off: person.off.includes(day), takes: takes(person, day) }"
+                @dragover="event => { if (takes(person, day)) event.preventDefault() }" @drop.prevent="put(person, day)">
+                <span v-if="person.off.includes(day)" class="hint">不能派</span>
+                <div v-for="one in visitsOf(person, day)" :key="one.id" class="entry" :draggable="movable(one)" @dragstart="lift($event, one)"
+                  @dragend="held = undefined">
+                  <RouterLink :to="`/tasks/${one.id}`" draggable="false">{{ plainText(one.target) }}</RouterLink>
+                  <p><StateTag v-bind="taskStates[one.state]" /></p>
+                </div>
+                <button v-if="takes(person, day)" type="button" class="as-link" :aria-label="`${day} 派给${person.name}`" @click="put(person, day)">派到这里</button>
+              </td>
+            </tr></tbody>
+          </table>
+          <p v-if="!data.people.length" class="hint">这一周没有证件有效的执法人员。</p>
+        </div>
+      </div>
+    </template>
+  </LoadState>
+  <TaskActs v-if="task" v-model="acting" :task="task" :chosen="chosen" @done="load.reload()" />
+</template>
+
+<style scoped>
+.head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); margin-bottom: var(--gap-3); } .head h1 { flex: 1; } .county { width: 150px; }
+.week { display: grid; grid-template-columns: 220px minmax(0, 1fr); gap: var(--gap-4); align-items: start; }
+aside { max-height: 76vh; overflow: auto; } .grid { overflow-x: auto; }
+table { width: 100%; min-width: 780px; table-layout: fixed; border-collapse: collapse; font-size: var(--text-table); }
+th, td { padding: 6px; border: 1px solid var(--line); text-align: left; vertical-align: top; font-weight: 400; } thead th:first-child { width: 132px; }
+.now { color: var(--accent); font-weight: 600; } .off { background: var(--page); } .takes { background: var(--accent-soft); }
+.entry { margin: 4px 0; padding: 6px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); overflow-wrap: anywhere; }
+.entry p { display: flex; flex-wrap: wrap; align-items: center; gap: 4px var(--gap-2); margin-top: 4px; }
+.entry[draggable="true"] { cursor: grab; } .held { border-color: var(--accent); }
+.bar { display: inline-block; width: 48px; height: 6px; margin-right: 6px; border-radius: 3px; background: var(--line); overflow: hidden; }
+.bar i { display: block; height: 100%; background: var(--accent); }
+@media (max-width: 900px) { .week { grid-template-columns: minmax(0, 1fr); } aside { max-height: 40vh; } }
+</style>
