@@ -42,6 +42,11 @@ export function openLine(furnish = async () => {}) {
       return windows.get(name).page
     },
 
+    /** A refusal that the station has brought about is no fault. */
+    expected(pattern) {
+      for (const window of windows.values()) window.faults.push(...window.take().filter(fault => !pattern.test(fault)))
+    },
+
     /** One station; what the pages themselves report (console, refused requests, outside addresses) counts as a fault. */
     async walk(name, station) {
       if (broken) return ['not reached: a station before it failed']
