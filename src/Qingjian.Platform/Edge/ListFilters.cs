@@ -28,7 +28,11 @@ public static class ListFilters
         text = text.ToLowerInvariant();
         var pattern = Listing.Contains(text);
 #pragma warning disable CA1304, CA1311, CA1862 // The database does it, and knows no cultures.
-        var said = fields.Select(field => field.Is(value => EF.Functions.Like(value!.ToLower(), pattern, "\\")));
+        var said = fields.Select(field =>
+            text.Any(char.IsLower)
+                ? field.Is(value => EF.Functions.Like(value!.ToLower(), pattern, "\\"))
+                : field.Is(value => EF.Functions.Like(value!, pattern, "\\"))
+        );
         if (exactly is not null)
             said = said.Append(exactly.Is(value => value!.ToLower() == text));
 #pragma warning restore CA1304, CA1311, CA1862
@@ -105,7 +109,7 @@ public static class ListFilters
         return Expression.Lambda<Func<T, bool>>(Expression.Equal(field.Body, wanted.Body), field.Parameters);
     }
 
-    private static Expression<Func<T, bool>> Is<T, TValue>(this Expression<Func<T, TValue>> field, Expression<Func<TValue, bool>> condition) =>
+    internal static Expression<Func<T, bool>> Is<T, TValue>(this Expression<Func<T, TValue>> field, Expression<Func<TValue, bool>> condition) =>
         Expression.Lambda<Func<T, bool>>(condition.On(field.Body), field.Parameters);
 
     private static Expression On<TIn, TOut>(this Expression<Func<TIn, TOut>> condition, Expression value) =>

@@ -116,9 +116,21 @@ public static class Listing
         CancellationToken stop
     )
     {
+        if (query.Text is not null)
+            rows = await rows.Searched(stop);
         var (counts, under) = (await tabs.Counts(rows, stop), rows.Under(tabs, query.State));
         var total = tabs.Total(counts, query.State) ?? await under.CountAsync(stop);
         return await under.PageOf(total, query, orders, view, counts, stop);
+    }
+
+    // A search reads every row. Where it finds few, counts and page ask for these alone.
+    private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken stop)
+    {
+        const int few = 1_000;
+        if (Ties<T>.TextId is not { } id)
+            return rows;
+        var found = await rows.Select(id).AsAsyncEnumerable().Take(few).ToListAsync(stop);
+        return found.Count < few ? rows.Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
     }
 
     private static async Task<Page<TView>> PageOf<T, TView>(
@@ -206,6 +218,9 @@ public static class Listing
     private static class Ties<T>
     {
         public static readonly Expression<Func<T, object?>>? ById = Make();
+
+        public static readonly Expression<Func<T, string>>? TextId =
+            ById?.Body is UnaryExpression { Operand: var id } && id.Type == typeof(string) ? Expression.Lambda<Func<T, string>>(id, ById.Parameters) : null;
 
         private static Expression<Func<T, object?>>? Make()
         {
