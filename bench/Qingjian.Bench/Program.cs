@@ -14,6 +14,7 @@ return args.FirstOrDefault() switch
     "judge" => JudgeBench.Run(args),
     "import" => ImportBench.Run(args),
     "sources" => SourceBench.Run(args),
+    "matters" => MatterBench.Run(args),
     "draw" => DrawBench.Run(args),
     "ceilings" => CeilingBench.Run(args),
     _ => Usage(),
@@ -31,6 +32,7 @@ static int Usage()
     Console.WriteLine("judge [outlets]");
     Console.WriteLine("import [rows]");
     Console.WriteLine("sources [sources] [vehicles]");
+    Console.WriteLine("matters [clues and tasks]");
     Console.WriteLine("draw [objects] [inspectors]");
     Console.WriteLine("ceilings [connections] [seconds] [postgres connection]");
     return 2;

@@ -4,6 +4,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Registry;
+using static Qingjian.Bench.Asking;
 
 namespace Qingjian.Bench;
 
@@ -11,8 +12,6 @@ namespace Qingjian.Bench;
 /// page in plain SQL is measured beside them.</summary>
 internal static class SourceBench
 {
-    private const int Times = 40;
-
     public static int Run(string[] args) =>
         Measure(
                 args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 70_000,
@@ -23,7 +22,10 @@ internal static class SourceBench
 
     private static async Task<int> Measure(int sources, int vehicles)
     {
-        await using var house = await CrowdHouse.Open(1, new Dictionary<string, string?> { ["Schedule:Enabled"] = "false" });
+        await using var house = await CrowdHouse.Open(
+            1,
+            new Dictionary<string, string?> { ["Schedule:Enabled"] = "false", ["Web:Root"] = Path.GetFullPath("web/dist") }
+        );
         await using var scope = house.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
@@ -51,25 +53,18 @@ internal static class SourceBench
             }
         )
             await Say(what, limit, () => page.GetByteArrayAsync(path));
-        return 0;
-    }
-
-    private static async Task Say<T>(string what, int? limit, Func<Task<T>> call)
-    {
-        await call();
-        var taken = new List<double>();
-        for (var time = 0; time < Times; time++)
-        {
-            var watch = Stopwatch.StartNew();
-            await call();
-            taken.Add(watch.Elapsed.TotalMilliseconds);
-        }
-        taken.Sort();
-        Console.WriteLine(
-            FormattableString.Invariant(
-                $"{what}: p50 {taken[Times / 2]:0} ms, p95 {taken[Times * 95 / 100]:0} ms{(limit is { } most ? $" (goal {most} ms)" : "")}"
-            )
-        );
+        using var browser = Process.Start(
+            new ProcessStartInfo("node", "bench/map-paint.mjs")
+            {
+                Environment =
+                {
+                    ["QINGJIAN_URL"] = $"{page.BaseAddress}".TrimEnd('/'),
+                    ["QINGJIAN_TOKEN"] = page.DefaultRequestHeaders.Authorization!.Parameter,
+                },
+            }
+        )!;
+        await browser.WaitForExitAsync();
+        return browser.ExitCode;
     }
 
     private static async Task Fill(RegistryDb db, int sources, int vehicles)
