@@ -71,6 +71,7 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
         modelBuilder.Entity<Grids.Patrol>().Property(p => p.Files).AsJson();
         modelBuilder.Entity<Grids.GridBorder>().Property(b => b.Rings).AsJson();
         modelBuilder.Entity<Rivers.RiverReach>().Property(r => r.Line).AsJson();
+        modelBuilder.Entity<Zones.Zone>().Property(zone => zone.Rings).AsJson();
         modelBuilder.Entity<Vehicles.Vehicle>().HasKey(v => v.Plate);
         modelBuilder.Entity<Supply.Supplier>().Property(s => s.Kinds).AsJson();
         modelBuilder.Entity<Imports.ImportTrace>().Property(t => t.Rows).AsJson();

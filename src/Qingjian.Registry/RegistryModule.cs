@@ -37,6 +37,7 @@ using Qingjian.Registry.Stations;
 using Qingjian.Registry.Supply;
 using Qingjian.Registry.ThirdParties;
 using Qingjian.Registry.Vehicles;
+using Qingjian.Registry.Zones;
 
 namespace Qingjian.Registry;
 
@@ -85,13 +86,15 @@ public static class RegistryModule
         services.AddLife<RegistryDb, ThirdParty>(ThirdPartyLife.Table).AddRecurring<Barred>(TimeSpan.FromHours(1)).AddScoped<IThirdParties, Barred>();
         services.AddRecurring<CountRisk>(TimeSpan.FromHours(1)).AddRecurring<PutLabels>(TimeSpan.FromHours(1));
         services.AddScoped<Conditions>().AddScoped<PastSources>().AddScoped<SourceDossier>();
-        services.AddScoped<ISourceSearch, FindSources>().AddScoped<ISourceSearch, FindPeople>();
+        services.AddScoped<ISourceSearch, FindSources>().AddScoped<ISourceSearch, FindPeople>().AddScoped<ISourceSearch, FindVehicles>();
         services
             .AddScoped<IImportKind, EnterpriseImport>()
             .AddScoped<IImportKind, OutletImport>()
             .AddScoped<IImportKind, MonitorImport>()
             .AddScoped<IImportKind, LimitImport>()
             .AddScoped<IImportKind, VehicleImport>()
+            .AddScoped<VehicleImport>()
+            .AddScoped<IImportKind, ZoneImport>()
             .AddScoped<IImportKind, ListingImport>()
             .AddScoped<IImportKind, RiverImport>()
             .AddScoped<ImportKinds>()
@@ -125,6 +128,7 @@ public static class RegistryModule
         ExportSource.Map(sources);
         EnterpriseActs.Map(sources);
         OutletActs.Map(sources, app.MapGroup("/api/outlets").WithTags("sources"));
+        app.MapGet("/api/zones", ShowZones.Handle).Requires(Duty.ReadSources).WithTags("places");
         app.MapGet("/api/rivers", ShowRivers.Handle).Requires(Duty.ReadSources).WithTags("places");
         var entries = app.MapGroup("/api/entries").WithTags("sources");
         ReadEntries.Map(sources, entries);
@@ -158,7 +162,9 @@ public static class RegistryModule
         sources.MapGet("/doubles", FindDoubles.Handle).Requires(Duty.EditSources);
         KeepSuppliers.Map(app.MapGroup("/api/suppliers").WithTags("supply"));
         TakeSupply.Map(app.MapGroup("/api/supply").WithTags("supply"));
-        ListVehicles.Map(app.MapGroup("/api/vehicles").WithTags("sources"));
+        var vehicles = app.MapGroup("/api/vehicles").WithTags("sources");
+        ListVehicles.Map(vehicles);
+        VehicleActs.Map(vehicles);
         LabelActs.Map(app.MapGroup("/api/labels").WithTags("sources"));
         MonitorActs.Map(sources, app.MapGroup("/api/monitors").WithTags("sources"));
         ImportEndpoints.Map(app);

@@ -61,7 +61,12 @@ public static class GatewayModule
             .AddSingleton<IHearStations>(all => all.GetRequiredService<Conversations>())
             .AddSingleton<IStationCommands>(all => all.GetRequiredService<Conversations>());
         services.AddSingleton<SetClocks>().AddSingleton<HearLoggers>().AddRecurring<WatchClocks>(WatchClocks.Every);
-        services.AddSingleton<ReplayQuarantined>().AddScoped<VisibleStations>().AddScoped<ReadSource>().AddScoped<DrawSeries>();
+        services
+            .AddSingleton<ReplayQuarantined>()
+            .AddScoped<VisibleStations>()
+            .AddScoped<IMapLayer, WindsOnMap>()
+            .AddScoped<ReadSource>()
+            .AddScoped<DrawSeries>();
         services.AddScoped<IImportKind, ImportReadings>();
         services.AddScoped<IOverviewSource, LinksOverview>();
         services.Hears<MonitorRegistered, ReleaseRegistered>();

@@ -10,6 +10,9 @@ public static class GeoSheets
     /// <summary>Heading of the corners of a line.</summary>
     public const string Line = "坐标串";
 
+    /// <summary>Heading of the column that holds the rings of an area, with semicolons between.</summary>
+    public const string Border = "边界";
+
     private const string Longitude = "经度",
         Latitude = "纬度";
 
@@ -27,7 +30,7 @@ public static class GeoSheets
                 : new List<JsonElement> { whole.RootElement };
             var rows = features.ConvertAll(Row);
             List<string> heads = [.. rows.SelectMany(row => row.Keys).Distinct().Take(SheetReader.MostColumns)];
-            if (rows.TrueForAll(row => !row.ContainsKey(Line) && !row.ContainsKey(Longitude)))
+            if (rows.TrueForAll(row => !row.ContainsKey(Line) && !row.ContainsKey(Border) && !row.ContainsKey(Longitude)))
                 return Refuse();
             return rows.Count > SheetReader.MostRows
                 ? SheetReader.TooLarge()
@@ -43,7 +46,7 @@ public static class GeoSheets
     }
 
     private static Refusal Refuse() =>
-        Refusal.Of("sheet-unreadable", "这个文件是JSON，里面没有带坐标的点或者线。请导出GeoJSON的要素集（FeatureCollection），或者上传表格。");
+        Refusal.Of("sheet-unreadable", "这个文件是JSON，里面没有带坐标的点、线或者面。请导出GeoJSON的要素集（FeatureCollection），或者上传表格。");
 
     private static Dictionary<string, string> Row(JsonElement feature)
     {
@@ -64,6 +67,12 @@ public static class GeoSheets
             case "LineString":
                 row[Line] = TextOf(places.EnumerateArray().Select(Corner));
                 break;
+            case "Polygon":
+                row[Border] = Rings(places.EnumerateArray());
+                break;
+            case "MultiPolygon":
+                row[Border] = Rings(places.EnumerateArray().SelectMany(part => part.EnumerateArray()));
+                break;
             // The parts of a broken line, one after the other.
             case "MultiLineString":
                 row[Line] = TextOf(places.EnumerateArray().SelectMany(part => part.EnumerateArray()).Select(Corner));
@@ -71,6 +80,8 @@ public static class GeoSheets
         }
         return row;
     }
+
+    private static string Rings(IEnumerable<JsonElement> rings) => string.Join("; ", rings.Select(ring => TextOf(ring.EnumerateArray().Select(Corner))));
 
     private static double[] Corner(JsonElement place) => [place[0].GetDouble(), place[1].GetDouble()];
 }

@@ -63,6 +63,7 @@ internal static class UndoImport
         }
         await stations.Reload(stop);
         live.Raise("sources");
+        live.Raise("vehicles");
         live.Raise("imports");
         return TypedResults.Ok(sum);
     }
@@ -109,6 +110,7 @@ internal static class UndoImport
         {
             Enterprise => await db.IsUsed("enterprise_id", row.Id, PartsOfEnterprise, stop),
             Outlet => await db.IsUsed("outlet_id", row.Id, PartsOfOutlet, stop),
+            Vehicles.Vehicle => await db.VehicleChecks.AnyAsync(check => check.Plate == row.Id && check.Since > row.Since, stop),
             _ => false,
         };
 

@@ -16,6 +16,9 @@ internal sealed record EntryTable(IReadOnlyList<EntryOrigin> Origins, IReadOnlyL
     /// <summary>Chinese name of a kind of source.</summary>
     public string SourceName(string code) => Sources.FirstOrDefault(each => each.Code == code)?.Name ?? code;
 
+    /// <summary>Whether a kind of source can discharge, and so have a logger.</summary>
+    public bool HasOutlets(string code) => Sources.All(each => each.Code != code || each.HasOutlets);
+
     public string OriginName(string code) => Origins.FirstOrDefault(each => each.Code == code)?.Name ?? code;
 
     /// <summary>Why a source has no entries of a kind; null when it may have them.</summary>

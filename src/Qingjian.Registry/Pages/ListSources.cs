@@ -181,7 +181,7 @@ internal static class ListSources
                     e,
                     kinds,
                     divisions,
-                    condition(e.Id, e.State),
+                    condition(e.Id, e.State, e.Kind),
                     medium => outlets[e.Id].Where(o => o.Medium == medium).Sum(o => o.Count),
                     monitors.GetValueOrDefault(e.Id),
                     Borne(e, db.Caller.EnterpriseId is null ? labels[e.Id] : [], keyUnits),

@@ -69,11 +69,12 @@ internal static class MapSources
                 e.Latitude,
                 e.Division,
                 e.State,
+                e.Kind,
             })
             .ToListAsync(stop);
         var condition = await conditions.Of([.. found.Select(e => e.Id)], stop);
         var said = found
-            .Select(source => (Source: source, Condition: condition(source.Id, source.State)))
+            .Select(source => (Source: source, Condition: condition(source.Id, source.State, source.Kind)))
             .OrderByDescending(each => each.Condition.Weight)
             .ThenBy(each => each.Source.Name, StringComparer.Ordinal)
             .ToLookup(each => each.Source is { Longitude: not null, Latitude: not null });

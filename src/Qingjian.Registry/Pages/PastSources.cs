@@ -74,7 +74,7 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
                         e,
                         kinds,
                         divisions,
-                        Conditions.Of(e.State),
+                        Conditions.Of(e.State, e.Kind, kinds),
                         medium => outlets[e.Id].Count(o => o.Medium == medium),
                         loggers[e.Id].Count(),
                         ListSources.Borne(e, labels[e.Id], keyUnits),

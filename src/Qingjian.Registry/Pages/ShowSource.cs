@@ -42,6 +42,7 @@ internal static class ShowSource
         IReadOnlyList<OutletView> Outlets,
         IReadOnlyList<MonitorView> Monitors,
         string Kind,
+        string KindName,
         DateOnly KnownFrom,
         IReadOnlyList<OnList> Lists,
         IReadOnlyList<string> Labels,
@@ -126,6 +127,7 @@ internal static class ShowSource
         Divisions divisions,
         ISourceRules rules,
         Conditions conditions,
+        EntryLaw kinds,
         ListLaw lists,
         CancellationToken stop
     )
@@ -145,7 +147,7 @@ internal static class ShowSource
         if (on is not null)
             monitors.RemoveAll(m => !bindings[m.Id].Any(b => b.From <= day && (b.Until is null || day <= b.Until)));
         var byId = outlets.ToDictionary(o => o.Id);
-        var condition = on is null ? (await conditions.Of([id], stop))(id, e.State) : Conditions.Of(e.State);
+        var condition = on is null ? (await conditions.Of([id], stop))(id, e.State, e.Kind) : Conditions.Of(e.State, e.Kind, kinds.Now);
 
         return TypedResults.Ok(
             new View(
@@ -238,6 +240,7 @@ internal static class ShowSource
                     )),
                 ],
                 e.Kind,
+                kinds.Now.SourceName(e.Kind),
                 BeijingTime.DayOf(e.CreatedAt),
                 await db
                     .Listings.Where(l => l.EnterpriseId == id && l.From != null && l.From <= day && (l.Until == null || l.Until >= day))

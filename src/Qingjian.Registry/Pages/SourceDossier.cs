@@ -30,7 +30,7 @@ internal sealed class SourceDossier(
     /// <param name="stop">Cancels.</param>
     public async Task<(PaperContent? Paper, ProblemHttpResult? Problem)> Of(string id, DateOnly? on, CancellationToken stop)
     {
-        var shown = (await ShowSource.Handle(id, on, db, divisions, rules, conditions, lists, stop)).Result;
+        var shown = (await ShowSource.Handle(id, on, db, divisions, rules, conditions, law, lists, stop)).Result;
         if (shown is not Ok<ShowSource.View> { Value: { } file })
             return (null, (ProblemHttpResult)shown);
         var entries = ((Ok<List<ReadEntries.View>>)(await ReadEntries.Handle(id, on, db, law, files, bodies, stop)).Result).Value!;

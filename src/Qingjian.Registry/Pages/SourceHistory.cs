@@ -44,17 +44,22 @@ internal static class SourceHistory
         var lines = await Changes(enterprise, until, db, stop);
         foreach (var room in rooms)
             lines.AddRange(await room.Of(id, until, MostOfARoom, stop));
-        if (db.Caller.EnterpriseId is null)
+        List<string> types = [.. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
+        foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, stop))
         {
-            List<string> types =
-            [
-                .. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key),
-            ];
-            foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, stop))
-            {
-                var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：');
-                lines.Add(new(step.Id, kind, step.At, $"{(thing.Length > 0 ? thing : kind)}：{step.Title}", step.PersonName, step.Reason, path, null));
-            }
+            var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：') is { Length: > 0 } own ? own : kind;
+            lines.Add(
+                new(
+                    step.Id,
+                    kind,
+                    step.At,
+                    step.Title.Contains(thing, StringComparison.Ordinal) ? step.Title : $"{thing}：{step.Title}",
+                    step.PersonName,
+                    step.Reason,
+                    path,
+                    null
+                )
+            );
         }
         return TypedResults.Ok(lines.OrderByDescending(line => line.At).Take(Most).ToList());
     }

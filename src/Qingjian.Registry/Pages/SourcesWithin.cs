@@ -165,6 +165,7 @@ internal static class SourcesWithin
                 e.Industry,
                 e.Address,
                 e.State,
+                e.Kind,
                 e.Longitude,
                 e.Latitude,
             })
@@ -179,7 +180,7 @@ internal static class SourcesWithin
                 .Select(each =>
                 {
                     var (e, at) = each;
-                    var said = condition(e.Id, e.State);
+                    var said = condition(e.Id, e.State, e.Kind);
                     var direction = reach.Middle.DegreesTo(at);
                     return new Row(
                         e.Id,

@@ -93,7 +93,7 @@ internal static class ListPeople
         var rows = Sorted((await Rows(query, filter, db, divisions, options.Value, stop)).Where(r => query.State is null || r.State == query.State), query.Sort)
             .ToList();
         return await sheet.Answer(
-            "执法人员名录",
+            filter.On is { } day ? $"{day:yyyy年M月d日}执法人员名录" : "执法人员名录",
             query.Division is { } d ? divisions.NameOf(d) : null,
             Columns,
             rows,

@@ -52,12 +52,17 @@ internal static class PersonActs
         if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
             return Problems.NotFound();
         var check = new FormCheck();
+        var before = await Facts(person, db, stop);
         await Put(form, person, db, check, stop);
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
         db.Entry(person).Property(p => p.Version).OriginalValue = form.Version;
         db.Entry(person).State = EntityState.Modified;
-        await db.Commit(new Act("person.edit", "person", id, $"修改人员{person.Name}"), stop);
+        var changes = before
+            .Zip(await Facts(person, db, stop))
+            .Where(pair => pair.First != pair.Second)
+            .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
+        await db.Commit(new Act("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}"), stop);
         live.Raise("people");
         return TypedResults.Ok(new Saved(id, person.Version, check.Notes));
     }
@@ -110,6 +115,15 @@ internal static class PersonActs
         live.Raise("people");
         return TypedResults.NoContent();
     }
+
+    // What a change is told by; not the telephone, which is shown for a purpose only.
+    private static async Task<(string Name, string Value)[]> Facts(Person person, RegistryDb db, CancellationToken stop) =>
+        [
+            ("姓名", person.Name),
+            ("单位", await db.Organisations.Where(o => o.Id == person.OrganisationId).Select(o => o.ShortName).FirstOrDefaultAsync(stop) ?? "其他单位"),
+            ("职务", person.JobTitle.Length > 0 ? person.JobTitle : "无"),
+            ("离岗日期", person.LeftOn is { } day ? $"{day:yyyy-MM-dd}" : "无"),
+        ];
 
     private static async Task Put(Form form, Person person, RegistryDb db, FormCheck check, CancellationToken stop)
     {

@@ -1,25 +1,21 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
+using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Rivers;
 
 /// <summary>河段, from a table with a column of coordinates or from GeoJSON. A reach may flow into one that no list has brought yet.</summary>
-internal sealed partial class RiverImport(RegistryDb db, LiveSignals live) : IImportKind
+internal sealed class RiverImport(RegistryDb db, LiveSignals live) : IImportKind
 {
     private const string Code = "河段编码",
         Water = "水体名称",
         Next = "下游河段编码",
         Line = GeoSheets.Line,
         Credit = "数据来源";
-
-    private const int MostCorners = 5_000;
 
     private static readonly Dictionary<string, string> Titles = [];
 
@@ -100,12 +96,9 @@ internal sealed partial class RiverImport(RegistryDb db, LiveSignals live) : IIm
             cells.Fault(Line, "请填写坐标串，或者上传带有线的GeoJSON文件。");
             return [];
         }
-        var numbers = Numbers().Matches(text).Select(found => double.Parse(found.ValueSpan, CultureInfo.InvariantCulture)).ToList();
-        var corners = numbers.Chunk(2).Where(pair => pair.Length == 2).Select(pair => new[] { Math.Round(pair[0], 6), Math.Round(pair[1], 6) }).ToList();
-        if (numbers.Count % 2 == 1 || corners.Count is < 2 or > MostCorners)
-            cells.Fault(Line, $"坐标串应有2至{MostCorners}个点，每点先经度后纬度，如110.1 33.8, 110.2 33.7。");
-        else if (corners.Find(corner => !new Coordinates(corner[0], corner[1]).AreInChina) is { } strange)
-            cells.Fault(Line, string.Create(CultureInfo.InvariantCulture, $"坐标（{strange[0]}，{strange[1]}）不在中国范围内，请用先经度后纬度的十进制度。"));
+        var (corners, fault) = CornerText.Read(text, least: 2);
+        if (fault is not null)
+            cells.Fault(Line, fault);
         return corners;
     }
 
@@ -131,7 +124,4 @@ internal sealed partial class RiverImport(RegistryDb db, LiveSignals live) : IIm
         (row.Water, row.Next, row.Line, row.Credit) = (made.Water, made.Next, made.Line, made.Credit);
         return null;
     }
-
-    [GeneratedRegex(@"-?\d+(\.\d+)?([eE]-?\d+)?")]
-    private static partial Regex Numbers();
 }

@@ -38,6 +38,19 @@ internal static class Upstream
             })
             .Where(each => each.Latitude != null)
             .ToListAsync(stop);
+        // An outfall into a river is its own outlet.
+        outlets.AddRange(
+            await db
+                .Enterprises.Where(e => e.Kind == "river-outfall" && e.Latitude != null)
+                .Select(e => new
+                {
+                    Owner = e.Id,
+                    Name = "入河排污口",
+                    e.Longitude,
+                    e.Latitude,
+                })
+                .ToListAsync(stop)
+        );
         return outlets
             .Select(outlet => (outlet.Owner, outlet.Name, At: new Coordinates(outlet.Longitude!.Value, outlet.Latitude!.Value)))
             .Select(outlet => (outlet.Owner, outlet.Name, outlet.At, Spot: rivers.Find(outlet.At)))

@@ -48,6 +48,7 @@ internal static class ListVehicles
         ["stage"] = new("排放阶段", r => r.Stage, 12),
         ["owner"] = new("所有人", r => r.Owner, 30),
         ["divisionName"] = new("区划", r => r.DivisionName, 20),
+        ["registeredOn"] = new("登记日期", r => r.RegisteredOn, 14),
         ["checkedOn"] = new("最近检验", r => r.CheckedOn, 14),
         ["passed"] = new("结论", r => r.Passed is { } passed ? (passed ? "合格" : "不合格") : "未检验", 10),
     };
@@ -80,11 +81,11 @@ internal static class ListVehicles
         );
     }
 
-    private static IQueryable<Vehicle> Asked(ListQuery query, RegistryDb db)
+    internal static IQueryable<Vehicle> Asked(ListQuery query, RegistryDb db)
     {
         var rows = db.Vehicles.AsNoTracking().In(query.Division).OrderBy(v => v.Plate);
         if (PlateText.Normalise(query.Text ?? "") is not { Length: > 0 } begin)
-            return rows.Where(v => v.Passed == false);
+            return query.State == "all" ? rows : rows.Where(v => v.Passed == false);
         // A range uses the key where a pattern would read everything.
         var end = begin + '\uffff';
         return rows.Where(v => string.Compare(v.Plate, begin) >= 0 && string.Compare(v.Plate, end) < 0);

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using Qingjian.Platform.Facts;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
@@ -5,7 +7,8 @@ namespace Qingjian.Registry.Vehicles;
 
 /// <summary>移动源: a vehicle or a piece of non-road machinery, by its plate. A city has millions, so they lie beside the sources and are found by the
 /// beginning of the plate.</summary>
-internal sealed class Vehicle : IScoped
+[StoredName("registry.vehicle")]
+internal sealed class Vehicle : IScoped, IKept
 {
     /// <summary>号牌号码 or 环保登记号码 in capitals, without dots and blanks: 陕H12345.</summary>
     public required string Plate { get; init; }
@@ -23,10 +26,17 @@ internal sealed class Vehicle : IScoped
     /// <summary>Day and result of the last inspection; null before any.</summary>
     public DateOnly? CheckedOn { get; set; }
     public bool? Passed { get; set; }
+
+    public DateTimeOffset Since { get; set; }
+
+    string IKept.FileId => Plate;
+
+    string IKept.Id => Plate;
 }
 
 /// <summary>排放检验: one inspection.</summary>
-internal sealed class VehicleCheck
+[StoredName("registry.vehicle-check")]
+internal sealed class VehicleCheck : IKept
 {
     public required string Id { get; init; }
     public required string Plate { get; init; }
@@ -36,11 +46,21 @@ internal sealed class VehicleCheck
 
     /// <summary>Measured values as the station reports them.</summary>
     public string Result { get; init; } = "";
+
+    public DateTimeOffset Since { get; set; }
+
+    string IKept.FileId => Plate;
 }
 
 /// <summary>Plates as people write them.</summary>
-internal static class PlateText
+internal static partial class PlateText
 {
     /// <summary>陕H·12345, 陕 h12345 become 陕H12345.</summary>
     public static string Normalise(string typed) => string.Concat(Typed.Narrow(typed).ToUpperInvariant().Where(letter => char.IsLetterOrDigit(letter)));
+
+    /// <summary>Whether a further plate begins within a normalised one.</summary>
+    public static bool AreSeveral(string plate) => plate.Length > 12 && Further().IsMatch(plate);
+
+    [GeneratedRegex(@"[A-Z0-9]{5}\p{Lo}[A-Z][A-Z0-9]{4}|^[A-Z0-9]{18}$")]
+    private static partial Regex Further();
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Live;
@@ -35,6 +36,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
     public Duty Duty => Duty.EditSources;
     public int Order => 70;
     public ModuleDb Db => db;
+    public bool CanBeUndone => true;
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
@@ -56,8 +58,27 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var seen = new Dictionary<string, string>();
+        var seen = new Dictionary<string, List<ImportRow>>();
         return await Task.FromResult<CheckRow>(Check);
+
+        // One vehicle may stand in several rows, each with another inspection.
+        string? Again(string plate, Cells cells, ImportRow row)
+        {
+            var rows = seen[plate] = seen.GetValueOrDefault(plate, []);
+            foreach (var earlier in rows)
+            {
+                var other = new Cells(columns, earlier);
+                if (other.Text(Checked) == cells.Text(Checked) && other.Text(Result) == cells.Text(Result))
+                    return $"与{earlier.Place()}重复。";
+                if (
+                    Array.Find([Kind, Fuel, Owner, Division], title => other.Optional(title) is { } was && cells.Optional(title) is { } now && was != now) is
+                    { } unlike
+                )
+                    return $"{earlier.Place()}是同一辆车，{unlike}不同，请核对。";
+            }
+            rows.Add(row);
+            return null;
+        }
 
         async ValueTask<CheckedRow> Check(ImportRow row)
         {
@@ -65,11 +86,15 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             var plate = PlateText.Normalise(cells.Text(Plate));
             if (plate.Length is < 5 or > 20)
                 cells.Fault(Plate, plate.Length == 0 ? "请填写号牌号码。" : $"号牌号码“{cells.Text(Plate)}”应为5至20位字母、数字和汉字。");
-            else if (!seen.TryAdd(plate, row.Place()))
-                cells.Fault(Plate, $"与{seen[plate]}重复。");
+            else if (PlateText.AreSeveral(plate))
+                cells.Fault(Plate, $"“{cells.Text(Plate)}”是几个号牌，请每行填写一个。");
+            else if (Again(plate, cells, row) is { } twice)
+                cells.Fault(Plate, twice);
             var (registered, on) = (cells.Day(Registered), cells.Day(Checked));
             if (on > BeijingTime.DayOf(db.Now))
                 cells.Fault(Checked, "检验日期不能晚于今天。");
+            if (on < registered)
+                cells.Check.Note(Checked, "检验日期早于登记日期，请核对。");
             var passed = cells.Optional(Result) is null or "未检验" ? (bool?)null : cells.Choice(Result, Conclusions, true);
             if (on is null != passed is null)
                 cells.Fault(on is null ? Checked : Result, "检验日期和检验结论应一并填写。");
@@ -97,7 +122,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         [
             (Kind, known.Kind, cells.Optional(Kind) ?? known.Kind),
             (Fuel, known.Fuel, cells.Optional(Fuel) ?? known.Fuel),
-            (Stage, known.Stage, cells.Optional(Stage) ?? known.Stage),
+            (Stage, known.Stage, StageOf(cells) ?? known.Stage),
             (Owner, known.Owner, OwnerOf(cells, known.Owner)),
             (Division, divisions.NameOf(known.Division), divisions.NameOf(division)),
             (Registered, Day(known.RegisteredOn), Day(registered ?? known.RegisteredOn)),
@@ -111,6 +136,16 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         ];
 
         static string Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
+    }
+
+    // 国Ⅴ, 国V and 国5 are 国五.
+    private static string? StageOf(Cells cells)
+    {
+        string[] roman = ["I", "II", "III", "IV", "V", "VI"];
+        var typed = cells.Optional(Stage);
+        var plain = typed?.Normalize(NormalizationForm.FormKC).ToUpperInvariant();
+        var at = Array.FindIndex(roman, number => plain == $"国{number}" || plain == $"国{Array.IndexOf(roman, number) + 1}");
+        return at < 0 ? typed : $"国{"一二三四五六"[at]}";
     }
 
     // An exported list shows the first letter of a person's name; brought back, it says nothing new.
@@ -133,14 +168,14 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         CancellationToken stop
     )
     {
-        var row = known ? await db.Vehicles.SingleAsync(v => v.Plate == plate, stop) : null;
+        var row = known ? await db.Vehicles.SingleAsync(v => v.Plate == plate, stop) : db.Vehicles.Local.FindEntry(plate)?.Entity;
         if (row is null)
             db.Add(row = new() { Plate = plate, Division = division });
         // A blank cell takes nothing away.
         row.Division = division;
         row.Kind = cells.Optional(Kind) ?? row.Kind;
         row.Fuel = cells.Optional(Fuel) ?? row.Fuel;
-        row.Stage = cells.Optional(Stage) ?? row.Stage;
+        row.Stage = StageOf(cells) ?? row.Stage;
         row.Owner = OwnerOf(cells, row.Owner);
         row.RegisteredOn = registered ?? row.RegisteredOn;
         if ((on, passed) is not ({ } day, { } good))

@@ -46,7 +46,7 @@ internal static class ListWinds
         );
     }
 
-    private static Hour? Of(Reading reading)
+    internal static Hour? Of(Reading reading)
     {
         if (reading.Find(Direction) is not { Flag: 'N', Suspect: false, Value: { } degrees })
             return null;

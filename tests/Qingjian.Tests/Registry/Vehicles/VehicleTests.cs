@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Http.Json;
 using Qingjian.Registry.Vehicles;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;
@@ -68,6 +70,52 @@ public abstract class VehicleTests(HostFixture host)
         // The list as it was exported changes nothing.
         var back = await Lists.AsPage(engineer, "vehicles", "号牌,类型,燃料,所有人,区划,最近检验,结论\n陕H88001,轻型货车,柴油,王某某,商州区,2026-05-06,合格\n");
         Lists.Faults(back).ShouldBeEmpty(back.ToString());
+    }
+
+    [Fact]
+    public async Task A_retest_comes_in_with_its_first_test_and_the_list_can_be_taken_back()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        using var engineer = await host.Engineer();
+        var batch = await Lists.AsPage(
+            engineer,
+            "vehicles",
+            "车牌号,排放标准,车主,检测日期,检测结果\n陕H66001,国Ⅴ,甲车队有限公司,2026/3/1,不合格\n陕H66001,国5,,2026年3月9日,合格\n陕H66001,,乙车队有限公司,2026/4/1,合格\n陕H66002、陕H66003,,,,\n"
+        );
+        Lists.Faults(batch).Select(fault => fault.Split('：')[0]).ShouldBe(["行4 号牌号码", "行5 号牌号码"]);
+        await engineer.TakeIn(batch);
+        var row = (await engineer.GetAsync("/api/vehicles?q=陕H66").Done()).GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
+        (row.Text("stage"), row.Text("checkedOn"), row.GetProperty("passed").GetBoolean()).ShouldBe(("国五", "2026-03-09", true));
+        (await engineer.GetAsync("/api/vehicles/陕H66001/checks").Done()).GetArrayLength().ShouldBe(2);
+        await engineer.PostAsJsonAsync($"/api/imports/batches/{batch.Id()}/undo", new { reason = "导错了" }).Done();
+        (await Plates(engineer, "陕H66")).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task One_vehicle_is_entered_corrected_found_and_removed_by_hand()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        using var engineer = await host.Engineer();
+        using var elsewhere = await host.Engineer("611021");
+        (await engineer.PostAsJsonAsync("/api/vehicles", new { plate = "陕h55001", checkedOn = "2026-05-06" }).Code()).ShouldBe("vehicle-fault");
+        await engineer
+            .PostAsJsonAsync(
+                "/api/vehicles",
+                new
+                {
+                    plate = "陕h55001",
+                    division = "611002",
+                    checkedOn = "2026-05-06",
+                    result = "合格",
+                }
+            )
+            .Done();
+        await engineer.PostAsJsonAsync("/api/vehicles", new { plate = "陕H55001", owner = "演示运输有限公司" }).Done();
+        (await Plates(engineer, "陕H55")).ShouldBe(["陕H55001 演示运输有限公司"]);
+        (await engineer.GetStringAsync("/api/search?q=陕H55001")).ShouldContain("/vehicles?q=");
+        (await elsewhere.PostAsJsonAsync("/api/vehicles/陕H55001/remove", new { reason = "重复" })).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+        await engineer.PostAsJsonAsync("/api/vehicles/陕H55001/remove", new { reason = "号牌录错" }).Done();
+        (await Plates(engineer, "陕H55")).ShouldBeEmpty();
     }
 
     private static async Task<IEnumerable<string>> Plates(HttpClient client, string begin) =>

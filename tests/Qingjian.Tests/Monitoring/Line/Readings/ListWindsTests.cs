@@ -28,6 +28,8 @@ public sealed class ListWindsTests(SqliteHost host) : IClassFixture<SqliteHost>
             .EnumerateArray()
             .Select(hour => hour.GetProperty("degrees").GetDecimal())
             .ShouldBe([315m, 300m]);
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        (await officer.GetFromJsonAsync<JsonElement>("/api/sources/map/layers/winds")).Each("marks", "state").ShouldBe(["西北风"]);
         (await officer.GetAsync($"/api/readings/winds?from={day}07:00:00%2B08:00&until={day}07:00:00%2B08:00")).StatusCode.ShouldBe(
             HttpStatusCode.UnprocessableEntity
         );

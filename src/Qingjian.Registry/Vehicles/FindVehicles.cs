@@ -1,0 +1,23 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Registry.Vehicles;
+
+/// <summary>Vehicles in the search of the whole house, by the beginning of their plate.</summary>
+internal sealed class FindVehicles(RegistryDb db) : ISourceSearch
+{
+    public int Order => 40;
+
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken stop) =>
+        !db.Caller.May(Duty.ReadClues) || PlateText.Normalise(text).Length < 4
+            ? []
+            : (await ListVehicles.Asked(new ListQuery(text), db).Take(most).ToListAsync(stop)).ConvertAll(v => new SearchHit(
+                "移动源",
+                v.Plate,
+                v.Plate,
+                $"{v.Kind} {ListVehicles.ShownOwner(v.Owner)}".Trim(),
+                $"/vehicles?q={Uri.EscapeDataString(v.Plate)}"
+            ));
+}

@@ -1,0 +1,80 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.Vehicles;
+
+/// <summary>One vehicle by hand, checked as a row of a list is.</summary>
+internal static class VehicleActs
+{
+    internal sealed record Request(
+        [Asks("号牌号码", Most = 30, Hint = "非道路移动机械填写环保登记号码；已经登记的，按所填内容更正")] string Plate,
+        [Asks("车辆类型", Most = 30, Optional = true)] string? Kind = null,
+        [Asks("燃料种类", Most = 30, Optional = true)] string? Fuel = null,
+        [Asks("排放阶段", Most = 30, Optional = true)] string? Stage = null,
+        [Asks("所有人", Most = 100, Optional = true)] string? Owner = null,
+        [Asks("所在区县", Optional = true)] string? Division = null,
+        [Asks("登记日期", Optional = true)] DateOnly? RegisteredOn = null,
+        [Asks("检验日期", Optional = true)] DateOnly? CheckedOn = null,
+        [Asks("检验结论", Most = 10, Optional = true, Example = "合格或者不合格")] string? Result = null,
+        [Asks("检验机构", Most = 100, Optional = true)] string? Station = null,
+        [Asks("检验数据", Most = 200, Optional = true)] string? Values = null
+    );
+
+    internal sealed record Removal([Asks("删除的理由", Most = 500, Hint = "登记错了的才删除；检验记录一并删除")] string Reason);
+
+    public static void Map(RouteGroupBuilder vehicles)
+    {
+        vehicles.MapPost("/", Enter).Requires(Duty.EditSources);
+        vehicles.MapPost("/{plate}/remove", Remove).Requires(Duty.EditSources);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request ask, VehicleImport list, RegistryDb db, CancellationToken stop)
+    {
+        if (AskedFields.Fault(ask) is { } fault)
+            return fault.ToProblem();
+        string?[] cells =
+        [
+            ask.Plate,
+            ask.Kind,
+            ask.Fuel,
+            ask.Stage,
+            ask.Owner,
+            ask.Division,
+            $"{ask.RegisteredOn:O}",
+            $"{ask.CheckedOn:O}",
+            ask.Result,
+            ask.Station,
+            ask.Values,
+        ];
+        var check = await list.Begin(await list.Columns(stop), changes: true, stop);
+        var row = await check(new(1, [.. cells.Select(Typed.Text)]));
+        if (!row.IsGood)
+            return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message))).ToProblem();
+        await row.Take!();
+        var plate = PlateText.Normalise(ask.Plate);
+        await db.Commit(new Act("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), stop);
+        await list.Taken(stop);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string plate, Removal ask, RegistryDb db, LiveSignals live, CancellationToken stop)
+    {
+        if (await db.Vehicles.SingleOrDefaultAsync(v => v.Plate == plate, stop) is not { } vehicle)
+            return Problems.NotFound();
+        if (AskedFields.Fault(ask) is { } fault)
+            return fault.ToProblem();
+        db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(stop));
+        db.Remove(vehicle);
+        await db.Commit(new Act("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = ask.Reason.Trim() }, stop);
+        live.Raise("vehicles");
+        return TypedResults.NoContent();
+    }
+}

@@ -1,0 +1,20 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.Zones;
+
+/// <summary>The zones of noise or of drinking water, for the map.</summary>
+internal static class ShowZones
+{
+    internal sealed record Row(string Id, string Name, IReadOnlyList<double[][]> Rings);
+
+    public static async Task<Ok<List<Row>>> Handle(RegistryDb db, CancellationToken stop, bool water = false) =>
+        TypedResults.Ok(
+            (await db.Set<Zone>().AsNoTracking().OrderBy(zone => zone.Name).ToListAsync(stop))
+                .Where(zone => water == zone.Class is ZoneClass.WaterFirst or ZoneClass.WaterSecond or ZoneClass.WaterOuter)
+                .Select(zone => new Row(zone.Id, $"{zone.Name} {zone.Class.InChinese()}", zone.Rings))
+                .ToList()
+        );
+}

@@ -1,0 +1,123 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract.Imports;
+using Qingjian.Registry.Places;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.Zones;
+
+/// <summary>Zones as GeoJSON, or as a table with their corners.</summary>
+internal sealed class ZoneImport(RegistryDb db, LiveSignals live) : IImportKind
+{
+    private const string Title = "名称",
+        Class = "类别",
+        Border = GeoSheets.Border;
+
+    // 2类声环境功能区 is also written 2类 and 2类区.
+    private static readonly (string, ZoneClass)[] Classes =
+    [
+        .. Enum.GetValues<ZoneClass>()
+            .SelectMany(each =>
+                new[] { "声环境功能区", "", "区" }.Select(end => (each.InChinese().Replace("声环境功能区", end, StringComparison.Ordinal), each)).Distinct()
+            ),
+    ];
+
+    public string Key => "zones";
+    public string Name => "功能区和保护区";
+    public Duty Duty => Duty.EditSources;
+    public int Order => 80;
+    public ModuleDb Db => db;
+    public bool CanBeUndone => true;
+
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+        Task.FromResult<IReadOnlyList<TemplateColumn>>([
+            new(Title, "区划方案里的名称，或者水源地的名称。", Required: true, Example: "演示水库", Width: 24) { Also = ["功能区名称", "水源地名称", "name"] },
+            new(
+                Class,
+                "声环境功能区的类别，或者水源保护区的级别。",
+                Required: true,
+                Choices: [.. Enum.GetValues<ZoneClass>().Select(each => each.InChinese())],
+                Width: 18
+            )
+            {
+                Also = ["功能区类别", "级别", "保护区级别", "class", "type"],
+            },
+            new(
+                Border,
+                "先经度后纬度，逗号隔开各点，分号隔开各圈；GeoJSON文件自带。按CGCS2000或者WGS-84。",
+                Required: true,
+                Example: "110.1 33.8, 110.2 33.8, 110.2 33.7",
+                Width: 50
+            )
+            {
+                Also = ["坐标串", "坐标", "拐点坐标"],
+            },
+        ]);
+
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    {
+        var known = await db.Set<Zone>().AsNoTracking().ToDictionaryAsync(zone => (zone.Name, zone.Class), stop);
+        var seen = new Dictionary<(string, ZoneClass), string>();
+        return row =>
+        {
+            var cells = new Cells(columns, row);
+            var key = (Name: cells.Check.Required(Title, Title, cells.Text(Title), 60), Class: cells.Choice(Class, Classes, ZoneClass.Noise0));
+            if (cells.Optional(Class) is null)
+                cells.Fault(Class, "请填写类别。");
+            else if (!seen.TryAdd(key, row.Place()))
+                cells.Fault(Title, $"与{seen[key]}重复；同一个区的几块请写在一行，或者各起一个名称。");
+            var rings = Read(cells);
+            var before = known.GetValueOrDefault(key);
+            if (before is null)
+                return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take));
+            List<CellChange> differences = Text(before.Rings) == Text(rings) ? [] : [new(columns.Count - 1, Text(before.Rings), Text(rings))];
+            if (differences.Count > 0 && !changes)
+                cells.Fault(Title, $"{key.Name}已经登记，边界不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
+
+            async Task<Act?> Take()
+            {
+                if (before is null)
+                    db.Add(
+                        new Zone
+                        {
+                            Id = NewId.Make(),
+                            Name = key.Name,
+                            Class = key.Class,
+                            Rings = rings,
+                        }
+                    );
+                else
+                    (await db.Set<Zone>().SingleAsync(zone => zone.Id == before.Id, stop)).Rings = rings;
+                return null;
+            }
+        };
+    }
+
+    public Task Taken(CancellationToken stop)
+    {
+        live.Raise("zones");
+        return Task.CompletedTask;
+    }
+
+    private static List<double[][]> Read(Cells cells)
+    {
+        List<double[][]> rings = [];
+        foreach (var text in Typed.Narrow(cells.Text(Border)).TrimEnd(';').Split(';'))
+        {
+            var (corners, fault) = CornerText.Read(text, least: 3);
+            if (fault is not null)
+            {
+                cells.Fault(Border, fault);
+                break;
+            }
+            rings.Add(corners[0].SequenceEqual(corners[^1]) ? [.. corners] : [.. corners, corners[0]]);
+        }
+        return rings;
+    }
+
+    private static string Text(IEnumerable<double[][]> rings) => string.Join("; ", rings.Select(GeoSheets.TextOf));
+}
