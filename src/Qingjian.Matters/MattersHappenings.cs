@@ -17,6 +17,9 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
             ["task"] = Duty.ReadClues,
             ["inspection"] = Duty.ReadClues,
             ["case"] = Duty.ReadCases,
+            ["complaint"] = Duty.ReadCases,
+            ["problem"] = Duty.ReadOrders,
+            ["help"] = Duty.ReadOrders,
         };
 
     public IReadOnlyDictionary<string, Duty> Stepwise { get; } =

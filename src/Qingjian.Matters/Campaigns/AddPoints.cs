@@ -20,7 +20,7 @@ internal static partial class AddPoints
     private const int Most = 5000;
 
     internal sealed record Request(
-        [Asks("按标签添加企业", Optional = true, Hint = "源 › 智慧标签中的名称")] string? Label = null,
+        [Asks("按标签添加企业", Optional = true, Hint = "源 › 智慧标签中的名称，或者“重点排污单位”")] string? Label = null,
         [Asks("粘贴点位", Most = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制")] string? Places = null,
         [Asks("周边半径（米）", Optional = true, Hint = "把已有点位这个范围内的在产单位也加进来，例如考点周边500米的工地")] int? Around = null,
         [Asks("分给哪个组", Most = 30, Optional = true)] string? Group = null
@@ -64,7 +64,10 @@ internal static partial class AddPoints
         var found = new List<CampaignPoint>();
         if (Typed.Text(request.Label) is { Length: > 0 } label)
         {
-            var bearing = await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(stop);
+            IReadOnlySet<string> bearing =
+                label == "重点排污单位"
+                    ? await sources.KeyUnits(stop)
+                    : await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(stop);
             if (bearing.Count == 0)
                 return Refusal.OfField("campaign-label", "label", "没有企业带这个标签，请核对名称。").ToProblem();
             found.AddRange((await Operating(sources, stop)).Where(each => bearing.Contains(each.Id)).Select(each => Of(each, null)));
@@ -96,7 +99,14 @@ internal static partial class AddPoints
             );
         }
         if (found.Count == 0)
-            return Refusal.Of("campaign-nothing", "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。").ToProblem();
+            return Refusal
+                .Of(
+                    "campaign-nothing",
+                    request.Around is null
+                        ? "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。"
+                        : "这个半径内没有登记了坐标的在产单位，可以加大半径。"
+                )
+                .ToProblem();
         var known = there.Select(KeyOf).ToHashSet();
         var fresh = found.Where(each => known.Add(KeyOf(each))).ToList();
         if (there.Count + fresh.Count > Most)

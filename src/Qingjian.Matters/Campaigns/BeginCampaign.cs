@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
+using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
@@ -20,7 +21,15 @@ internal static class BeginCampaign
         [Asks("开始")] DateOnly From,
         [Asks("结束")] DateOnly Until,
         [Asks("方式", Optional = true)] Presence Presence = Presence.OnSite,
-        [Asks("时段", Most = 40, Optional = true, Example = "例如：22:00至次日6:00")] string? Hours = null
+        [Asks("时段", Most = 40, Optional = true, Example = "例如：22:00至次日6:00")] string? Hours = null,
+        [Asks(
+            "检查事项",
+            Most = 200,
+            Optional = true,
+            Hint = "事项目录里的名称，用顿号隔开；它们的问题进入每份现场检查表",
+            Example = "例如：大气污染防治、危险废物规范化管理"
+        )]
+            string? Matters = null
     );
 
     internal sealed record Begun(string Id);
@@ -35,12 +44,27 @@ internal static class BeginCampaign
 
     public static void Map(RouteGroupBuilder campaigns) => campaigns.MapPost("/", Handle).Requires(Duty.DispatchTasks);
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<Campaign> desk, CancellationToken stop)
+    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        InquiryLaw law,
+        Desk<Campaign> desk,
+        CancellationToken stop
+    )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。").ToProblem();
+        var catalogue = law.Matters(BeijingTime.DayOf(db.Now)).Body.Matters;
+        var matters = Typed
+            .Narrow(request.Matters ?? "")
+            .Split(['、', ',', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(name => catalogue.FirstOrDefault(each => Typed.NameKey(each.Name) == Typed.NameKey(name)))
+            .Distinct()
+            .ToList();
+        if (matters.Contains(null))
+            return Refusal.OfField("campaign-matters", "matters", $"请从事项目录里选：{string.Join('、', catalogue.Select(each => each.Name))}。").ToProblem();
         var campaign = new Campaign
         {
             Id = NewId.Make(),
@@ -49,6 +73,7 @@ internal static class BeginCampaign
             Presence = request.Presence,
             Title = request.Title.Trim(),
             Scheme = request.Scheme.Trim(),
+            Matters = matters.ConvertAll(each => each!.Code),
             Hours =
                 Typed.Text(request.Hours) is { Length: > 0 } hours ? hours
                 : request.Kind == CampaignKind.Exams ? "22:00至次日6:00，考试当天全天"

@@ -64,6 +64,9 @@ internal sealed class Campaign : ILiving<CampaignState>, IShared
     /// <summary>What is looked at, on what grounds, how.</summary>
     public required string Scheme { get; set; }
 
+    /// <summary>Codes in the catalogue of matters: the checklist of its inspections.</summary>
+    public IReadOnlyList<string> Matters { get; init; } = [];
+
     /// <summary>Hours of the day, e.g. 22:00 to 06:00; empty for any.</summary>
     public string Hours { get; set; } = "";
     public DateOnly From { get; set; }

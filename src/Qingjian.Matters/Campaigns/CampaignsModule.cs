@@ -34,6 +34,7 @@ internal static class CampaignsModule
     public static void Map(ModelBuilder model)
     {
         model.Entity<Campaign>().Property(campaign => campaign.Groups).AsJson();
+        model.Entity<Campaign>().Property(campaign => campaign.Matters).AsJson();
         model.Entity<CampaignPoint>().Property(point => point.FileIds).AsJson();
     }
 }

@@ -18,6 +18,8 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
         if (await sources.Enterprise(thing.EnterpriseId!, work.Stop) is not { State: EnterpriseState.Operating } source)
             return Refusal.Of("point-closed", $"{thing.Name}已不在生产，请登记为未能检查。");
         var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = thing.Id }, work.Stop);
+        if (campaign.Matters.Count > 0)
+            task.Matters = campaign.Matters;
         work.Begins(task, "plan", $"发起检查，来自{campaign.Title}").Say("派发检查").At($"/tasks/{task.Id}");
         thing.TaskId = task.Id;
         return null;

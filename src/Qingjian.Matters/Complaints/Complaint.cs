@@ -55,6 +55,9 @@ internal enum Lasting
 
     [Says("已经没有")]
     Over,
+
+    [Says("没有说明")]
+    Unsaid,
 }
 
 /// <summary>The way it came.</summary>
@@ -173,7 +176,10 @@ internal sealed class Complaint : ILiving<ComplaintState>
                 ],
                 _ => [],
             }
-        );
+        )
+        {
+            EnterpriseId = EnterpriseId,
+        };
 
     private Turn Turn(string step, DateTimeOffset since) =>
         new(step, since)

@@ -93,7 +93,7 @@ internal sealed class ImportComplaints(MattersDb db, IDivisions divisions, Recei
                 cells.Fault(Received, "收到时间不能晚于现在。");
             if (due < db.Now)
                 cells.Check.Note(Due, "期限已经过去，导入后显示为逾期。");
-            var what = new ReceiveComplaint.What(channel, KindOf(cells), Lasting.Now, place, text, division, "", "")
+            var what = new ReceiveComplaint.What(channel, KindOf(cells), Lasting.Unsaid, place, text, division, "", "")
             {
                 OuterNumber = number,
                 OuterDueAt = due,

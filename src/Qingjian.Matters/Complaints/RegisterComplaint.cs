@@ -53,7 +53,7 @@ internal static class RegisterComplaint
             new(
                 request.Channel,
                 request.Kind,
-                Lasting.Now,
+                Lasting.Unsaid,
                 request.Place.Trim(),
                 request.Text.Trim(),
                 request.Division,

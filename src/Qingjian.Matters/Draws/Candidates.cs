@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Draws;
+using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -41,6 +42,7 @@ internal sealed class Candidates(MattersDb db, ISources sources, IListings listi
                 draw.Year,
                 draw.Quarter,
                 draw.PreparedAt,
+                CalledOff = db.Tasks.Any(task => task.Id == source.TaskId && task.State == TaskState.Dismissed && task.MergedInto == null),
             }
         ).ToListAsync(stop);
 
@@ -80,7 +82,7 @@ internal sealed class Candidates(MattersDb db, ISources sources, IListings listi
         foreach (var ratio in ratios.Classes)
         {
             var all = objects.FindAll(each => each.Class == ratio.Code);
-            var done = drawn.Count(each => each.Class == ratio.Code && (each.Year, each.Quarter) == (year, quarter));
+            var done = drawn.Count(each => !each.CalledOff && each.Class == ratio.Code && (each.Year, each.Quarter) == (year, quarter));
             var least = Math.Max(0, (isCounty ? ratio.County : ratio.City).Least(all.Count, areas.Count) - done);
             // Nobody comes twice in a year while enough others are left.
             var again = drawn.Where(each => each.Year == year).Select(each => each.EnterpriseId).ToHashSet();

@@ -13,7 +13,7 @@ namespace Qingjian.Matters.Draws;
 internal static class DrawsModule
 {
     public static IServiceCollection AddDraws(this IServiceCollection services) =>
-        services.AddSingleton<DrawLaw>().AddScoped<Candidates>().AddLife<MattersDb, Draw>(DrawLife.Table).AddRecurring<WatchDraws>(TimeSpan.FromMinutes(10));
+        services.AddSingleton<DrawLaw>().AddScoped<Candidates>().AddLife<MattersDb, Draw>(DrawLife.Table).AddRecurring<WatchDraws>(TimeSpan.FromMinutes(1));
 
     public static void MapDraws(this IEndpointRouteBuilder app)
     {

@@ -25,7 +25,7 @@ internal sealed record JointLists(Candidates.Lists Lists, IReadOnlyList<Numbered
     /// <param name="team">Inspectors that each department needs at least.</param>
     public static Outcome<JointLists> Read(Candidates.Lists lists, IReadOnlyList<SourceEnterprise> firms, string? objects, string? inspectors, int team)
     {
-        var (named, people) = (Rows(objects, "名称"), Rows(inspectors, "姓名"));
+        var (named, people) = (Rows(objects, "名称"), Rows(inspectors?.Replace('、', ' '), "姓名"));
         if (named.Count == 0 && people.Count == 0)
             return new JointLists(lists, []);
         if (named.Count == 0 || people.Count == 0)

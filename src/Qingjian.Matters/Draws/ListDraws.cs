@@ -139,8 +139,7 @@ internal static class ListDraws
     /// <summary>What a visit came to, in the words of the public page.</summary>
     internal static string ResultOf(FieldTask task) =>
         task.CaseId is not null ? "已立案"
-        : task.Found == true ? "发现问题"
-        : task.Found == false ? "未发现问题"
+        : task.Found is { } found ? $"{(found ? "发现问题" : "未发现问题")}{(task is { InspectionId: null, MergedInto: null } ? "（非现场）" : "")}"
         : TaskLife.Ended.Contains(task.State) ? "没有检查"
         : "尚未检查";
 }

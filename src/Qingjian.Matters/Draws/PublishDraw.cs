@@ -12,7 +12,7 @@ internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, Plain>
 {
     public override async Task<Refusal?> Not(Draw thing, Work work) =>
         await db.Tasks.IgnoreQueryFilters().CountAsync(task => task.DrawId == thing.Id && !TaskLife.Ended.Contains(task.State), work.Stop) is > 0 and var open
-            ? Refusal.Of("draw-unfinished", $"还有{open}家没有查完。现在公开会走漏消息；查完后自动公开。")
+            ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 
     public override async Task<Refusal?> Do(Draw thing, Plain ask, Work work)
@@ -20,15 +20,29 @@ internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, Plain>
         var visits = await ListDraws.Visits(db, thing.Id).ToListAsync(work.Stop);
         thing.PublishedAt = work.Now;
         work.Say($"{visits.Count}家全部查完，公开名单、密数和结果");
-        var results = string.Join(
-            "\n",
-            visits
-                .Where(each => each.Source.Class == JointLists.Class)
-                .Select(each => $"{each.Source.Name}：{ListDraws.ResultOf(each.Task)}。{(each.Task.Found == true ? each.Task.Findings : "")}")
-        );
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
         foreach (var department in thing.Partners)
-            if (await work.Issue("JOINT", [new("主送单位", department), new("抽查", thing.Number), new("检查结果", results)]) is { } why)
+        {
+            var results = visits.Where(each => each.Source.Class == JointLists.Class).Select(each => Result(each, lists, department));
+            Field[] letter =
+            [
+                new("主送单位", department),
+                new("抽查", $"{thing.Year}年第{thing.Quarter}季度部门联合抽查（{thing.Number}）已经结束，现将结果函告你单位。名单和抽取方法已经公开。"),
+                new("检查结果", string.Join("\n", results)),
+                new("联系人", thing.PreparedBy),
+            ];
+            if (await work.Issue("JOINT", letter) is { } why)
                 return why;
+        }
         return null;
+    }
+
+    private static string Result(ListDraws.Visit visit, DrawLists lists, string department)
+    {
+        var (task, theirs) = (visit.Task, lists.Inspectors.Where(each => each.Department == department && visit.Source.Crew.Contains(each.PersonId)));
+        var seen = task is { Crew.Count: > 0, ArrivedAt: { } at }
+            ? $"{BeijingTime.InChinese(BeijingTime.DayOf(at))}检查，本机关检查人员{string.Join('、', task.Crew.Select(each => each.Name))}，你单位抽中{string.Join('、', theirs.Select(each => each.Name))}。"
+            : "";
+        return $"{visit.Source.Name}：{ListDraws.ResultOf(task)}。{seen}{(task.Found == true ? task.Findings : "")}";
     }
 }

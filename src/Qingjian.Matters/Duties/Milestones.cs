@@ -32,6 +32,8 @@ internal sealed class ReachMilestone : ActOn<DutyItem, Plain>
         if (thing.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
             return Task.FromResult<Refusal?>(Refusal.Of("milestone-none", "没有未完成的节点。"));
         (thing.Milestones, thing.ChangedAt) = ([.. thing.Milestones.Select(each => each == next ? next with { DoneOn = work.Today } : each)], work.Now);
+        if (thing.Measure is null)
+            thing.Percent = Math.Max(thing.Percent, thing.Milestones.Count(each => each.DoneOn is not null) * 100 / thing.Milestones.Count);
         work.Say($"完成节点：{next.Name}");
         return Task.FromResult<Refusal?>(null);
     }

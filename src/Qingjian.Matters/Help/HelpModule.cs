@@ -6,6 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Lessons;
 using Qingjian.Matters.Help.Requests;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
@@ -28,6 +30,7 @@ internal static class HelpModule
         var requests = app.MapGroup("/api/help-requests").WithTags("help");
         AskForHelp.Map(requests);
         requests.MapLife(HelpLife.Table, ListHelp.Register);
+        app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Duty.ReadCases).WithTags("help");
         var audits = app.MapGroup("/api/self-audits").WithTags("help");
         MakeAudit.Map(audits);
         audits.MapLife(AuditLife.Table, ListAudits.Register);

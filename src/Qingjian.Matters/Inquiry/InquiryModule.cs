@@ -37,6 +37,7 @@ internal static class InquiryModule
             .AddScoped<ClueRegister>();
         services.Hears<ExceedanceUpheld, RaiseClueFromExceedance>().Hears<OrderUnanswered, RaiseClueFromUnanswered>();
         services.Hears<AnomalySuspected, RaiseClueFromAnomaly>().Hears<ElectricityBreach, RaiseClueFromElectricity>().Hears<MatterEnded, CloseOrderOfMatter>();
+        services.Hears<TransferAnswered, AnswerTransfer>();
         services
             .AddLife<MattersDb, RemoteCheck>(RemoteLife.Table)
             .AddLife<MattersDb, MaterialRequest>(RemoteLife.Materials)
@@ -45,7 +46,7 @@ internal static class InquiryModule
             .AddScoped<WhatCanBeSeen>()
             .AddScoped<ReadLinkage>();
         services.AddScoped<IPatrolFindings, CountPatrolFindings>();
-        services.AddScoped<IMapLayer, CluesOnMap>().AddScoped<IMapLayer, TasksOnMap>();
+        services.AddScoped<IMapLayer, CluesOnMap>().AddScoped<IMapLayer, TasksOnMap>().AddScoped<IMapLayer, OfficersOnMap>();
         services.AddRecurring<EscalateTasks>(TimeSpan.FromMinutes(2));
         return services
             .AddScoped<PrintedRecord>()

@@ -13,5 +13,8 @@ internal sealed record LawQuestion(
 )
 {
     /// <summary>As a form asks it, under a heading.</summary>
+    /// <summary>Questions of the checklists of industries that ask the same; beside one of them this one is left out.</summary>
+    public IReadOnlyList<string> SameAs { get; init; } = [];
+
     public FormQuestion Under(string group) => new(Id, group, Question, "", [], AnswerType, [], false, Key) { Choices = Choices ?? [], Unit = Unit };
 }

@@ -15,3 +15,4 @@ CREATE INDEX matters_clue_task ON matters_clue (task_id);
 CREATE INDEX matters_field_task_latest ON matters_field_task (initiated_at DESC, id);
 CREATE INDEX matters_field_task_counted ON matters_field_task (state, division, guests, step_due, enterprise_id);
 CREATE INDEX matters_field_task_visit ON matters_field_task (visit_on);
+CREATE INDEX matters_clue_weighty ON matters_clue (points DESC, id);

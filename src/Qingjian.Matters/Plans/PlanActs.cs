@@ -44,6 +44,7 @@ internal static class DraftPlan
         plans.MapPost("/", Handle).Requires(Duty.DispatchTasks);
         plans.MapGet("/{id}/progress", Count).Requires(Duty.ReadCases);
         plans.MapGet("/{id}/matters", CountMatters).Requires(Duty.ReadCases);
+        plans.MapGet("/{id}/industries", CountIndustries).Requires(Duty.ReadCases);
     }
 
     private static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(
@@ -99,6 +100,20 @@ internal static class DraftPlan
                     .Matters.Select(matter => PlannedMatter.Of(matter, visited.Count(matter.Concerns), catalogue.QuarterPercents))
                     .Where(each => each.Sources > 0),
             ],
+            Industries =
+            [
+                .. from firm in visited
+                where firm.Industry.Length >= 2
+                group firm by firm.Industry[..2] into industry
+                let most = catalogue.Matters.Where(matter => industry.Any(matter.Concerns)).MaxBy(matter => matter.Percent)
+                where most is not null
+                orderby industry.Key
+                select PlannedMatter.Of(most, industry.Count(most.Concerns), catalogue.QuarterPercents) with
+                {
+                    Code = industry.Key,
+                    Name = divisions.IndustryName(industry.Key),
+                },
+            ],
             MadeBy = db.Caller.PersonId,
             MadeByName = db.Caller.Name,
             MadeAt = db.Now,
@@ -117,6 +132,25 @@ internal static class DraftPlan
                     .ToList()
             )
             : Problems.NotFound();
+
+    private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountIndustries(
+        string id,
+        MattersDb db,
+        ISources sources,
+        CancellationToken stop
+    )
+    {
+        if (await PlannedVisits.Of(db, id, stop) is not { } made)
+            return Problems.NotFound();
+        var industries = (await sources.AllEnterprises(stop)).ToDictionary(firm => firm.Id, firm => firm.Industry);
+        return TypedResults.Ok(
+            made.Plan.Industries.Select(line => new MatterProgress(
+                    line.Code,
+                    made.ByQuarter(visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
+                ))
+                .ToList()
+        );
+    }
 
     private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountMatters(string id, MattersDb db, CancellationToken stop) =>
         await PlannedVisits.Of(db, id, stop) is { } made

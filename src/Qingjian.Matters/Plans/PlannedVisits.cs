@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Plans;
 /// <summary>A plan with the visits of its year and area that count for it: those that follow no clue and no problem.</summary>
 internal sealed record PlannedVisits(YearPlan Plan, IReadOnlyList<PlannedVisits.Made> Visits)
 {
-    internal sealed record Made(string Division, DateOnly On, IReadOnlyList<string> Matters);
+    internal sealed record Made(string Division, DateOnly On, IReadOnlyList<string> Matters, string? EnterpriseId);
 
     /// <summary>Null for a plan that the caller does not see.</summary>
     public static async Task<PlannedVisits?> Of(MattersDb db, string id, CancellationToken stop) =>
@@ -18,7 +18,7 @@ internal sealed record PlannedVisits(YearPlan Plan, IReadOnlyList<PlannedVisits.
                 await VisitBudget
                     .In(db.Tasks.In(plan.Division), plan.Year)
                     .Where(task => task.ClueId == null && task.ProblemId == null)
-                    .Select(task => new Made(task.Division, task.VisitOn!.Value, task.Matters))
+                    .Select(task => new Made(task.Division, task.VisitOn!.Value, task.Matters, task.EnterpriseId))
                     .ToListAsync(stop)
             )
             : null;

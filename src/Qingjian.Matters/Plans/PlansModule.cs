@@ -21,14 +21,15 @@ internal static class PlansModule
         string MadeByName,
         DateTimeOffset MadeAt,
         PlanState State,
-        IReadOnlyList<PlannedMatter> Matters
+        IReadOnlyList<PlannedMatter> Matters,
+        IReadOnlyList<PlannedMatter> Industries
     );
 
     private static readonly Register<YearPlan, Row> Register = new(
         "检查计划",
         Duty.ReadCases,
         p => p.MadeAt,
-        p => new Row(p.Id, p.Division, p.Year, p.Lines, p.MadeByName, p.MadeAt, p.State, p.Matters)
+        p => new Row(p.Id, p.Division, p.Year, p.Lines, p.MadeByName, p.MadeAt, p.State, p.Matters, p.Industries)
     )
     {
         ["year"] = new("年度", row => row.Year, 8),
@@ -52,5 +53,6 @@ internal static class PlansModule
         {
             plan.Property(p => p.Lines).AsJson();
             plan.Property(p => p.Matters).AsJson();
+            plan.Property(p => p.Industries).AsJson();
         });
 }

@@ -32,6 +32,9 @@ internal sealed class YearPlan : ILiving<PlanState>
     public int Year { get; init; }
     public IReadOnlyList<PlanLine> Lines { get; set; } = [];
     public IReadOnlyList<PlannedMatter> Matters { get; init; } = [];
+
+    /// <summary>The same visits by division of industry (two digits): each has the share of the matter that asks most of it.</summary>
+    public IReadOnlyList<PlannedMatter> Industries { get; init; } = [];
     public required string MadeBy { get; init; }
     public required string MadeByName { get; init; }
     public DateTimeOffset MadeAt { get; init; }

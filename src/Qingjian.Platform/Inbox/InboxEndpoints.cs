@@ -48,7 +48,7 @@ internal static class InboxEndpoints
         return TypedResults.Ok(new Page<InboxItem>([.. sorted.Skip((page - 1) * size).Take(size)], total, page, size));
     }
 
-    // Each open page asks at each change; the two boxes that call for nothing are counted only for who looks at them.
+    // Each open page asks at each change; the boxes that follow from others are counted only for who looks at them.
     private static async Task<Ok<InboxCounts>> Counts(TurnInbox turns, IEnumerable<IInboxSource> sources, CancellationToken stop, bool whole = false)
     {
         var (all, mine) = (sources.ToList(), await turns.Counts(stop));
@@ -62,7 +62,8 @@ internal static class InboxEndpoints
                 await Total(InboxBox.Extended),
                 mine.GetValueOrDefault(InboxBox.Copied),
                 whole ? (await turns.Read(InboxBox.Started, null, 0, stop)).Total : null,
-                whole ? (await turns.Read(InboxBox.Waiting, null, 0, stop)).Total : null
+                whole ? (await turns.Read(InboxBox.Waiting, null, 0, stop)).Total : null,
+                whole ? (await turns.Read(InboxBox.Overdue, null, 0, stop)).Total : null
             )
         );
 
@@ -76,5 +77,16 @@ internal static class InboxEndpoints
     }
 
     /// <summary>Lines per box.</summary>
-    internal sealed record InboxCounts(int Todo, int Done, int Urged, int Returned, int Forwarded, int Extended, int Copied, int? Started, int? Waiting);
+    internal sealed record InboxCounts(
+        int Todo,
+        int Done,
+        int Urged,
+        int Returned,
+        int Forwarded,
+        int Extended,
+        int Copied,
+        int? Started,
+        int? Waiting,
+        int? Overdue
+    );
 }

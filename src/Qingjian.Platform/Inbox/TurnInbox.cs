@@ -24,7 +24,7 @@ internal sealed class TurnInbox(PlatformDb db)
             : rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.Since);
         var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
         // What the bureau does next, and by when, is not told to enterprises here.
-        if (box == InboxBox.Waiting && db.Caller.EnterpriseId is null)
+        if (box is InboxBox.Waiting or InboxBox.Started && db.Caller.EnterpriseId is null)
             await NameNextSteps(some, stop);
         return new(
             [
@@ -54,8 +54,13 @@ internal sealed class TurnInbox(PlatformDb db)
 
     private IQueryable<TurnRow> In(InboxBox box)
     {
-        var (person, lying) = (db.Caller.PersonId, LooksBack(box) ? InboxBox.Done : box);
-        var (rows, fitting, all) = (Mine().Where(row => row.Box == lying), Fitting(), db.Set<TurnRow>());
+        var (person, lying) = (
+            db.Caller.PersonId,
+            LooksBack(box) ? InboxBox.Done
+            : box == InboxBox.Overdue ? InboxBox.Todo
+            : box
+        );
+        var (rows, fitting, all, now) = (Mine().Where(row => row.Box == lying), Fitting(), db.Set<TurnRow>(), db.Now);
         return box switch
         {
             InboxBox.Started => rows.Where(row =>
@@ -65,6 +70,7 @@ internal sealed class TurnInbox(PlatformDb db)
                 all.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
                 && !fitting.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
             ),
+            InboxBox.Overdue => rows.Where(row => row.DueAt < now),
             _ => rows,
         };
     }

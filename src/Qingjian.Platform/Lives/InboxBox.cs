@@ -29,4 +29,7 @@ public enum InboxBox
 
     /// <summary>等他人: those of <see cref="Done"/> whose next step is somebody else's. No turn names it.</summary>
     Waiting,
+
+    /// <summary>What is his to do and past its time. No turn names this box.</summary>
+    Overdue,
 }

@@ -18,5 +18,5 @@ internal static class MatterEndings
 {
     /// <summary>Tells that a clue ended without a case; nothing for a clue that no order raised.</summary>
     public static Work Ends(this Work work, Clue clue, string result) =>
-        clue.OrderId is { } order ? work.Tell(new MatterEnded(order, $"线索{clue.Number}{result}", $"/clues/{clue.Id}")) : work;
+        clue.OrderId is { } order ? work.Tell(new MatterEnded(order, $"线索{clue.Number}{result}", $"/clues/{clue.Id}")) : work.Answers(clue, result);
 }

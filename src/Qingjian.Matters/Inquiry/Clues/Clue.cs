@@ -91,6 +91,9 @@ internal sealed class Clue : ILiving<ClueState>
     public DateOnly? TransferReceivedOn { get; set; }
     public string? TransferOutcome { get; set; }
 
+    /// <summary>The clue that another agency of the house handed over as this one; it hears the result.</summary>
+    public string? CameFrom { get; set; }
+
     /// <summary>The task that looks into it.</summary>
     public string? TaskId { get; set; }
 

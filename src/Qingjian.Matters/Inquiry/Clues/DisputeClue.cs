@@ -23,11 +23,13 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         [Asks("报请哪个机关指定", Most = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.Dispute is null);
+    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing is { Dispute: null, TransferReceivedOn: null });
 
     public override Task<Refusal?> Not(Clue thing, Work work) =>
         Task.FromResult(
-            thing.InCase() ?? (thing.Dispute is { } known ? Refusal.Of("dispute-known", $"已经报请{known.Arbiter}指定管辖，不能再次报请。") : null)
+            thing.InCase()
+                ?? (thing.TransferReceivedOn is null ? null : Refusal.Of("dispute-received", $"{thing.TransferredTo}已经签收；它不接受的，由它报请指定管辖。"))
+                ?? (thing.Dispute is { } known ? Refusal.Of("dispute-known", $"已经报请{known.Arbiter}指定管辖，不能再次报请。") : null)
         );
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)

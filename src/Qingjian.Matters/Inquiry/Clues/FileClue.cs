@@ -13,7 +13,7 @@ internal sealed class FileClue : ActOn<Clue, FilingDecision>
     public override Task<Refusal?> Do(Clue thing, FilingDecision ask, Work work)
     {
         thing.FilingDone = work.Today;
-        work.Say("线索立案");
+        work.Say("线索立案").Answers(thing, "已立案");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -1,11 +1,13 @@
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>移送: the clue belongs to another authority.</summary>
-internal sealed class TransferClue(ClueRegister register, InquiryLaw law) : ActOn<Clue, TransferClue.Request>
+internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOfficers officers, EnterClue entry) : ActOn<Clue, TransferClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="To">The authority that receives it.</param>
@@ -13,7 +15,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law) : ActO
     /// <param name="Reply">What the giver was told; may follow later.</param>
     internal sealed record Request(
         long Version,
-        [Asks("接收单位", Code = "receiver-missing")] string To,
+        [Asks("接收单位", Code = "receiver-missing", Hint = "本系统中的分局写名称即可，例如：丹凤分局；它直接收到线索，结果自动反馈")] string To,
         [Asks("理由", Most = 10_000, Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
         [Asks("给来源方的答复", Optional = true, Most = 10_000, Hint = "可以以后再补。")] string? Reply
     ) : IAsk, IReasoned;
@@ -49,5 +51,36 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law) : ActO
         var handling = $"移送{thing.TransferredTo}：{thing.Opinion}";
         work.Say($"线索移送{thing.TransferredTo}").Ends(thing, handling);
         await register.Make(thing, handling, work);
+        var name = Typed.NameKey(to);
+        if (
+            (await officers.Agencies(work.Stop)).FirstOrDefault(each => Typed.NameKey(each.Name) == name || Typed.NameKey(each.ShortName) == name) is { } agency
+            && agency.Division != thing.Division
+        )
+            await Deliver(thing, agency, work);
+    }
+
+    // An agency of the house has it at once, and the filing clock runs on from the finding.
+    private async Task Deliver(Clue thing, OrganisationCard agency, Work work)
+    {
+        var sees = thing.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);
+        var theirs = await entry.Make(
+            new NewClue
+            {
+                SourceCode = "dept_transfer",
+                FoundAt = thing.FoundAt,
+                EnterpriseId = sees ? thing.EnterpriseId : null,
+                Target = thing.Target,
+                Division = agency.Division,
+                Place = thing.Place,
+                Longitude = thing.Longitude,
+                Latitude = thing.Latitude,
+                Element = thing.Element,
+                Content = thing.Content,
+                FileIds = thing.FileIds,
+            },
+            work.Stop
+        );
+        (theirs.CameFrom, thing.TransferReceivedOn) = (thing.Id, work.Today);
+        work.Begins(theirs, "register", $"收到移送的线索{thing.Number}：{thing.Opinion}");
     }
 }

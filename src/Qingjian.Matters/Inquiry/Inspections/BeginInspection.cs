@@ -41,6 +41,8 @@ internal sealed class BeginInspection(MattersDb db, IOfficers officers, ISources
     {
         if (thing.NotOfCrew(work.Caller) is { } stranger)
             return stranger;
+        if (thing.VisitOn > work.Today)
+            return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(thing.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
         if (!(await Fit(thing, work)).Try(out _, out var unfit))
             return unfit;
         return await OnePlaceAtATime.Unfinished(db, thing.LeadPersonId!, thing.SecondPersonId!, work.Stop);

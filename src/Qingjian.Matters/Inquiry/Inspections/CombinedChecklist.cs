@@ -17,7 +17,13 @@ internal static class CombinedChecklist
         IReadOnlyList<string> matters
     )
     {
-        List<FormQuestion> more = [.. catalogue.Body.Of(matters).SelectMany(matter => matter.Form.Select(question => question.Under(matter.Name)))];
+        var asked = industry?.Form.Items.Select(item => item.Id).ToHashSet() ?? [];
+        List<FormQuestion> more =
+        [
+            .. catalogue
+                .Body.Of(matters)
+                .SelectMany(matter => matter.Form.Where(question => !asked.Overlaps(question.SameAs)).Select(question => question.Under(matter.Name))),
+        ];
         if (industry is not var (rule, form))
             return more.Count == 0 ? null : (new("matters", "现场检查表", $"{catalogue.From:yyyy-MM-dd}", [], more), catalogue.Sha256);
         return more.Count == 0

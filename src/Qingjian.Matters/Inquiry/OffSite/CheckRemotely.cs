@@ -1,19 +1,20 @@
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.OffSite;
 
 /// <summary>改为非现场检查: nobody drives there, and no visit is counted. Whoever stands on the positive list is checked like this unless there is a clue.</summary>
-internal sealed class CheckRemotely : ActOn<FieldTask, Plain>
+internal sealed class CheckRemotely(IListings listings) : ActOn<FieldTask, Plain>
 {
-    public override Task<Refusal?> Not(FieldTask thing, Work work) =>
-        Task.FromResult(
-            thing.EnterpriseId is null ? Refusal.Of("remote-no-firm", "没有登记的企业，不能非现场检查。")
-            : thing.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务要到现场核查。")
-            : null
-        );
+    public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
+        thing.EnterpriseId is null ? Refusal.Of("remote-no-firm", "没有登记的企业，不能非现场检查。")
+        : thing.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务要到现场核查。")
+        : thing.DrawId is not null && await listings.ExemptsFromVisit(thing.EnterpriseId, work.Stop) is null
+            ? Refusal.Of("remote-drawn", "抽中的企业由抽中的人员到现场检查；只有正面清单内的改为非现场。")
+        : null;
 
     public override Task<Refusal?> Do(FieldTask thing, Plain ask, Work work)
     {

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
+using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
@@ -17,7 +18,7 @@ internal static class PlanCheck
     /// <param name="Element">Element of the environment, as <c>/api/clues/sources</c> lists them.</param>
     /// <param name="Matter">What is to be looked at.</param>
     /// <param name="Matters">Codes of the catalogue of matters; with some, the words may stay empty.</param>
-    internal sealed record Request(string EnterpriseId, string Element, string Matter, IReadOnlyList<string>? Matters = null);
+    internal sealed record Request(string EnterpriseId, string Element, string Matter, IReadOnlyList<string>? Matters = null, bool OffSite = false);
 
     internal sealed record Planned(string Id, string Number);
 
@@ -46,11 +47,14 @@ internal static class PlanCheck
         var matter = Typed.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
         if (matter.Length is 0 or > 1000)
             return Refusal.OfField("check-matter", "matter", "请写明检查事项，不超过1000字。").ToProblem();
-        if (await listings.ExemptsFromVisit(source.Id, stop) is { } list)
+        if (!request.OffSite && await listings.ExemptsFromVisit(source.Id, stop) is { } list)
             return Refusal.Of("visit-exempt", $"{source.Name}在{list}内，没有线索的不安排现场检查，请改为非现场检查。").ToProblem();
         var task = await maker.At(source, request.Element, matter, stop);
         task.Matters = chosen.ConvertAll(each => each.Code);
-        await desk.Keep(task, desk.Begin(task, "plan", "发起日常检查", stop));
+        var work = desk.Begin(task, "plan", "发起日常检查", stop);
+        if (request.OffSite && await work.Along<FieldTask, CheckRemotely, Plain>(task, new(task.Version)) is { } why)
+            return why.ToProblem();
+        await desk.Keep(task, work);
         return TypedResults.Ok(new Planned(task.Id, task.Number));
     }
 }

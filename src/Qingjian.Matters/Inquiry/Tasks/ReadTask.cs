@@ -84,7 +84,8 @@ internal static class ReadTask
         IReadOnlyList<string> Matters,
         IReadOnlyList<Companion> Companions,
         FormDefinition? StepForm,
-        IReadOnlyList<FilledForm> Forms
+        IReadOnlyList<FilledForm> Forms,
+        bool Guest
     );
 
     /// <summary>A task at the same enterprise that could be done on the same visit.</summary>
@@ -191,7 +192,8 @@ internal static class ReadTask
                 [.. law.Matters(BeijingTime.DayOf(t.InitiatedAt)).Body.Of(t.Matters).Select(each => each.Name)],
                 t.Companions,
                 t.StepForm,
-                t.Forms
+                t.Forms,
+                !t.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
             )
         );
     }

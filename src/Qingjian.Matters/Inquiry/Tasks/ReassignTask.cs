@@ -20,10 +20,13 @@ internal sealed class ReassignTask(DispatchTask dispatch) : ActOn<FieldTask, Rea
     {
         if (thing.LeadPersonId == ask.Lead && thing.SecondPersonId == ask.Second && (ask.VisitOn ?? thing.VisitOn) == thing.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
-        var before = string.Join("、", thing.Crew.Select(member => member.Name));
+        var (before, day) = (string.Join("、", thing.Crew.Select(member => member.Name)), thing.VisitOn);
         if (await dispatch.Send(thing, ask.Lead, ask.Second, ask.VisitOn, null, work) is { } why)
             return why;
-        work.Because(ask.Reason).Say($"改派任务：{string.Join("、", thing.Crew.Select(member => member.Name))}（原 {before}）");
+        work.Because(ask.Reason)
+            .Say(
+                $"改派任务：{string.Join("、", thing.Crew.Select(member => member.Name))}（原 {before}）{(day == thing.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{thing.VisitOn:M月d日}")}"
+            );
         return null;
     }
 }

@@ -85,6 +85,8 @@ public abstract class DrawTests(HostFixture host)
         var next = await lead.GetAsync("/api/draws/proposal").Done();
         next.GetProperty("quotas").EnumerateArray().Single(quota => quota.Text("code") == "key").GetProperty("objects").GetInt32().ShouldBe(3);
         next.GetProperty("leftOut").EnumerateArray().Count(each => each.Text("reason") == "本年度已抽中").ShouldBe(4);
+        // Visits that were called off fill no quota.
+        next.GetProperty("quotas").EnumerateArray().Single(quota => quota.Text("code") == "key").GetProperty("least").GetInt32().ShouldBeGreaterThan(0);
 
         // One is given up before it was drawn, another has not published its secret in time.
         var given = (await Prepare(lead, "2026-11-21", 1).Done()).Id();

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 
@@ -33,6 +34,20 @@ public abstract class MapLayerTests(HostFixture host)
         (await Marks(lead)).ShouldNotContain(one => one.GetProperty("enterpriseId").GetString() == scene.EnterpriseId);
         (await lead.GetAsync("/api/sources/map/layers/tasks")).StatusCode.ShouldBe(HttpStatusCode.OK);
         (await lead.GetAsync("/api/sources/map/layers/nothing")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task Officers_lie_at_the_source_that_they_are_sent_to()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        var scene = await MattersScene.Set(host);
+        using var lead = await scene.Lead();
+        using var wang = await scene.Officer(scene.Wang, "王执法");
+        var task = await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id());
+        await scene.Accepted(lead, wang, task);
+        (await lead.GetAsync("/api/sources/map/layers/officers").Done()).Each("marks", "state").ShouldBe(["今日前往"]);
+        await scene.Arrived(wang, task);
+        (await lead.GetAsync("/api/sources/map/layers/officers").Done()).Each("marks", "state").ShouldBe(["正在现场"]);
     }
 
     [Fact]

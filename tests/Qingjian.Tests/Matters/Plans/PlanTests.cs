@@ -64,6 +64,8 @@ public sealed class PlanTests(SqliteHost host) : IClassFixture<SqliteHost>
         var done = (await lead.GetAsync($"/api/year-plans/{id}/progress").Done()).EnumerateArray().Single(line => line.Text("division") == "611002");
         done.GetProperty("done").EnumerateArray().Select(count => count.GetInt32()).ShouldBe([0, 0, 0, 1]);
         (await lead.GetAsync($"/api/year-plans/{id}").Done()).GetProperty("thing").Each("matters", "code").ShouldBe(["permit", "project", "air", "carbon"]);
+        var cement = (await lead.GetAsync($"/api/year-plans/{id}/industries").Done()).EnumerateArray().ShouldHaveSingleItem();
+        (cement.Text("code"), cement.GetProperty("done").EnumerateArray().Sum(each => each.GetInt32())).ShouldBe(("30", 1));
         (await lead.GetAsync($"/api/year-plans/{id}/matters").Done())
             .EnumerateArray()
             .Select(line => line.GetProperty("done")[3].GetInt32())

@@ -87,6 +87,48 @@ public abstract class CluePoolTests(HostFixture host)
     }
 
     [Fact]
+    public async Task Another_county_of_the_house_receives_the_clue_with_its_clock_and_its_result_comes_back()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 9);
+        var scene = await MattersScene.Set(host);
+        await host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<RegistryDb>();
+            db.Add(
+                new Organisation
+                {
+                    Id = NewId.Make(),
+                    Division = "611025",
+                    Kind = OrganisationKind.Branch,
+                    Name = "演示市生态环境局镇安分局",
+                    ShortName = "镇安分局",
+                    DocumentPrefix = "演环镇",
+                }
+            );
+            await db.Commit(new Act("test.branch", "organisation", "611025", "设立分局"), default);
+            return true;
+        });
+        using var county = await host.As(Role.EnforcementLead, "611002");
+        using var other = await host.As(Role.EnforcementLead, "611025");
+        var ours = $"/api/clues/{await Register(county, scene.EnterpriseId, "other", "界河上的漂浮物")}";
+        var due = (await county.GetAsync(ours).Done()).Text("filingDue");
+        host.Clock.SetBeijing(2026, 11, 20, 9);
+        await county.Take(ours, "transfer", new { to = "镇安分局", reason = "在镇安一侧" }).Done();
+
+        var theirs = (await other.GetAsync("/api/clues").Done()).GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
+        (theirs.Text("content"), theirs.Text("filingDue")).ShouldBe(("界河上的漂浮物", due));
+        (await other.Box("todo")).ShouldBe([theirs.Id()]);
+        (await other.Box("overdue")).ShouldBeEmpty();
+        host.Clock.SetBeijing(2026, 12, 20, 9);
+        using var later = await host.As(Role.EnforcementLead, "611025");
+        (await later.Box("overdue")).ShouldBe([theirs.Id()]);
+        await later.Take($"/api/clues/{theirs.Id()}", "dismiss", new { reason = "是树叶" }).Done();
+        await host.TellFacts();
+        using var sender = await host.As(Role.EnforcementLead, "611002");
+        (await sender.GetStringAsync(ours)).ShouldContain("镇安分局反馈办理结果");
+    }
+
+    [Fact]
     public async Task The_bureau_above_names_who_takes_a_clue_that_two_counties_refuse()
     {
         host.Clock.SetBeijing(2026, 11, 18, 9);

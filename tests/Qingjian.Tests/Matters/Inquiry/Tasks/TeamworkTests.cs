@@ -57,6 +57,8 @@ public abstract class TeamworkTests(HostFixture host)
                 }
             )
             .Done();
+        await wang.Take(at, "accept").Done();
+        (await wang.Take(at, "arrive").Code()).ShouldBe("visit-early");
         await lead.Take(
                 at,
                 "reassign",
@@ -92,12 +94,33 @@ public abstract class TeamworkTests(HostFixture host)
 
         var record = await scene.Arrived(wang, id);
         var questions = (await wang.GetAsync($"/api/inspections/{record}").Done()).GetProperty("checklist").Each("items", "id");
-        questions.TakeLast(7).ShouldBe(["CK-CEM-26", "permit-1", "permit-2", "permit-3", "carbon-1", "carbon-2", "carbon-3"]);
+        questions.TakeLast(4).ShouldBe(["CK-CEM-26", "carbon-1", "carbon-2", "carbon-3"]);
         (await sampler.Box("todo")).ShouldContain(id);
         (await wang.Take(at, "note", new { note = "代写" }).Code()).ShouldBe("not-companion");
         await guest.Take(at, "note", new { note = "窑尾采样3个" }).Done();
         (await lead.GetAsync(at).Done()).Each("companions", "note").ShouldBe(["窑尾采样3个"]);
         (await sampler.Box("todo")).ShouldNotContain(id);
+    }
+
+    [Fact]
+    public async Task A_check_is_planned_off_site_at_once()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 9);
+        var scene = await MattersScene.Set(host);
+        using var lead = await scene.Lead();
+        var task = await lead.PostAsJsonAsync(
+                "/api/tasks",
+                new
+                {
+                    enterpriseId = scene.EnterpriseId,
+                    element = "air",
+                    matter = "看数据",
+                    offSite = true,
+                }
+            )
+            .Done();
+        (await lead.GetAsync($"/api/tasks/{task.Id()}").Done()).Text("state").ShouldBe("remote");
+        (await lead.GetAsync("/api/positive-list").Done()).GetProperty("offSite").GetInt32().ShouldBe(0);
     }
 
     [Fact]

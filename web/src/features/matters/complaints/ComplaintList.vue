@@ -39,6 +39,7 @@ const share = (part: number, of: number) => `${Math.round(part / of * 100)}%`
     :row-path="row => `/complaints/${row.id}`"
     :empty="{ title: '还没有举报', detail: '群众在公开网站上投诉的、12369和12345转来的，都在这里办理。' }">
     <template #actions="{ reload }">
+      <el-button @click="$router.push('/map?layers=complaints')">地图</el-button>
       <el-button @click="$router.push('/rewards')">举报奖励</el-button>
       <el-button v-if="session.may('triageClues')" @click="$router.push('/complaints/import?kind=complaints')">导入工单</el-button>
       <AskButton path="/api/complaints" word="登记举报" next="登记后待受理；举报人的姓名和电话单独加密保存。" duty="triageClues"

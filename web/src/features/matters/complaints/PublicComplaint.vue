@@ -15,7 +15,7 @@ const [route, router] = [useRoute(), useRouter()]
 const step = computed(() => (model.value.place ? Number(route.query.step ?? 1) : 1))
 const go = (to: number) => void router.push({ query: to > 1 ? { step: to } : {} })
 const kinds = Object.entries(words.Nuisance) as [keyof typeof words.Nuisance, { word: string }][]
-const times = Object.entries(words.Lasting) as [keyof typeof words.Lasting, { word: string }][]
+const times = Object.entries(words.Lasting).filter(([key]) => key !== 'unsaid') as [keyof typeof words.Lasting, { word: string }][]
 const model = ref({ kind: 'smell' as keyof typeof words.Nuisance, place: '', text: '', lasting: 'now' as keyof typeof words.Lasting, division: '', phone: '',
   website: '' })
 const pin = shallowRef<[number, number]>()
@@ -36,7 +36,10 @@ function pick(lon: number, lat: number) { [pin.value, model.value.division] = [[
 function here() {
   navigator.geolocation?.getCurrentPosition(at => pick(at.coords.longitude, at.coords.latitude), () => { fault.value = '没有得到位置，请在地图上点一下，或者选择区县。' })
 }
-watch([pin, () => model.value.division], async () => {
+let looking = Promise.resolve()
+watch([pin, () => model.value.division], () => { looking = lookUp() })
+
+async function lookUp() {
   fault.value = ''
   if (!pin.value && !model.value.division) return
   try {
@@ -44,8 +47,9 @@ watch([pin, () => model.value.division], async () => {
     goes.value = await get('/api/public/complaints/destination', at)
     near.value = pin.value ? (await get('/api/public/sources', { size: 3, near: pin.value.join(',') })).items : []
   }
-  catch (thrown) { [goes.value, fault.value] = [undefined, said(thrown)] }
-})
+  catch (thrown) { [goes.value, fault.value] = [undefined, said(thrown)]
+  }
+}
 
 function missing() {
   if (step.value === 1) return !model.value.place.trim() ? '请写明在哪里，例如：城关街道，水泥厂北门外。' : goes.value ? '' : '请在地图上点一下大致位置，或者选择区县。'
@@ -55,7 +59,8 @@ const phoneFault = () => {
   const digits = model.value.phone.replace(/\D/g, '')
   return digits && digits.length < 10 ? '手机号应为 11 位；不留电话的请清空。' : ''
 }
-function next() {
+async function next() {
+  await looking
   fault.value = missing()
   if (!fault.value) go(step.value + 1)
 }

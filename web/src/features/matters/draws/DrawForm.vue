@@ -53,13 +53,13 @@ async function save() {
       </FormField>
     </template>
     <FormField v-slot="{ id }" field="valueName" label="公开数" required hint="现在谁也不知道、到时人人都能查到的数，例如某期彩票的开奖号码。">
-      <el-input :id="id" v-model="model.valueName" maxlength="60" placeholder="例如：双色球第2026148期开奖号码" />
+      <el-input :id="id" v-model="model.valueName" maxlength="60" placeholder="例如：双色球第2026148期开奖号码" @keydown.enter.prevent />
     </FormField>
     <FormField v-slot="{ id }" field="valueOn" label="公布日期" required hint="当天由两人先后录入，随即抽取。">
       <el-date-picker :id="id" v-model="model.valueOn" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
     <FormField v-slot="{ id }" field="valueTime" label="公布时刻" :required="model.valueOn === today()" hint="北京时间；今天晚些时候公布的必须写明。">
-      <el-input :id="id" v-model="model.valueTime" type="time" class="time" />
+      <el-input :id="id" v-model="model.valueTime" type="time" class="time" @keydown.enter.prevent />
     </FormField>
     <FormField v-slot="{ id }" field="publishBy" label="查完并公开的期限" required hint="到期没有查完并公开，这次抽查作废。">
       <el-date-picker :id="id" v-model="model.publishBy" value-format="YYYY-MM-DD" :clearable="false" />

@@ -40,6 +40,10 @@ async function again() {
   finally { busy.value = false }
 }
 const print = (digest: string) => digest.slice(0, 16).replace(/(.{4})(?=.)/g, '$1 ')
+function unseen(picks: readonly { result: string }[]) {
+  const count = picks.filter(pick => pick.result === '没有检查').length
+  return count ? `；${count} 家没有检查，不计入抽查数` : ''
+}
 type Share = Record<'objects' | 'count', number | string>
 const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one) => all + Number(one[of]), 0)
 </script>
@@ -73,7 +77,7 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
               <form v-if="file" @submit.prevent="again">
                 <input v-model="value" aria-label="公开数" autocomplete="off"><button type="submit" :disabled="busy">用它算</button>
               </form></div></li>
-            <li><time>{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div><b>{{ draw.publishedAt ? '查完了，全部公开' : '最迟这天查完，全部公开' }}</b>
+            <li><time>{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div><b>{{ draw.publishedAt ? `结束了，全部公开${unseen(picks)}` : '最迟这天查完，全部公开' }}</b>
               <p class="hint">{{ draw.publishedAt ? '名单、密数和结果，谁都能重算' : '查完前不公开抽中了谁，免得走漏消息' }}</p></div></li>
           </ol>
           <p v-if="picks.length"><a :href="`/api/public/draws/${id}/file`">下载全部材料</a>　<span class="hint">用自己的程序或核验工具 qj-verify 也能重算</span></p>
@@ -85,7 +89,7 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
             <td v-if="pick.isBody">{{ plainText(pick.name) }}</td>
             <td v-else><RouterLink :to="`/sources/${pick.id}`">{{ plainText(pick.name) }}</RouterLink></td>
             <td>{{ !result ? '…' : result.same[at] ? '✓' : '不同' }}</td>
-            <td :class="{ found: pick.result === '发现问题' || pick.result === '已立案' }">{{ pick.result }}</td>
+            <td :class="{ found: pick.result.startsWith('发现问题') || pick.result === '已立案' }">{{ pick.result }}</td>
           </tr></tbody>
         </table>
       </div>

@@ -7,10 +7,11 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText } from '@/ui/words'
 import QuarterCells from './QuarterCells.vue'
 
-/** Planned and made visits, by county, matter and quarter. */
+/** Planned and made visits, by county, industry, matter and quarter. */
 const id = String(useRoute().params.id)
 const progress = useLoad(() => get(`/api/year-plans/${id}/progress`))
 const byMatter = useLoad(() => get(`/api/year-plans/${id}/matters`))
+const byIndustry = useLoad(() => get(`/api/year-plans/${id}/industries`))
 const quarters = ['一季度', '二季度', '三季度', '四季度']
 </script>
 
@@ -18,7 +19,7 @@ const quarters = ['一季度', '二季度', '三季度', '四季度']
   <LifePage :path="`/api/year-plans/${id}`" topic="year-plans" :title="it => `${it.year} 年现场检查计划`" :state="it => words.PlanState[it.state]"
     :facts="it => [
       ['编制', `${it.madeByName}，${fullText(it.madeAt)}`],
-      ['计划检查', `${it.lines.flatMap(line => line.quarters).reduce((all, one) => all + one, 0)} 家`],
+      ['计划检查', `${it.lines.flatMap(line => line.quarters).reduce((all, one) => all + one, 0)} 家次`],
     ]">
     <template #default="{ thing }">
       <table>
@@ -26,6 +27,13 @@ const quarters = ['一季度', '二季度', '三季度', '四季度']
         <tbody><tr v-for="line in thing.lines" :key="line.division">
           <td>{{ line.name }}</td><td>{{ line.enterprises }}</td>
           <QuarterCells :planned="line.quarters" :done="progress.data.value?.find(one => one.division === line.division)?.done" />
+        </tr></tbody>
+      </table>
+      <table v-if="thing.industries.length">
+        <thead><tr><th>行业</th><th>涉及</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th></tr></thead>
+        <tbody><tr v-for="line in thing.industries" :key="line.code">
+          <td>{{ line.name }}</td><td>{{ line.sources }}</td>
+          <QuarterCells :planned="line.quarters" :done="byIndustry.data.value?.find(one => one.code === line.code)?.done" />
         </tr></tbody>
       </table>
       <table v-if="thing.matters.length">

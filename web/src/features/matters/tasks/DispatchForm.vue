@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import FormField from '@/ui/FormField.vue'
@@ -10,6 +10,8 @@ import { plainText, today } from '@/ui/words'
 const props = defineProps<{ taskId: string, /** The officers are replaced, the order to them stays. */ again?: boolean }>()
 const model = defineModel<{ lead: string, second: string, visitOn: string, instruction: string, partners: string, samplers: string }>({ required: true })
 const offers = ref<Schemas['OfferOfficersOffers']>()
+const drawnNames = computed(() =>
+  offers.value?.drawn.map(person => offers.value?.officers.find(one => one.personId === person)?.name ?? '一人当日不能派').join('、') ?? '')
 let turn = 0
 
 watch(() => model.value.visitOn, async on => {
@@ -45,7 +47,7 @@ watch(() => model.value.visitOn, async on => {
     </el-select>
   </FormField>
   <p v-if="offers?.visits" class="hint">这家企业当年已安排检查 {{ offers.visits.made }} 次，上限 {{ offers.visits.cap }} 次。</p>
-  <p v-if="offers?.drawn.length" class="hint">检查人员由抽取确定，改派他人的，请在交代事项中写明原因。</p>
+  <p v-if="offers?.drawn.length" class="hint">检查人员由抽取确定（{{ plainText(drawnNames) }}），改派他人的，请在交代事项中写明原因。</p>
   <p v-if="offers?.excluded.length" class="hint">
     未列出：<template v-for="one in offers.excluded" :key="one.name">{{ plainText(one.name) }}（{{ plainText(one.reason) }}） </template>
   </p>

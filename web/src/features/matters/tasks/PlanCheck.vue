@@ -7,15 +7,20 @@ import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 
 /** 派发检查 of a source: what to look at, then the officers on the page of the task. */
-const props = defineProps<{ source: { id: string, name: string }, /** What it discharges, where that is one thing. */ element?: string }>()
+const props = defineProps<{
+  source: { id: string, name: string, lists: readonly { exemptsFromVisit: boolean }[] }
+  /** What it discharges, where that is one thing. */
+  element?: string
+}>()
 const open = defineModel<boolean>('open', { required: true })
 const router = useRouter()
 const law = useLoad(() => get('/api/clues/sources'))
 const catalogue = useLoad(() => get('/api/tasks/matters', { enterpriseId: props.source.id }), false)
-const model = ref({ element: '', matter: '', matters: [] as string[] })
+const exempt = computed(() => props.source.lists.some(list => list.exemptsFromVisit))
+const model = ref({ element: '', matter: '', matters: [] as string[], offSite: false })
 watch(open, now => {
   if (!now) return
-  model.value = { element: props.element ?? '', matter: '', matters: [] }
+  model.value = { element: props.element ?? '', matter: '', matters: [], offSite: exempt.value }
   void catalogue.reload()
 })
 /** Those that concern this source come first. */
@@ -29,7 +34,13 @@ async function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`派发检查：${source.name}`" verb="发起任务" next="任务列入待派发，接着选择检查日期和两名执法人员。" :save="save">
+  <ActDialog v-model="model" v-model:open="open" :title="`派发检查：${source.name}`" verb="发起任务"
+    :next="model.offSite ? '执法人员看数据和材料，不占用检查次数。' : '任务列入待派发，接着选择检查日期和两名执法人员。'" :save="save">
+    <FormField field="offSite" label="检查方式" required :hint="exempt ? '这家企业在正面清单内，没有线索的不到现场。' : undefined">
+      <el-radio-group v-model="model.offSite" aria-label="检查方式" :disabled="exempt">
+        <el-radio-button :value="false">现场</el-radio-button><el-radio-button :value="true">非现场</el-radio-button>
+      </el-radio-group>
+    </FormField>
     <FormField v-slot="{ id }" field="matters" label="目录中的事项" hint="可以选几项，一次查完；各项的问题合并进现场检查表。">
       <el-select :id="id" v-model="model.matters" multiple placeholder="请选择">
         <el-option v-for="one in matters" :key="one.code" :value="one.code" :label="`${one.name}${one.concerns ? '' : '（一般不适用）'}`" />

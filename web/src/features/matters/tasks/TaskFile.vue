@@ -107,7 +107,7 @@ async function press(key: string) {
               <StateTag v-bind="priorities[data.priority]" /> <StateTag v-if="data.alert" word="战时" tone="bad" />
             </el-descriptions-item>
             <el-descriptions-item label="检查对象">
-              <RouterLink v-if="data.enterpriseId" :to="`/sources/${data.enterpriseId}`">{{ plainText(data.target) }}</RouterLink>
+              <RouterLink v-if="data.enterpriseId && !data.guest" :to="`/sources/${data.enterpriseId}`">{{ plainText(data.target) }}</RouterLink>
               <template v-else>{{ plainText(data.target) }}</template>
             </el-descriptions-item>
             <el-descriptions-item label="排放口">{{ data.outletName ?? '未指明' }}</el-descriptions-item>

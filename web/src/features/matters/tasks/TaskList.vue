@@ -33,6 +33,7 @@ const columns: Column<TaskRow>[] = [
     </template>
     <template #actions>
       <el-button v-if="session.may('readCases')" @click="$router.push('/tasks/week')">排班日历</el-button>
+      <el-button @click="$router.push('/map?layers=tasks,officers')">地图</el-button>
       <el-button @click="$router.push('/linkage')">三监联动</el-button>
       <el-button @click="$router.push('/remote-checks')">非现场检查</el-button>
       <el-button @click="$router.push('/alert-modes')">平战结合</el-button>

@@ -47,7 +47,7 @@ function pick(key: BoxKey) {
   box.value = key
 }
 
-const past = computed(() => box.value === 'done' || box.value === 'started')
+const past = computed(() => box.value === 'done')
 function turn(by: number) {
   const at = (boxes.findIndex(one => one.key === box.value) + by + boxes.length) % boxes.length
   pick(boxes[at]!.key)

@@ -3,11 +3,12 @@ import { shallowRef } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 
-export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended' | 'waiting' | 'started' | 'copied'
+export type BoxKey = 'todo' | 'done' | 'urged' | 'returned' | 'forwarded' | 'extended' | 'waiting' | 'started' | 'copied' | 'overdue'
 
 /** The inbox words everybody knows; `calls` marks those that ask something of the reader. */
 export const boxes: readonly { key: BoxKey, word: string, empty: string, calls: boolean }[] = [
   { key: 'todo', word: '待办', empty: '没有等您办理的事项。新事项到达时这里会自动出现。', calls: true },
+  { key: 'overdue', word: '逾期', empty: '您的待办都在时限之内。', calls: true },
   { key: 'waiting', word: '等他人', empty: '您办过的事项都不在等别人。', calls: false },
   { key: 'started', word: '我发起的', empty: '您还没有发起过事项。', calls: false },
   { key: 'copied', word: '抄送我', empty: '没有抄送您、或者请您协同的任务。', calls: false },

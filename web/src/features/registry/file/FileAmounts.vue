@@ -19,7 +19,7 @@ const gone = computed(() => (now.value - begin.value) / (end.value - begin.value
 const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.permitTonnes !== null).map(row => {
   const [total, permit] = [Number(row.total) / 1000, Number(row.permitTonnes)]
   const aDay = (Number(row.expected) / 1000 - total) / ((end.value - now.value) / DAY)
-  return { name: row.factorName, total, permit, share: total / permit, usedUp: total < permit && Number(row.expectedShare) > 1 && aDay > 0
+  return { name: row.factorName, total, permit, lost: row.unreplaced, share: total / permit, usedUp: total < permit && Number(row.expectedShare) > 1 && aDay > 0
     ? dateText(now.value + (permit - total) / aDay * DAY) : '' }
 }))
 </script>
@@ -37,7 +37,7 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
               <i :class="{ ahead: row.share > gone, over: row.share > 1 }" :style="{ width: `${Math.min(100, row.share * 100)}%` }" />
               <b :style="{ left: `${gone * 100}%` }" />
             </span>
-            <span class="figure"><b>{{ shortNumber(row.total) }}</b><small>/{{ shortNumber(row.permit) }}</small></span>
+            <span class="figure"><b>{{ row.total === 0 && row.lost ? '无数据' : shortNumber(row.total) }}</b><small>/{{ shortNumber(row.permit) }}</small></span>
           </div>
           <p class="hint"><i class="now" /> {{ past ? dayName(day) : '今天' }}按时间应到的位置</p>
           <template v-for="row in rows" :key="row.name">

@@ -42,7 +42,7 @@ const save = () => call('POST', '/api/listings', { ...model.value, category: mod
     <FormField v-if="chosen?.categories.length" v-slot="{ id }" field="category" label="类别" required>
       <el-select :id="id" v-model="model.category"><el-option v-for="word in chosen.categories" :key="word" :value="word" :label="word" /></el-select>
     </FormField>
-    <FormField v-slot="{ id }" field="reason" label="列入理由" required>
+    <FormField v-slot="{ id }" field="reason" label="列入理由" required hint="企业可以看到。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="500" />
     </FormField>
   </ActDialog>

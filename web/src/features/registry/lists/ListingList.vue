@@ -1,16 +1,21 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRouter } from 'vue-router'
+import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { tabsOf, type Column } from '@/ui/list/columns'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
 import ListingForm from './ListingForm.vue'
 
 const session = useSession()
 const router = useRouter()
 const proposing = ref(false)
+const positive = useLoad(() => get('/api/positive-list'), session.may('readCases'))
+useLive('listings', () => { if (session.may('readCases')) void positive.reload() })
 const columns: Column<RowOf<'/api/listings'>>[] = [
   { key: 'enterpriseName', label: '企业', sort: true, minWidth: 220 },
   { key: 'listName', label: '名单', sort: true, minWidth: 190 },
@@ -33,5 +38,14 @@ const columns: Column<RowOf<'/api/listings'>>[] = [
       </template>
       <ListingForm v-model:open="proposing" @done="reload" />
     </template>
+    <template v-if="positive.data.value" #above>
+      <p class="figures">
+        正面清单 <b>{{ positive.data.value.firms }}</b> 家；今年对它们非现场检查 <b>{{ positive.data.value.offSite }}</b> 次，答疑和帮扶 <b>{{ positive.data.value.services }}</b> 次
+      </p>
+    </template>
   </ListPage>
 </template>
+
+<style scoped>
+.figures { padding: var(--gap-2) var(--gap-4); }
+</style>

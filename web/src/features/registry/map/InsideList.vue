@@ -16,7 +16,7 @@ watch(() => JSON.stringify(props.query), () => void load.reload())
 const distance = (metres: number) => (metres < 1000 ? `${metres} 米` : `${(metres / 1000).toFixed(1)} 公里`)
 const spots = computed(() => (load.data.value?.items ?? []).map(row => {
   const place = row.metres === 0 ? '圆心' : `${row.direction} ${distance(row.metres)}`
-  return { ...row, where: [place, row.divisionName, row.upwindHours && `上风向 ${row.upwindHours} 小时`,
+  return { ...row, where: [place, row.divisionName, row.upwindHours && (row.upwindHours > 1 ? `上风向 ${row.upwindHours} 小时` : '上风向'),
     row.upstream && `沿${row.upstream.water || '河'} ${distance(row.upstream.metres)}，${row.upstream.outlet}`].filter(Boolean).join(' · ') }
 }))
 const columns = ['name', 'distance', 'direction', 'condition', 'divisionName', 'industryName', 'address', 'longitude', 'latitude']

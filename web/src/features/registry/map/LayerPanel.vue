@@ -21,7 +21,9 @@ const shown = defineModel<string>('layers', { required: true })
 const base = defineModel<string>('base', { required: true })
 const session = useSession()
 
-const offered = computed(() => [...known, { key: 'grids', word: '网格', duty: 'readClues' },
+const offered = computed(() => [...known,
+  { key: 'water-zones', word: '水源保护区', duty: 'readSources' }, { key: 'noise-zones', word: '声环境功能区', duty: 'readSources' },
+  { key: 'grids', word: '网格', duty: 'readClues' },
   { key: 'rivers', word: '河流', duty: 'readSources' }].filter(layer => session.may(layer.duty)))
 const has = (list: string, key: string) => list.split(',').includes(key)
 function toggled(list: string, key: string) {

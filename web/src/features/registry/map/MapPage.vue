@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, onActivated, onDeactivated, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import SourceSummary from '@/features/registry/sources/SourceSummary.vue'
@@ -65,7 +65,14 @@ const rivers = useRivers(view)
 const { lines, credits } = rivers
 const shownNotes = computed(() => ({ ...notes.value, rivers: `${rivers.count.value} 段` }))
 const chosen = computed(() => all.value.find(one => one.id === view.source))
-const drawer = computed({ get: () => chosen.value !== undefined || mark.value !== undefined, set: open => { if (!open) view.source = '' } })
+// The drawer hangs on the body, and would stay over the next page.
+const inFront = ref(true)
+onActivated(() => { inFront.value = true })
+onDeactivated(() => { inFront.value = false })
+const drawer = computed({
+  get: () => inFront.value && (chosen.value ?? mark.value) !== undefined,
+  set: open => { if (!open && inFront.value) view.source = '' },
+})
 const placeOfChosen = computed<Place | undefined>(() => {
   if (mark.value) return [mark.value.lon, mark.value.lat]
   const { longitude, latitude } = chosen.value ?? {}

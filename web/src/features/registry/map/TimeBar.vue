@@ -37,7 +37,7 @@ onBeforeUnmount(stop)
     <el-date-picker :model-value="shownDay" type="date" size="small" value-format="YYYY-MM-DD" :clearable="false" aria-label="日期" class="day"
       :disabled-date="(date: Date) => dayOfCell(date) > today()" @update:model-value="(now: string) => { [day, hour] = [now, ''] }" />
     <input v-model.number="at" type="range" min="0" :max="Math.max(0, hours - 1)" step="1" aria-label="小时" :aria-valuetext="`${at}时`" @input="stop">
-    <output>{{ hours ? `${at} 时` : '没有数据' }}</output>
+    <output>{{ hours ? `监测点位 ${at} 时` : '监测点位没有数据' }}</output>
   </div>
 </template>
 

@@ -91,6 +91,11 @@ export const layers: Layer[] = [
   matters('clues', '线索', '线', [14, 12]),
   matters('complaints', '投诉举报', '诉', [0, -16], 'readCases'),
   matters('tasks', '任务', '任', [-14, 12]),
+  matters('officers', '执法人员', '人', [-18, -8], 'readCases'),
+  matters('winds', '风', '风', [18, -8], 'readReadings'),
+  sourcesOf('river-outfall', '入河排污口', '口'),
+  sourcesOf('building-site', '施工工地', '工'),
+  sourcesOf('restaurant', '餐饮单位', '餐'),
   sourcesOf('water-source', '饮用水水源地', '水'),
   sourcesOf('reserve', '自然保护地', '保'),
 ]

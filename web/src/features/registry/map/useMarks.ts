@@ -14,25 +14,31 @@ export function useMarks(view: MapView) {
   const isOn = (key: string, duty: string) => view.layers.split(',').includes(key) && session.may(duty)
   const withGrids = computed(() => isOn('grids', 'readClues'))
   const load = useLoad(async () => {
-    const [marks, grids] = await Promise.all([
+    const [marks, grids, water, noise] = await Promise.all([
       Promise.all(layers.filter(layer => isOn(layer.key, layer.duty))
         .map(async layer => ({ layer, ...await layer.read(view.division || undefined, view.day || undefined) }))),
       withGrids.value ? get('/api/grids/borders') : [],
+      isOn('water-zones', 'readSources') ? get('/api/zones', { water: true }) : [],
+      isOn('noise-zones', 'readSources') ? get('/api/zones', { water: false }) : [],
     ])
-    return { marks, grids }
+    return { marks, grids, water, noise }
   })
   watch(() => [view.layers, view.division, view.day], () => void load.reload())
-  for (const topic of ['clues', 'complaints', 'tasks', 'grids']) useLive(topic, () => void load.reload())
+  for (const topic of ['clues', 'complaints', 'tasks', 'grids', 'zones']) useLive(topic, () => void load.reload())
 
   const found = computed(() => load.data.value?.marks ?? [])
   const hours = computed(() => Math.max(0, ...found.value.flatMap(({ marks }) => marks.flatMap(mark => mark.items.map(item => item.hours?.length ?? 0)))))
   const hour = computed(() => (view.hour === '' ? undefined : Number(view.hour)))
   const points = computed(() => found.value.flatMap(({ layer, marks }) => marks.map(mark => pointOf(mark, layer, hour.value))))
-  const areas = computed<MapArea[]>(() => (load.data.value?.grids ?? []).map(({ id, name, rings }) => ({ id, name, rings: rings as Place[][] })))
+  const areas = computed<MapArea[]>(() =>
+    (['grids', 'water', 'noise'] as const).flatMap(key => [...load.data.value?.[key] ?? []])
+      .map(({ id, name, rings }) => ({ id, name, rings: rings as Place[][] })))
   const notes = computed<Record<string, string>>(() => ({
     ...Object.fromEntries(found.value.map(({ layer, marks, withoutPlace }) =>
       [layer.key, `${marks.reduce((sum, mark) => sum + mark.items.length, 0)}${withoutPlace ? `，另有 ${withoutPlace} 无坐标` : ''}`])),
-    grids: String(areas.value.length),
+    'grids': String(load.data.value?.grids.length),
+    'water-zones': String(load.data.value?.water.length),
+    'noise-zones': String(load.data.value?.noise.length),
   }))
   const chosen = computed(() => found.value.flatMap(one => one.marks).find(mark => mark.id === view.source))
   /** Day of the outlets' colours; undefined while their layer is off. */

@@ -5,6 +5,7 @@ import { useSession } from '@/frame/session'
 import FormDrawer from '@/ui/FormDrawer.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
+import { dayOfCell, today } from '@/ui/words'
 import PersonEdit from './PersonEdit.vue'
 import { certificateStates, type PersonRow } from './person'
 
@@ -36,7 +37,9 @@ function created(id: string) {
   <ListPage name="people" title="执法人员" path="/api/people" topic="people" :columns="columns" :states="states" search-for="姓名、拼音首字母、证号"
     :row-path="row => `/people/${row.id}`" :empty="{ title: '还没有人员', detail: '由安全管理员登记人员和执法证；证件有效的人员才能承办。' }">
     <template #filters="{ filter }">
-      <el-date-picker v-model="filter.on" value-format="YYYY-MM-DD" placeholder="某一天的名录" aria-label="某一天的名录" class="on" />
+      <el-date-picker v-model="filter.on" value-format="YYYY-MM-DD" placeholder="某一天的名录" aria-label="某一天的名录" class="on"
+        :disabled-date="(date: Date) => dayOfCell(date) > today()" />
+      <span v-if="filter.on" class="hint">这一天结束时的名录；点开的是现在的档案和历次变化</span>
     </template>
     <template #actions><el-button v-if="session.may('managePeople')" type="primary" @click="creating = true">新增人员</el-button></template>
     <template #above>

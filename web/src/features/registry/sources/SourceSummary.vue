@@ -20,11 +20,12 @@ const load = useLoad(() => get(`/api/sources/${props.id}`, { on: props.on }))
         </el-tag>
       </p>
       <dl>
-        <dt>统一社会信用代码</dt><dd class="code">{{ data.creditCode ?? '无代码' }}</dd>
+        <dt>种类</dt><dd>{{ data.kindName }}</dd>
+        <template v-if="data.creditCode"><dt>统一社会信用代码</dt><dd class="code">{{ data.creditCode }}</dd></template>
         <dt>区划</dt><dd>{{ data.divisionName }}</dd>
-        <dt>行业</dt><dd>{{ data.industryName }} <span class="code">{{ data.industry }}</span></dd>
+        <template v-if="data.industry"><dt>行业</dt><dd>{{ data.industryName }} <span class="code">{{ data.industry }}</span></dd></template>
         <dt>地址</dt><dd>{{ plainText(data.address) || '未登记' }}</dd>
-        <dt>法定代表人</dt><dd>{{ plainText(data.legalRepresentative) || '未登记' }}</dd>
+        <template v-if="data.legalRepresentative"><dt>法定代表人</dt><dd>{{ plainText(data.legalRepresentative) }}</dd></template>
       </dl>
       <h3>排放口</h3>
       <ul v-if="data.outlets.length">

@@ -2,10 +2,11 @@
 import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
+import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import type { Column } from '@/ui/list/columns'
-import VehicleChecks from './VehicleChecks.vue'
+import VehicleFile from './VehicleFile.vue'
 
 const session = useSession()
 const router = useRouter()
@@ -16,6 +17,7 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
   { key: 'stage', label: '排放阶段', width: 100, none: '未登记' },
   { key: 'owner', label: '所有人', minWidth: 180, none: '未登记' },
   { key: 'divisionName', label: '区划', minWidth: 130 },
+  { key: 'registeredOn', label: '登记日期', kind: 'date', none: '未登记' },
   { key: 'checkedOn', label: '最近检验', kind: 'date', none: '没有' },
   { key: 'passed', label: '结论', width: 100 },
 ]
@@ -24,14 +26,18 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
 <template>
   <ListPage name="vehicles" title="移动源" path="/api/vehicles" topic="vehicles" :columns="columns" search-for="号牌的开头，如陕H12" :row-title="row => row.id"
     :empty="{ title: '没有找到车辆', detail: '输入号牌的开头查找；不输入时列出最近检验不合格的。车辆清单用“导入”成批登记。' }">
-    <template #above><p class="hint note">输入号牌的开头查找全部车辆；不输入时只列最近检验不合格的。</p></template>
+    <template #filters="{ filter }">
+      <el-checkbox :model-value="filter.state === 'all'" label="连合格的一起列出" @change="on => { filter.state = on ? 'all' : '' }" />
+    </template>
+    <template #above><p class="hint note">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
     <template #actions>
-      <el-button v-if="session.may('editSources')" type="primary" @click="router.push('/sources/import?kind=vehicles')">导入</el-button>
+      <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=vehicles')">导入</el-button>
+      <AskButton path="/api/vehicles" word="登记" title="登记移动源" duty="editSources" />
     </template>
     <template #cell-passed="{ row }">
       <StateTag v-if="row.passed !== null" :word="row.passed ? '合格' : '不合格'" :tone="row.passed ? 'good' : 'bad'" /><span v-else class="hint">未检验</span>
     </template>
-    <template #drawer="{ row }"><VehicleChecks :plate="row.id" /></template>
+    <template #drawer="{ row, close }"><VehicleFile :vehicle="row" @changed="close" /></template>
   </ListPage>
 </template>
 

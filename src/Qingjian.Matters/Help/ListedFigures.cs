@@ -1,0 +1,36 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Help.Requests;
+using Qingjian.Matters.Inquiry.OffSite;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Help;
+
+/// <summary>What the positive list (监督执法正面清单) has meant this year for the enterprises that stand on it today.</summary>
+internal static class ListedFigures
+{
+    /// <param name="Firms">On the list.</param>
+    /// <param name="OffSite">Checks without a visit that were begun.</param>
+    /// <param name="Services">Questions answered and visits of help held.</param>
+    internal sealed record View(int Firms, int OffSite, int Services);
+
+    public static async Task<Ok<View>> Handle(MattersDb db, IListings listings, CancellationToken stop)
+    {
+        var firms = (await listings.Today(stop)).Where(lists => lists.Any(list => list.ExemptsFromVisit)).Select(lists => lists.Key).ToList();
+        var since = BeijingTime.StartOf(new(BeijingTime.DayOf(db.Now).Year, 1, 1));
+        return TypedResults.Ok(
+            new View(
+                firms.Count,
+                await db.Set<RemoteCheck>().CountAsync(check => firms.Contains(check.EnterpriseId) && check.BegunAt >= since, stop),
+                await db.Set<HelpRequest>()
+                    .CountAsync(
+                        help =>
+                            firms.Contains(help.EnterpriseId) && help.AskedAt >= since && (help.State == HelpState.Answered || help.State == HelpState.Held),
+                        stop
+                    )
+            )
+        );
+    }
+}

@@ -1,0 +1,25 @@
+using Qingjian.Platform.Facts;
+using Qingjian.Platform.Lives;
+
+namespace Qingjian.Matters.Inquiry.Clues;
+
+/// <summary>What became of a clue at the agency of the house that it was handed to.</summary>
+/// <param name="ClueId">The clue of the agency that handed it over.</param>
+/// <param name="Outcome">In words.</param>
+[StoredName("TransferAnswered")]
+internal sealed record TransferAnswered(string ClueId, string Outcome);
+
+/// <summary>Enters the result where the clue came from, unless somebody has done so by hand.</summary>
+[StoredName("AnswerTransfer", Title = "向移送单位反馈办理结果")]
+internal sealed class AnswerTransfer(Desk<Clue> desk) : IHear<TransferAnswered>
+{
+    public Task Hear(TransferAnswered fact, CancellationToken stop) =>
+        desk.Each<OutcomeOfClue, OutcomeOfClue.Request>([fact.ClueId], clue => new(clue.Version, fact.Outcome), stop);
+}
+
+/// <summary>How an act that decides on a clue tells whoever handed it over.</summary>
+internal static class TransferAnswers
+{
+    public static Work Answers(this Work work, Clue clue, string result) =>
+        clue.CameFrom is { } sender ? work.Tell(new TransferAnswered(sender, $"线索{clue.Number}{result}")) : work;
+}

@@ -1,0 +1,30 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>Officers at the source that they inspect now, or are sent to today. Nobody's telephone is followed.</summary>
+internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
+{
+    public string Key => "officers";
+    public Duty Duty => Duty.ReadCases;
+
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    {
+        var today = BeijingTime.DayOf(db.Now);
+        var visits = await db
+            .Tasks.AsNoTracking()
+            .Where(t => t.State == TaskState.OnSite || (t.VisitOn == today && (t.State == TaskState.Dispatched || t.State == TaskState.Accepted)))
+            .ToListAsync(stop);
+        return visits.ConvertAll(t => new MapMark(
+            t.EnterpriseId,
+            $"{string.Join('、', t.Crew.Select(member => member.Name))}：{t.Target}",
+            "执法人员",
+            t.State == TaskState.OnSite ? "正在现场" : "今日前往",
+            t.State.ToneOf(),
+            $"/tasks/{t.Id}"
+        ));
+    }
+}

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { get } from '@/api/client'
+import type { RowOf } from '@/api/served'
+import AskButton from '@/ui/AskButton.vue'
+import LoadState from '@/ui/LoadState.vue'
+import StateTag from '@/ui/StateTag.vue'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+
+/** A vehicle with every inspection, newest first. */
+const props = defineProps<{ vehicle: RowOf<'/api/vehicles'> }>()
+const emit = defineEmits<{ changed: [] }>()
+const load = useLoad(() => get(`/api/vehicles/${props.vehicle.id}/checks`))
+const facts = { kind: '类型', fuel: '燃料', stage: '排放阶段', owner: '所有人', divisionName: '区划', registeredOn: '登记日期' } as const
+</script>
+
+<template>
+  <el-descriptions :column="2" border>
+    <el-descriptions-item v-for="(label, key) in facts" :key="key" :label="label">{{ plainText(vehicle[key] ?? '') || '未登记' }}</el-descriptions-item>
+  </el-descriptions>
+  <p class="acts">
+    <AskButton path="/api/vehicles" word="更正或登记检验" duty="editSources" size="small" :given="() => ({ ...vehicle, plate: vehicle.id, checkedOn: '' })"
+      @done="emit('changed')" />
+    <AskButton :path="`/api/vehicles/${encodeURIComponent(vehicle.id)}/remove`" word="删除" duty="editSources" size="small" @done="emit('changed')" />
+  </p>
+  <h3>检验记录</h3>
+  <LoadState :load="load">
+    <template #default="{ data }">
+      <p v-if="!data.length" class="hint">还没有检验记录。</p>
+      <p v-for="check in data" :key="check.id">
+        {{ check.on }} <StateTag :word="check.passed ? '合格' : '不合格'" :tone="check.passed ? 'good' : 'bad'" />
+        {{ plainText(check.station) }} {{ plainText(check.result) }}
+      </p>
+    </template>
+  </LoadState>
+</template>
+
+<style scoped>
+.acts { display: flex; gap: var(--gap-2); margin: var(--gap-4) 0; }
+</style>
