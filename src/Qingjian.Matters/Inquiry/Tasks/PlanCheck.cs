@@ -31,6 +31,8 @@ internal static class PlanCheck
         IListings listings,
         InquiryLaw law,
         MakeTask maker,
+        TaskClock clock,
+        CheckRemotely remotely,
         Desk<FieldTask> desk,
         CancellationToken stop
     )
@@ -51,9 +53,14 @@ internal static class PlanCheck
             return Refusal.Of("visit-exempt", $"{source.Name}在{list}内，没有线索的不安排现场检查，请改为非现场检查。").ToProblem();
         var task = await maker.At(source, request.Element, matter, stop);
         task.Matters = chosen.ConvertAll(each => each.Code);
+        if (request.OffSite)
+        {
+            task.State = TaskState.Remote;
+            clock.Start(task, db.Now);
+        }
         var work = desk.Begin(task, "plan", "发起日常检查", stop);
-        if (request.OffSite && await work.Along<FieldTask, CheckRemotely, Plain>(task, new(task.Version)) is { } why)
-            return why.ToProblem();
+        if (request.OffSite)
+            await remotely.Do(task, new(task.Version), work);
         await desk.Keep(task, work);
         return TypedResults.Ok(new Planned(task.Id, task.Number));
     }

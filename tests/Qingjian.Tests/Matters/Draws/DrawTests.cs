@@ -84,7 +84,7 @@ public abstract class DrawTests(HostFixture host)
         // Whoever was drawn rests for the year while there are others.
         var next = await lead.GetAsync("/api/draws/proposal").Done();
         next.GetProperty("quotas").EnumerateArray().Single(quota => quota.Text("code") == "key").GetProperty("objects").GetInt32().ShouldBe(3);
-        next.GetProperty("leftOut").EnumerateArray().Count(each => each.Text("reason") == "本年度已抽中").ShouldBe(4);
+        next.GetProperty("leftOut").EnumerateArray().Count(each => each.Text("reason") == "本年度已抽中").ShouldBe(3);
         // Visits that were called off fill no quota.
         next.GetProperty("quotas").EnumerateArray().Single(quota => quota.Text("code") == "key").GetProperty("least").GetInt32().ShouldBeGreaterThan(0);
 

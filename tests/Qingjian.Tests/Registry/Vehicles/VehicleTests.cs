@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Vehicles;
 
-[Drives(typeof(VehicleImport))]
+[Drives(typeof(VehicleImport), typeof(VehicleActs))]
 public abstract class VehicleTests(HostFixture host)
 {
     [Fact]

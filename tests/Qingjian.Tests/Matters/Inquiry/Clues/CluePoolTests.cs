@@ -139,19 +139,19 @@ public abstract class CluePoolTests(HostFixture host)
             await Register(county, scene.EnterpriseId, "other", "界河上的排口"),
             await Register(county, scene.EnterpriseId, "other", "界河上的渣堆")
         );
-        await county.Take($"/api/clues/{back}", "transfer", new { to = "丹凤分局", reason = "在丹凤一侧" }).Done();
+        await county.Take($"/api/clues/{back}", "transfer", new { to = "蓝田分局", reason = "在蓝田一侧" }).Done();
         foreach (var clue in new[] { back, away })
-            await county.Take($"/api/clues/{clue}", "dispute", new { with = "丹凤分局", reason = "对方拒收" }).Done();
+            await county.Take($"/api/clues/{clue}", "dispute", new { with = "蓝田分局", reason = "对方拒收" }).Done();
 
         (await county.Take($"/api/clues/{back}", "designate", new { to = "theirs", reason = "自己定" }).Code()).ShouldBe("dispute-party");
         (await city.GetStringAsync("/api/inbox?size=200")).ShouldContain("指定管辖");
         (await county.GetStringAsync("/api/inbox?size=200")).ShouldNotContain("指定管辖");
         await city.Take($"/api/clues/{back}", "designate", new { to = "ours", reason = "排口在商州" }).Done();
-        await city.Take($"/api/clues/{away}", "designate", new { to = "theirs", reason = "渣堆在丹凤" }).Done();
+        await city.Take($"/api/clues/{away}", "designate", new { to = "theirs", reason = "渣堆在蓝田" }).Done();
 
         var (ours, theirs) = (await county.GetAsync($"/api/clues/{back}").Done(), await county.GetAsync($"/api/clues/{away}").Done());
         (ours.Text("state"), ours.GetProperty("filingDone").ValueKind).ShouldBe(("registered", JsonValueKind.Null));
-        (theirs.Text("state"), theirs.Text("transferredTo")).ShouldBe(("transferred", "丹凤分局"));
+        (theirs.Text("state"), theirs.Text("transferredTo")).ShouldBe(("transferred", "蓝田分局"));
         (
             await city.Take(
                     $"/api/clues/{await Register(city, scene.EnterpriseId, "other", "跨市")}",

@@ -70,7 +70,7 @@ export const ruleWords: Readonly<Record<string, string>> = {
   hand_over_after: '逾期几天移交', look_back_after: '销号几天后回头看', look_back_percent: '回头看比例（%）', goal: '目标', task: '任务', summary: '内容',
   lead: '牵头单位', support: '配合单位', alarm_to_task_hours: '报警到派任务（小时）', transfer_receipt_days: '移送签收（天）', transfer_outcome_days: '移送反馈（天）',
   urgent_from: '紧急自（分）', critical_from: '特急自（分）', key_unit_points: '重点单位（分）', repeat_days: '重复线索回溯（天）', repeat_clues: '此前线索（条）',
-  repeat_points: '重复线索（分）', quarter_percents: '各季度比例（%）', matters: '事项', same_as: '同义的检查项',
+  repeat_points: '重复线索（分）', quarter_percents: '各季度比例（%）', matters: '事项', excess: '超标', times_over: '超标倍数', same_as: '同义的检查项',
   kinds: '源的种类', form: '表单', roles: '办理岗位',
 }
 

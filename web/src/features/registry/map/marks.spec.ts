@@ -11,7 +11,7 @@ it('things at one place are one mark in the colour of the gravest', () => {
     { lon: 110, lat: 33, item: item('一', 'plain') }, { lon: 110, lat: 33, item: item('二', 'bad') }, { lon: 110.1, lat: 33, item: item('三', 'near') },
   ])
   const clues = layers.find(layer => layer.key === 'clues')!
-  expect(marks.map(mark => pointOf(mark, clues))).toMatchObject([{ label: '线索和投诉 2 件', tone: 'bad' }, { label: '三', tone: 'near' }])
+  expect(marks.map(mark => pointOf(mark, clues))).toMatchObject([{ label: '线索 2 件', tone: 'bad' }, { label: '三', tone: 'near' }])
 })
 
 it('an outlet has the colour of the hour that is shown', () => {
