@@ -53,9 +53,9 @@ internal static class ListVehicles
         ["passed"] = new("结论", r => r.Passed is { } passed ? (passed ? "合格" : "不合格") : "未检验", 10),
     };
 
-    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, RegistryDb db, Divisions divisions, CancellationToken stop)
+    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, bool? every, RegistryDb db, Divisions divisions, CancellationToken stop)
     {
-        var rows = Asked(query, db);
+        var rows = Asked(query, db, every == true);
         var (page, size) = (Math.Clamp(query.Page, 1, MostCounted), Math.Clamp(query.Size, 1, 200));
         var total = await rows.Take(MostCounted).CountAsync(stop);
         var found = await rows.Skip((page - 1) * size).Take(size).ToListAsync(stop);
@@ -64,13 +64,14 @@ internal static class ListVehicles
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
+        bool? every,
         [AsParameters] SheetRequest sheet,
         RegistryDb db,
         Divisions divisions,
         CancellationToken stop
     )
     {
-        var rows = await Asked(query, db).Take(ListQuery.ExportLimit).ToListAsync(stop);
+        var rows = await Asked(query, db, every == true).Take(ListQuery.ExportLimit).ToListAsync(stop);
         return await sheet.Answer(
             "移动源清单",
             query.Division is { } division ? divisions.NameOf(division) : null,
@@ -81,11 +82,11 @@ internal static class ListVehicles
         );
     }
 
-    internal static IQueryable<Vehicle> Asked(ListQuery query, RegistryDb db)
+    internal static IQueryable<Vehicle> Asked(ListQuery query, RegistryDb db, bool every = false)
     {
         var rows = db.Vehicles.AsNoTracking().In(query.Division).OrderBy(v => v.Plate);
         if (PlateText.Normalise(query.Text ?? "") is not { Length: > 0 } begin)
-            return query.State == "all" ? rows : rows.Where(v => v.Passed == false);
+            return every ? rows : rows.Where(v => v.Passed == false);
         // A range uses the key where a pattern would read everything.
         var end = begin + '\uffff';
         return rows.Where(v => string.Compare(v.Plate, begin) >= 0 && string.Compare(v.Plate, end) < 0);

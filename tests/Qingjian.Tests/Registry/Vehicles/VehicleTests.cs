@@ -112,6 +112,7 @@ public abstract class VehicleTests(HostFixture host)
             .Done();
         await engineer.PostAsJsonAsync("/api/vehicles", new { plate = "陕H55001", owner = "演示运输有限公司" }).Done();
         (await Plates(engineer, "陕H55")).ShouldBe(["陕H55001 演示运输有限公司"]);
+        (await engineer.GetAsync("/api/vehicles?every=true").Done()).Each("items", "id").ShouldContain("陕H55001");
         (await engineer.GetStringAsync("/api/search?q=陕H55001")).ShouldContain("/vehicles?q=");
         (await elsewhere.PostAsJsonAsync("/api/vehicles/陕H55001/remove", new { reason = "重复" })).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         await engineer.PostAsJsonAsync("/api/vehicles/陕H55001/remove", new { reason = "号牌录错" }).Done();

@@ -64,7 +64,7 @@ export const namedAreaLayer = () => new VectorLayer({
   style: feature => new Style({
     fill: new Fill({ color: 'rgba(217,115,13,.06)' }),
     stroke: new Stroke({ color: toneColours.orange, width: 1.5, lineDash: [6, 4] }),
-    text: new Text({ text: String(feature.get('name')), font, fill: new Fill({ color: '#9a4f06' }), stroke: halo }),
+    text: new Text({ text: String(feature.get('name')), overflow: true, font, fill: new Fill({ color: '#9a4f06' }), stroke: halo }),
   }),
   zIndex: 3,
 })
