@@ -8,6 +8,7 @@ using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
@@ -63,9 +64,10 @@ internal static class DeskBench
         await using var scope = house.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
+        var desk = scope.ServiceProvider.GetRequiredService<Desk<Mark>>();
         foreach (var outlet in house.OutletIds)
             for (var day = today.AddDays(-Days); day <= today; day = day.AddDays(2))
-                db.Marks.Add(
+                desk.Bear(
                     new Mark
                     {
                         Id = NewId.Make(),
@@ -78,7 +80,9 @@ internal static class DeskBench
                         MadeBy = "测量",
                         MadeAt = BeijingTime.StartOf(day).AddHours(10),
                         AcceptedAt = BeijingTime.StartOf(day).AddHours(10),
-                    }
+                    },
+                    "make",
+                    "校准"
                 );
         await db.Commit(new Act("bench.marks", "mark", NewId.Make(), "登记一年的标记"), default);
     }
