@@ -27,7 +27,8 @@ internal sealed class SqliteReadingFile : IDisposable
     // On which days a station spoke at all: who looks for its last word steps from day to day, not from slot to slot. Only a new file gets it,
     // so where it stands it is complete; files without it are read as before.
     private const string Heard = """
-        CREATE TABLE heard (kind INTEGER NOT NULL, station INTEGER NOT NULL, day INTEGER NOT NULL, PRIMARY KEY (kind, station, day)) WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS heard (
+            kind INTEGER NOT NULL, station INTEGER NOT NULL, day INTEGER NOT NULL, PRIMARY KEY (kind, station, day)) WITHOUT ROWID;
         """;
 
     private const int MostLayouts = 20_000;
@@ -53,9 +54,8 @@ internal sealed class SqliteReadingFile : IDisposable
     public SqliteReadingFile(string path)
     {
         file = SqliteFile.OpenForWriting(path);
-        if (file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'reading'") == 0)
-            file.Run(Heard);
-        file.Run(Schema);
+        var isNew = file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'reading'") == 0;
+        file.Run($"BEGIN; {(isNew ? Heard : "")} {Schema} COMMIT");
         if (HasHeard(file))
             insertHeard = file.Prepare("INSERT INTO heard VALUES (?1,?2,?3) ON CONFLICT DO NOTHING");
         insert = file.Prepare("INSERT INTO reading VALUES (?1,?2,?3,?4,0,?5) ON CONFLICT DO NOTHING");

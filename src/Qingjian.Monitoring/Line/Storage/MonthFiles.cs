@@ -73,6 +73,12 @@ internal sealed class MonthFiles(string folder, string prefix) : IDisposable
             if (!File.Exists(PathOf(month)))
                 return null;
             file = SqliteFile.OpenForReading(PathOf(month));
+            // Its writer has made the file, and not yet the tables.
+            if (file.Scalar("SELECT count(*) FROM sqlite_master") == 0)
+            {
+                file.Dispose();
+                return null;
+            }
         }
         if (snapshot)
             file.Run("BEGIN");

@@ -40,7 +40,7 @@ internal sealed class SqliteRawFile : IDisposable
     public SqliteRawFile(string path)
     {
         file = SqliteFile.OpenForWriting(path);
-        file.Run(Schema);
+        file.Run($"BEGIN; {Schema} COMMIT");
         insertPacket = file.Prepare("INSERT INTO packet VALUES (?1,?2,?3,?4,?5,?6,?7) ON CONFLICT DO NOTHING");
         findPacket = file.Prepare(FindSql);
         insertChunk = file.Prepare("INSERT INTO chunk VALUES (?1,?1,?2,?3,0,?4)");

@@ -71,8 +71,8 @@ internal sealed class SqliteRawStore : IRawStore
             Use(months[^1]);
             for (var n = months.Count - 1; n >= 0 && last == 0; n--)
             {
-                using var lease = files.Rent(months[n])!;
-                last = lease.File.Scalar("SELECT coalesce(max(last),0) FROM chunk");
+                using var lease = files.Rent(months[n]);
+                last = lease?.File.Scalar("SELECT coalesce(max(last),0) FROM chunk") ?? 0;
             }
         }
         Interlocked.Exchange(ref lastChunk, last);

@@ -57,6 +57,15 @@ public sealed class SqliteReadingStoreTests : ReadingStoreContract
     }
 
     [Fact]
+    public void A_month_whose_file_is_just_being_made_has_no_readings()
+    {
+        using (SqliteFile.OpenForWriting(Path.Combine(folder.FullName, "readings-2026-11.db")))
+            store.Read(Mn, PeriodKind.Realtime, Eight - 600, Eight + 600).ShouldBeEmpty();
+        store.Write([Reading("a21026:Rtd=1,Flag=N", 1, PeriodKind.Realtime)], 1, Eight * 1000);
+        store.Read(Mn, PeriodKind.Realtime, Eight - 600, Eight + 600).Count.ShouldBe(1);
+    }
+
+    [Fact]
     public void A_month_from_before_the_days_were_noted_answers_the_same()
     {
         store.Write([Reading("a21026:Rtd=1,Flag=N", 1, PeriodKind.Realtime)], 1, Eight * 1000);
