@@ -99,6 +99,7 @@ public static class PlatformModule
         app.Use(SecurityHeaders.CheckOrigin);
         app.Use(TakeStatements.Run);
         app.Use(Requiring.Guard);
+        app.Use(LiveEndpoint.NoteActs);
     }
 
     /// <summary>Who asks, headers and the exception edge; first in the pipeline.</summary>
