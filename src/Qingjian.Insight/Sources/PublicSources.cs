@@ -157,14 +157,15 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             return names.ById;
         await using var scope = System(scopes);
         var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().Standing(stop);
-        var known = await scope.ServiceProvider.GetRequiredService<ISources>().AllEnterprises(stop);
+        var known = (await scope.ServiceProvider.GetRequiredService<ISources>().Enterprises([.. standing.Keys], stop)).Values.OrderBy(
+            each => each.Name,
+            StringComparer.Ordinal
+        );
         names = new(
             now,
+            known.ToDictionary(each => each.Id, each => new Row(each.Id, each.Name, each.Division, each.DivisionName, each.IndustryName, standing[each.Id])),
             known
-                .Where(each => standing.ContainsKey(each.Id))
-                .ToDictionary(each => each.Id, each => new Row(each.Id, each.Name, each.Division, each.DivisionName, each.IndustryName, standing[each.Id])),
-            known
-                .Where(each => standing.ContainsKey(each.Id) && each is { Longitude: not null, Latitude: not null })
+                .Where(each => each is { Longitude: not null, Latitude: not null })
                 .ToDictionary(each => each.Id, each => new Coordinates(each.Longitude!.Value, each.Latitude!.Value))
         );
         return names.ById;

@@ -185,43 +185,36 @@ internal static class ListComplaints
 
     private static async Task<Ok<Rates>> Sum([AsParameters] ListQuery query, MattersDb db, CancellationToken stop)
     {
-        var rows = await db.Set<Complaint>()
-            .AsNoTracking()
-            .In(query.Division)
-            .Between(query, each => each.ReceivedAt)
-            .Select(each => new
-            {
-                each.State,
-                each.DueAt,
-                each.RepliedAt,
-                each.Satisfaction,
-                each.EnterpriseId,
-                each.EnterpriseName,
-                each.Place,
-                Clue = db.Clues.Where(clue => clue.Id == each.ClueId).Select(clue => new { clue.Findings, clue.State }).FirstOrDefault(),
-            })
+        var (rows, now) = (db.Set<Complaint>().In(query.Division).Between(query, each => each.ReceivedAt), db.Now);
+        var sums = await rows.GroupBy(each => 1)
+            .Select(all => new Rates(
+                all.Count(),
+                all.Count(each => each.RepliedAt != null),
+                all.Count(each => each.RepliedAt != null || each.DueAt < now),
+                all.Count(each => each.RepliedAt <= each.DueAt),
+                0,
+                0,
+                all.Count(each => each.Satisfaction != null),
+                all.Count(each => each.Satisfaction != null && each.Satisfaction != Satisfaction.Discontent),
+                Array.Empty<Spot>()
+            ))
+            .SingleOrDefaultAsync(stop);
+        var looked = await rows.Join(db.Clues.Where(clue => clue.Findings != null), each => each.ClueId, clue => clue.Id, (_, clue) => clue.State)
             .ToListAsync(stop);
-        var due = rows.Where(each => each.RepliedAt is not null || each.DueAt < db.Now).ToList();
-        var looked = rows.Where(each => each.Clue?.Findings is not null).ToList();
-        var rated = rows.Where(each => each.Satisfaction is not null).ToList();
+        var spots = await rows.GroupBy(each => new { each.EnterpriseId, Name = each.EnterpriseName ?? each.Place })
+            .Where(same => same.Count() > 1)
+            .OrderByDescending(same => same.Count())
+            .ThenBy(same => same.Key.Name)
+            .Take(10)
+            .Select(same => new Spot(same.Key.Name, same.Count(), same.Key.EnterpriseId))
+            .ToListAsync(stop);
         return TypedResults.Ok(
-            new Rates(
-                rows.Count,
-                rows.Count(each => each.RepliedAt is not null),
-                due.Count,
-                due.Count(each => each.RepliedAt <= each.DueAt),
-                looked.Count,
-                looked.Count(each => each.Clue!.State != ClueState.Unfounded),
-                rated.Count,
-                rated.Count(each => each.Satisfaction != Satisfaction.Discontent),
-                [
-                    .. rows.GroupBy(each => (Id: each.EnterpriseId, Name: each.EnterpriseName ?? each.Place))
-                        .Where(group => group.Count() > 1)
-                        .OrderByDescending(group => group.Count())
-                        .Take(10)
-                        .Select(group => new Spot(group.Key.Name, group.Count(), group.Key.Id)),
-                ]
-            )
+            (sums ?? new(0, 0, 0, 0, 0, 0, 0, 0, [])) with
+            {
+                Looked = looked.Count,
+                Proved = looked.Count(state => state != ClueState.Unfounded),
+                Spots = spots,
+            }
         );
     }
 }

@@ -142,7 +142,10 @@ internal static class DraftPlan
     {
         if (await PlannedVisits.Of(db, id, stop) is not { } made)
             return Problems.NotFound();
-        var industries = (await sources.AllEnterprises(stop)).ToDictionary(firm => firm.Id, firm => firm.Industry);
+        var industries = (await sources.Enterprises([.. made.Visits.Select(visit => visit.EnterpriseId).OfType<string>()], stop)).ToDictionary(
+            firm => firm.Key,
+            firm => firm.Value.Industry
+        );
         return TypedResults.Ok(
             made.Plan.Industries.Select(line => new MatterProgress(
                     line.Code,

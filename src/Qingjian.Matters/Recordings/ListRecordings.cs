@@ -72,7 +72,7 @@ internal static class ListRecordings
         CancellationToken stop
     )
     {
-        var rows = await Rows(await Records(db, query).ToAll(query, Orders, db.FilmingTabs(), stop), db, law, stop);
+        var rows = await Records(db, query).ToAllDressed(query, Orders, db.FilmingTabs(), some => Rows(some, db, law, stop), stop);
         return await sheet.Answer(
             "音像记录",
             query,

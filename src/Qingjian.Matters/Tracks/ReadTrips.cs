@@ -62,12 +62,11 @@ internal static class ReadTrips
             .Take(MostTrips)
             .ToListAsync(stop);
         var fenced = await fences.Of(mine, stop);
-        var firms = fenced.Count == 0 ? [] : await sources.AllEnterprises(stop);
         var trips = new List<Trip>();
         foreach (var task in mine)
         {
             var fence = fenced.GetValueOrDefault(task.Id);
-            var near = fence is null ? [] : Near(firms, fence, rules);
+            var near = fence is null ? [] : Near(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, stop), fence, rules);
             var isOut = TaskTime.Out.Contains(task.State);
             trips.Add(
                 new(

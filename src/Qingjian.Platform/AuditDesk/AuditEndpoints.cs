@@ -77,7 +77,8 @@ internal static class AuditEndpoints
     )
     {
         // Only what was there when it was asked for: the export itself is a record too.
-        var rows = await Rows(db, query, caller).Being(r => r.Result, query.State).ToAll(query, Orders, Row, stop);
+        var last = await db.Audit.MaxAsync(r => (long?)r.Position, stop);
+        var rows = await Rows(db, query, caller).Where(r => r.Position <= last).Being(r => r.Result, query.State).ToAll(query, Orders, Row, stop);
         return await sheet.Answer("审计记录", scope: null, Columns, rows, new Act("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), stop);
     }
 

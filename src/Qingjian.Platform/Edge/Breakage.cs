@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 
@@ -9,13 +10,17 @@ namespace Qingjian.Platform.Edge;
 internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
 {
     private const int NoSpace = 28,
-        OverQuota = 122;
+        OverQuota = 122,
+        Interrupted = 9;
 
     public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
     {
+        if (exception is SqliteException { SqliteErrorCode: Interrupted } && httpContext.RequestAborted.IsCancellationRequested)
+            return true;
         var answer = exception switch
         {
             DbUpdateConcurrencyException => Problems.ChangedByOther(),
+            TooManyRowsException => Problems.Make(422, "too-many-rows", exception.Message),
             BadHttpRequestException { StatusCode: 413 } => Problems.Make(413, "too-large", "提交的内容超过上限，请减少后再试。"),
             BadHttpRequestException bad when Where(bad) is { } field => Problems.Make(
                 bad.StatusCode,

@@ -155,33 +155,6 @@ public static class Listing
     public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken stop) =>
         rows.ToPage(query, orders, tabs, row => row, stop);
 
-    /// <summary>Every row in the asked order, for an export; no more than <see cref="ListQuery.ExportLimit"/>.</summary>
-    public static Task<List<TView>> ToAll<T, TView>(
-        this IQueryable<T> rows,
-        ListQuery query,
-        Orders<T> orders,
-        Expression<Func<T, TView>> view,
-        CancellationToken stop
-    ) => rows.Sorted(query, orders).Take(ListQuery.ExportLimit).Select(view).ToListAsync(stop);
-
-    /// <summary>Every row itself.</summary>
-    public static Task<List<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken stop) =>
-        rows.ToAll(query, orders, row => row, stop);
-
-    /// <summary>Every row of the tab that is asked.</summary>
-    public static Task<List<TView>> ToAll<T, TView>(
-        this IQueryable<T> rows,
-        ListQuery query,
-        Orders<T> orders,
-        Tabs<T> tabs,
-        Expression<Func<T, TView>> view,
-        CancellationToken stop
-    ) => rows.Under(tabs, query.State).ToAll(query, orders, view, stop);
-
-    /// <summary>Every row itself of the tab that is asked.</summary>
-    public static Task<List<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken stop) =>
-        rows.Under(tabs, query.State).ToAll(query, orders, stop);
-
     /// <summary>A page of a list that is in memory already, found and sorted.</summary>
     public static Page<T> ToPage<T>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts = null) =>
         found.ToPage(query, counts, row => row);
@@ -189,19 +162,6 @@ public static class Listing
     /// <summary>The same, with only the rows of the page made into what is shown.</summary>
     public static Page<TView> ToPage<T, TView>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts, Func<T, TView> view) =>
         new([.. found.Skip(query.Skip).Take(query.Take).Select(view)], found.Count, Math.Max(1, query.Page), query.Take, counts);
-
-    /// <summary>All rows of a list that is not long, page after page, for an export.</summary>
-    public static async Task<IReadOnlyList<T>> AllPages<T>(this ListQuery query, Func<ListQuery, Task<Page<T>>> read)
-    {
-        var rows = new List<T>();
-        for (var page = 1; ; page++)
-        {
-            var found = await read(query with { Page = page, Size = 200 });
-            rows.AddRange(found.Items);
-            if (found.Items.Count == 0 || rows.Count >= Math.Min(found.Total, ListQuery.ExportLimit))
-                return rows;
-        }
-    }
 
     /// <summary>Sorts by the asked order.</summary>
     public static IQueryable<T> Sorted<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders)
@@ -216,7 +176,7 @@ public static class Listing
     }
 
     // Equal rows keep one order, else a row could stand on two pages or on none.
-    private static class Ties<T>
+    internal static class Ties<T>
     {
         public static readonly Expression<Func<T, object?>>? ById = Make();
 

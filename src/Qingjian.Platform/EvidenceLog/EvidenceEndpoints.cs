@@ -112,7 +112,7 @@ internal static class EvidenceEndpoints
             .Being(r => r.ObjectId, objectId);
         if (query.Text is { } text)
         {
-            var index = long.TryParse(text, out var number) ? number : -1;
+            var index = long.TryParse(text, out var number) ? number : long.MinValue;
             rows = rows.Where(r => r.ObjectId == text || r.Id == text || r.Sha256 == text || r.LogIndex == index);
         }
         return rows.Between(query, r => r.At);

@@ -60,7 +60,12 @@ internal sealed class TurnInbox(PlatformDb db)
             : box == InboxBox.Overdue ? InboxBox.Todo
             : box
         );
-        var (rows, fitting, all, now) = (Mine().Where(row => row.Box == lying), Fitting(), db.Set<TurnRow>(), db.Now);
+        var (rows, fitting, all, now) = (
+            lying == InboxBox.Done ? Once(Handled()) : Once(Open()).Where(row => row.Box == lying),
+            Open(),
+            db.Set<TurnRow>(),
+            db.Now
+        );
         return box switch
         {
             InboxBox.Started => rows.Where(row =>
@@ -84,49 +89,58 @@ internal sealed class TurnInbox(PlatformDb db)
                 (thing.Step, thing.DueAt) = (next.Step, next.DueAt);
     }
 
-    /// <summary>Lines in each box; boxes without any are left out.</summary>
-    public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken stop) =>
-        await Mine()
+    /// <summary>Lines in each box; one without any may be left out.</summary>
+    public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken stop)
+    {
+        var counts = await Once(Open())
             .GroupBy(row => row.Box)
             .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
-
-    // Whoever fits two turns of one thing finds it once in a box.
-    private IQueryable<TurnRow> Mine()
-    {
-        var fitting = Fitting();
-        return fitting.Where(row =>
-            !fitting.Any(other => other.ObjectType == row.ObjectType && other.ObjectId == row.ObjectId && other.Box == row.Box && other.Ordinal < row.Ordinal)
-        );
+        counts[InboxBox.Done] = await Handled().Select(row => row.ObjectId).Distinct().CountAsync(stop);
+        return counts;
     }
 
-    private IQueryable<TurnRow> Fitting()
+    // Whoever fits two turns of one thing finds it once in a box.
+    private static IQueryable<TurnRow> Once(IQueryable<TurnRow> fitting) =>
+        fitting.Where(row =>
+            !fitting.Any(other => other.ObjectType == row.ObjectType && other.ObjectId == row.ObjectId && other.Box == row.Box && other.Ordinal < row.Ordinal)
+        );
+
+    // Found from his steps: every thing that ever was has a row in this box.
+    private IQueryable<TurnRow> Handled()
+    {
+        var person = db.Caller.PersonId;
+        var his = db.Set<Step>().Where(step => step.PersonId == person).Select(step => step.ObjectId);
+        return Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId));
+    }
+
+    private IQueryable<TurnRow> Open()
     {
         var (me, now) = (db.Caller, db.Now);
-        var (person, mark, organisation, duties) = (me.PersonId, $"|{me.PersonId}|", me.OrganisationId, me.Duties.ToList());
-        var role = $"|{me.Role}|";
-        var (area, enterprise, several) = (me.Division, me.EnterpriseId, me.Enterprises);
-        // Of several enterprises he signs only for some.
-        var unsigned = me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList();
-        var seen = db.Set<TurnRow>()
-            .AsNoTracking()
+        var (mark, role, organisation) = ($"|{me.PersonId}|", $"|{me.Role}|", me.OrganisationId);
+        return Seen()
             .Where(row =>
-                (row.Division == "" || row.Division.StartsWith(area))
-                && (enterprise == null || row.EnterpriseId == enterprise || several.Contains(row.EnterpriseId!))
-            )
-            .Where(row => row.Duty != Duty.SignStatements || !unsigned.Contains(row.EnterpriseId));
-        return seen.Where(row =>
-            (row.Duty == null || duties.Contains(row.Duty.Value))
-            && (
-                row.Box == InboxBox.Done
-                    ? db.Set<Step>().Any(step => step.ObjectId == row.ObjectId && step.PersonId == person)
-                    : (row.ShowsFrom == null || row.ShowsFrom <= now)
-                        && (row.ShowsUntil == null || row.ShowsUntil > now)
-                        && (row.People == "" || row.People.Contains(mark))
-                        && !row.NotPeople.Contains(mark)
-                        && (row.Roles == "" || row.Roles.Contains(role))
-                        && (row.OrganisationId == null || row.OrganisationId == organisation)
-            )
-        );
+                row.Box != InboxBox.Done
+                && (row.ShowsFrom == null || row.ShowsFrom <= now)
+                && (row.ShowsUntil == null || row.ShowsUntil > now)
+                && (row.People == "" || row.People.Contains(mark))
+                && !row.NotPeople.Contains(mark)
+                && (row.Roles == "" || row.Roles.Contains(role))
+                && (row.OrganisationId == null || row.OrganisationId == organisation)
+            );
+    }
+
+    private IQueryable<TurnRow> Seen()
+    {
+        var me = db.Caller;
+        var (area, duties) = (me.Division, me.Duties.ToList());
+        var rows = db.Set<TurnRow>()
+            .AsNoTracking()
+            .Where(row => (row.Division == "" || row.Division.StartsWith(area)) && (row.Duty == null || duties.Contains(row.Duty.Value)));
+        if (me.EnterpriseId is null)
+            return rows;
+        // Of several enterprises he signs only for some.
+        var (own, unsigned) = (db.ScopeEnterprises, me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList());
+        return rows.Where(row => own.Contains(row.EnterpriseId!) && (row.Duty != Duty.SignStatements || !unsigned.Contains(row.EnterpriseId)));
     }
 }

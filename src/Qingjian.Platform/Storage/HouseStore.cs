@@ -81,7 +81,7 @@ public sealed class HouseStore : IDisposable
             builder
                 // One parameter for a list, whatever its length: else every length is a query of its own to translate and compile.
                 .UseSqlite(SqliteConnectionString, sqlite => sqlite.UseParameterizedCollectionMode(ParameterTranslationMode.Parameter))
-                .AddInterceptors(SqliteDurability.Instance);
+                .AddInterceptors(SqliteDurability.Instance, SqliteInterrupts.Instance);
         else
             builder.UseNpgsql(Postgres, postgres => postgres.ExecutionStrategy(strategy => new RetryReads(strategy, Postgres)));
         builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Committed);

@@ -12,6 +12,16 @@ namespace Qingjian.Platform.Storage;
 /// </summary>
 public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSource> sources, TimeProvider clock, ILogger<Migrations> log)
 {
+    // An index named …_counted begins with a state. SQLite takes every index to find ten rows a value, and would prefer this one to the one that does.
+    // It is told otherwise, with fixed figures: so a query has the same plan in a test as in a house of ten years.
+    private const string FewValues = """
+        ANALYZE sqlite_master;
+        INSERT INTO sqlite_stat1
+          SELECT tbl_name, name, '1000000 50000 50000 50000' FROM sqlite_master
+          WHERE type = 'index' AND name GLOB '*_counted' AND name NOT IN (SELECT idx FROM sqlite_stat1 WHERE idx IS NOT NULL);
+        ANALYZE sqlite_master;
+        """;
+
     /// <summary>Brings the house up to date. Throws when a file that ran was changed afterwards, or when the data are newer than the program.</summary>
     public async Task Run(CancellationToken stop)
     {
@@ -60,11 +70,14 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
                 log.LogInformation("Migrated {Module} {Name}.", source.Module, file.Name);
             }
         }
+        if (house.Kind == StorageKind.Embedded)
+            await Execute(FewValues);
 
         async Task Execute(string sql)
         {
             await using var command = connection.CreateCommand();
-            command.CommandText = sql;
+            // An index over ten years of rows takes minutes.
+            (command.CommandText, command.CommandTimeout) = (sql, 0);
             await command.ExecuteNonQueryAsync(stop);
         }
 

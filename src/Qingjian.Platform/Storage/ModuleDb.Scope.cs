@@ -2,6 +2,7 @@ using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Query;
+using Microsoft.EntityFrameworkCore.Query.SqlExpressions;
 
 namespace Qingjian.Platform.Storage;
 
@@ -11,7 +12,7 @@ public abstract partial class ModuleDb
     // Read by the query filters at each query.
     internal string ScopeDivision => caller.Current.Division;
     internal string? ScopeEnterprise => caller.Current.EnterpriseId;
-    internal IReadOnlyList<string> ScopeEnterprises => caller.Current.Enterprises;
+    internal IReadOnlyList<string> ScopeEnterprises => ScopeEnterprise is { } own ? [own, .. caller.Current.Enterprises] : [];
     internal string ScopeArea => $"|{caller.Current.DivisionCode}|";
     internal string ScopePerson => $"|{caller.Current.PersonId}|";
     internal string? ScopeOutside => caller.Current.IsOutside ? $"|{caller.Current.Role}|" : null;
@@ -34,6 +35,12 @@ public abstract partial class ModuleDb
 
     /// <summary>Which sources bear which label.</summary>
     public DbSet<SegmentMember> Segments => Set<SegmentMember>();
+
+    // "== null" would be worked out here and sent as a value, and SQLite uses no index for "value OR condition". This leaves the SQL without the other half.
+    private static bool IsAbsent(string? scope) => scope is null;
+
+    private static void MapIsAbsent(ModelBuilder model) =>
+        model.HasDbFunction(() => IsAbsent(null)).HasTranslation(scope => new SqlUnaryExpression(ExpressionType.Equal, scope[0], typeof(bool), null));
 
     private LambdaExpression? Filter(IReadOnlyEntityType type)
     {
@@ -69,24 +76,13 @@ public abstract partial class ModuleDb
         }
         if (owned)
         {
-            var mine = Expression.Property(
-                self,
-                typeof(ModuleDb).GetProperty(nameof(ScopeEnterprise), System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.NonPublic)!
-            );
-            var several = Expression.Property(
-                self,
-                typeof(ModuleDb).GetProperty(nameof(ScopeEnterprises), System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.NonPublic)!
-            );
-            var owner = Expression.Property(row, nameof(IOfEnterprise.EnterpriseId));
-            Expression own = Expression.OrElse(
-                Expression.OrElse(Expression.Equal(mine, Expression.Constant(null, typeof(string))), Expression.Equal(owner, mine)),
-                Expression.Call(typeof(Enumerable), nameof(Enumerable.Contains), [typeof(string)], several, owner)
-            );
+            Expression<Func<string, bool>> his = id => IsAbsent(ScopeEnterprise) || ScopeEnterprises.Contains(id);
+            var own = ReplacingExpressionVisitor.Replace(his.Parameters[0], Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), his.Body);
             body = body is null ? own : Expression.AndAlso(body, own);
         }
         if (chosen)
         {
-            Expression<Func<string?, bool>> bears = id => Segment == null || Segments.Any(m => m.Name == Segment && m.EnterpriseId == id);
+            Expression<Func<string?, bool>> bears = id => IsAbsent(Segment) || Segments.Any(m => m.Name == Segment && m.EnterpriseId == id);
             var enterprise = Expression.Property(row, nameof(IOfEnterprise.EnterpriseId));
             var within = ReplacingExpressionVisitor.Replace(bears.Parameters[0], enterprise, bears.Body);
             body = body is null ? within : Expression.AndAlso(body, within);
@@ -94,14 +90,14 @@ public abstract partial class ModuleDb
         if (typeof(IHandedOut).IsAssignableFrom(entity))
         {
             Expression<Func<string, string, bool>> handed = (roles, area) =>
-                ScopeOutside == null || (roles.Contains(ScopeOutside) && area.StartsWith(ScopeDivision));
+                IsAbsent(ScopeOutside) || (roles.Contains(ScopeOutside!) && area.StartsWith(ScopeDivision));
             Expression[] fields = [Expression.Property(row, nameof(IHandedOut.Recipients)), Expression.Property(row, nameof(IHandedOut.AddressedTo))];
             body = Expression.AndAlso(body!, new ReplacingExpressionVisitor(handed.Parameters, fields).Visit(handed.Body));
         }
         if (sealable is not null)
         {
             Expression<Func<string, bool>> open = id =>
-                ScopeReader == null || !CaseSeals.Where(seal => !seal.Readers.Contains(ScopeReader)).Select(seal => seal.ObjectId).Contains(id);
+                IsAbsent(ScopeReader) || !CaseSeals.Where(seal => !seal.Readers.Contains(ScopeReader!)).Select(seal => seal.ObjectId).Contains(id);
             var unsealed = ReplacingExpressionVisitor.Replace(open.Parameters[0], Expression.Property(row, sealable), open.Body);
             body = body is null ? unsealed : Expression.AndAlso(body, unsealed);
         }

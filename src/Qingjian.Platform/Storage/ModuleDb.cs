@@ -78,6 +78,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         PlatformTables.Map(modelBuilder);
+        MapIsAbsent(modelBuilder);
         foreach (var type in modelBuilder.Model.GetEntityTypes())
         {
             if (type.IsOwned() || type.BaseType is not null)

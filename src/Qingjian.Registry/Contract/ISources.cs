@@ -24,6 +24,9 @@ public interface ISources
     /// <summary>Every enterprise the caller may see, by name: for counts over all of them.</summary>
     Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop);
 
+    /// <summary>Those of them in the square around a place that holds a circle of so many metres.</summary>
+    Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop);
+
     /// <summary>Ids of those that are 重点排污单位 today: on the yearly list, or tagged.</summary>
     Task<IReadOnlySet<string>> KeyUnits(CancellationToken stop);
 
@@ -36,14 +39,22 @@ public interface ISources
     /// <summary>Every open outlet the caller may see: for runs over all of them.</summary>
     Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken stop);
 
+    /// <summary>Those of them that have or had a logger. They are few among many, and all that monitoring goes through.</summary>
+    Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken stop);
+
+    /// <summary>Ids of the open outlets to which a standard that meets the condition is or was applied.</summary>
+    /// <param name="standard">Is given a number such as GB 18485-2014.</param>
+    /// <param name="stop">Cancels.</param>
+    Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken stop);
+
     /// <summary>Factors of an outlet and where its limits come from on a Beijing day; null for an unknown outlet.</summary>
     Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken stop);
 
     /// <summary>The same for some outlets at once, by outlet id; closed ones too, unknown ones are left out.</summary>
     Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop);
 
-    /// <summary>The same for every open outlet at once, by outlet id.</summary>
-    Task<IReadOnlyDictionary<string, OutletDuties>> AllDuties(DateOnly day, CancellationToken stop);
+    /// <summary>The same for all <see cref="MonitoredOutlets"/> at once, by outlet id.</summary>
+    Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken stop);
 }
 
 /// <summary>An enterprise as other rooms see it.</summary>

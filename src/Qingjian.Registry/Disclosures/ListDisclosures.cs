@@ -91,8 +91,7 @@ internal static class ListDisclosures
     )
     {
         var year = YearOf(filter, db);
-        var found = await Found(query, year, db).ToAll(query, Orders, TabsOf(db, law, year), stop);
-        var rows = await Dress(found, db, law, divisions, year, stop);
+        var rows = await Found(query, year, db).ToAllDressed(query, Orders, TabsOf(db, law, year), some => Dress(some, db, law, divisions, year, stop), stop);
         var title = $"{year}年度环境信息依法披露";
         return await sheet.Answer(title, query, Columns, rows, new Act("disclosure.export", "list", "disclosures", $"导出{title}{rows.Count}家"), stop);
     }
@@ -154,7 +153,10 @@ internal static class ListDisclosures
         var table = law.Of(year);
         var due = table.Due(year);
         var late = BeijingTime.DayOf(db.Now) > due;
-        var done = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year).ToListAsync(stop)).ToLookup(d => d.EnterpriseId);
+        var ids = units.Select(e => e.Id).ToList();
+        var done = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year && ids.Contains(d.EnterpriseId!)).ToListAsync(stop)).ToLookup(d =>
+            d.EnterpriseId
+        );
         return
         [
             .. units.Select(e =>

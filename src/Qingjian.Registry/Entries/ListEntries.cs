@@ -94,7 +94,7 @@ internal static class ListEntries
         CancellationToken stop
     )
     {
-        var rows = await Dress(await Matching(query, filter, db).ToAll(query, Orders, TabsOf(db, renewals), stop), db, law, divisions, stop);
+        var rows = await Matching(query, filter, db).ToAllDressed(query, Orders, TabsOf(db, renewals), some => Dress(some, db, law, divisions, stop), stop);
         var kind = law.Now.Find(filter.Kind ?? "");
         var columns = Columns;
         // Of one kind each answer has its column, so that the list can be edited and brought back.
@@ -120,7 +120,7 @@ internal static class ListEntries
         {
             ["all"] = e => true,
             ["renew"] = renewals.Soon(),
-            ["silent"] = e => db.CameraStates.Any(camera => camera.Id == e.Id && camera.Fault != ""),
+            ["silent"] = e => db.CameraStates.Where(camera => camera.Fault != "").Select(camera => camera.Id).Contains(e.Id),
             ["late"] = renewals.Late(),
         };
 
@@ -146,8 +146,7 @@ internal static class ListEntries
     private static async Task<List<Row>> Dress(IReadOnlyList<Entry> entries, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken stop)
     {
         var ids = entries.Select(e => e.EnterpriseId!).Distinct().ToList();
-        var few = ids.Count <= 200 ? ids : null;
-        var names = await db.Enterprises.Where(e => few == null || few.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
+        var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
         var table = law.Now;
         var silent = entries.All(e => e.Kind != "camera") ? [] : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, stop);
         return

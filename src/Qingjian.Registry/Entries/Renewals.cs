@@ -17,32 +17,27 @@ internal sealed class Renewals(RegistryDb db, EntryLaw law)
     private DateOnly Today => BeijingTime.DayOf(db.Now);
 
     /// <summary>Its last day comes within 90 days.</summary>
-    public Expression<Func<Entry, bool>> Soon()
-    {
-        var (today, soon, unused) = (Today, Today.AddDays(Ahead), Unused());
-        return e => e.RenewBy != null && e.RenewBy >= today && e.RenewBy <= soon && (e.Until == null || e.Until >= today) && !unused.Contains(e.Id);
-    }
+    public Expression<Func<Entry, bool>> Soon() => Between(Today, Today.AddDays(Ahead));
 
     /// <summary>Its last day has passed.</summary>
-    public Expression<Func<Entry, bool>> Late()
-    {
-        var (today, unused) = (Today, Unused());
-        return e => e.RenewBy != null && e.RenewBy < today && (e.Until == null || e.Until >= today) && !unused.Contains(e.Id);
-    }
+    public Expression<Func<Entry, bool>> Late() => Between(DateOnly.MinValue, Today.AddDays(-1));
 
-    private IQueryable<string> Unused()
+    private Expression<Func<Entry, bool>> Between(DateOnly first, DateOnly last)
     {
-        var outranked = law.Now.Outranked;
-        return db
-            .Entries.Where(e =>
-                db.Entries.Any(other =>
-                    other.EnterpriseId == e.EnterpriseId
-                    && other.Kind == e.Kind
-                    && other.Name == e.Name
-                    && outranked.Contains(e.Kind + " " + e.Origin + " " + other.Origin)
-                )
-            )
-            .Select(e => e.Id);
+        var (today, outranked) = (Today, law.Now.Outranked);
+        return e =>
+            e.RenewBy != null
+            && e.RenewBy >= first
+            && e.RenewBy <= last
+            && (e.Until == null || e.Until >= today)
+            && !db.Entries.Any(other =>
+                // Without the first half the database would also compare two nulls, and use no index.
+                other.EnterpriseId != null
+                && other.EnterpriseId == e.EnterpriseId
+                && other.Kind == e.Kind
+                && other.Name == e.Name
+                && outranked.Contains(e.Kind + " " + e.Origin + " " + other.Origin)
+            );
     }
 }
 

@@ -116,9 +116,11 @@ internal static class ListSources
         CancellationToken stop
     )
     {
-        var rows = on is { } day
+        IReadOnlyCollection<Row> rows = on is { } day
             ? Under(await past.Of(query, filter, day, stop), query.State)
-            : await Dress(await filter.Of(query, db, divisions).ToAll(query, Sorting, SourceFilter.Tabs, stop), db, law.Now, divisions, conditions, stop);
+            : await filter
+                .Of(query, db, divisions)
+                .ToAllDressed(query, Sorting, SourceFilter.Tabs, some => Dress(some, db, law.Now, divisions, conditions, stop), stop);
         return await sheet.Answer(
             on is null ? "污染源清单" : $"{on:yyyy年M月d日}污染源清单",
             query.Division is { } division ? divisions.NameOf(division) : null,

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
 
@@ -23,6 +24,18 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions) : ISo
 
     public async Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop) =>
         (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).ToListAsync(stop)).ConvertAll(Card);
+
+    public async Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop)
+    {
+        // A degree of latitude is nowhere shorter than 110 km.
+        var north = metres / 110_000;
+        var east = north / Math.Cos(double.DegreesToRadians(Math.Min(89, Math.Abs(place.Latitude) + north)));
+        var (bottom, top, left, right) = (place.Latitude - north, place.Latitude + north, place.Longitude - east, place.Longitude + east);
+        var found = db
+            .Enterprises.AsNoTracking()
+            .Where(e => e.MergedInto == null && e.Latitude >= bottom && e.Latitude <= top && e.Longitude >= left && e.Longitude <= right);
+        return (await found.OrderBy(e => e.Name).ToListAsync(stop)).ConvertAll(Card);
+    }
 
     public async Task<IReadOnlySet<string>> KeyUnits(CancellationToken stop) => await Listings.KeyUnits.Of(db).Select(e => e.Id).ToHashSetAsync(stop);
 
@@ -50,40 +63,33 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions) : ISo
     public async Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken stop) =>
         await Cards(db.Outlets.Where(o => !o.Closed).OrderBy(o => o.Id)).ToListAsync(stop);
 
+    public async Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken stop) =>
+        await Cards(db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).OrderBy(o => o.Id)).ToListAsync(stop);
+
+    public async Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken stop)
+    {
+        var wanted = (await db.Standards.IgnoreQueryFilters().Select(s => s.StandardNo).Distinct().ToListAsync(stop)).Where(standard).ToList();
+        var under = db.Standards.Where(s => wanted.Contains(s.StandardNo)).Select(s => s.OutletId);
+        return await db.Outlets.Where(o => !o.Closed && under.Contains(o.Id)).Select(o => o.Id).ToListAsync(stop);
+    }
+
     public async Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken stop) =>
         (await DutiesOf([outletId], day, stop)).GetValueOrDefault(outletId);
 
-    public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop) =>
-        await Duties(
-            await Cards(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(stop),
-            db.Factors.Where(f => outletIds.Contains(f.OutletId)),
-            db.Standards.Where(s => outletIds.Contains(s.OutletId)),
-            db.Limits.Where(l => outletIds.Contains(l.OutletId)),
-            day,
-            stop
-        );
-
-    public async Task<IReadOnlyDictionary<string, OutletDuties>> AllDuties(DateOnly day, CancellationToken stop) =>
-        await Duties(await Cards(db.Outlets.Where(o => !o.Closed)).ToListAsync(stop), db.Factors, db.Standards, db.Limits, day, stop);
-
-    private static async Task<Dictionary<string, OutletDuties>> Duties(
-        List<SourceOutlet> outlets,
-        IQueryable<Factor> ofFactors,
-        IQueryable<OutletStandard> ofStandards,
-        IQueryable<OutletLimit> ofLimits,
-        DateOnly day,
-        CancellationToken stop
-    )
+    public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop)
     {
-        var factors = (await ofFactors.AsNoTracking().OrderBy(f => f.Order).ThenBy(f => f.Code).ToListAsync(stop)).ToLookup(f => f.OutletId);
-        var standards = (await ofStandards.AsNoTracking().Where(s => s.From <= day && (s.Until == null || s.Until >= day)).ToListAsync(stop)).ToLookup(s =>
-            s.OutletId
-        );
-        var limits = (await ofLimits.AsNoTracking().Where(l => l.From <= day && (l.Until == null || l.Until >= day)).ToListAsync(stop)).ToLookup(l =>
-            l.OutletId
-        );
-        return outlets.ToDictionary(o => o.Id, o => Duties(o, day, factors[o.Id], standards[o.Id], limits[o.Id]));
+        var outlets = await Cards(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(stop);
+        var factors = await db.Factors.AsNoTracking().Where(f => outletIds.Contains(f.OutletId)).OrderBy(f => f.Order).ThenBy(f => f.Code).ToListAsync(stop);
+        var standards = await db.Standards.AsNoTracking().Where(s => outletIds.Contains(s.OutletId)).ToListAsync(stop);
+        var limits = await db.Limits.AsNoTracking().Where(l => outletIds.Contains(l.OutletId)).ToListAsync(stop);
+        var (factorsOf, standardsOf, limitsOf) = (factors.ToLookup(f => f.OutletId), standards.ToLookup(s => s.OutletId), limits.ToLookup(l => l.OutletId));
+        return outlets.ToDictionary(o => o.Id, o => Duties(o, day, factorsOf[o.Id], standardsOf[o.Id], limitsOf[o.Id]));
     }
+
+    public async Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken stop) =>
+        await DutiesOf(await db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).Select(o => o.Id).ToListAsync(stop), day, stop);
+
+    private IQueryable<string> Bound => db.Bindings.Select(binding => binding.OutletId);
 
     /// <summary>Of the rows of an outlet, those that hold on a day.</summary>
     internal static OutletDuties Duties(

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;
+using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Stations;
 
@@ -74,18 +75,22 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
             '/',
             await db.Monitors.CountAsync(stop),
             await db.Monitors.SumAsync(m => m.Version, stop),
-            await db.Outlets.CountAsync(stop),
-            await db.Outlets.SumAsync(o => o.Version, stop),
-            await db.Enterprises.CountAsync(stop),
-            await db.Enterprises.SumAsync(e => e.Version, stop)
+            await Outlets(db).CountAsync(stop),
+            await Outlets(db).SumAsync(o => o.Version, stop),
+            await Enterprises(db).CountAsync(stop),
+            await Enterprises(db).SumAsync(e => e.Version, stop)
         );
+
+    // Few sources have a logger.
+    private static IQueryable<Outlet> Outlets(RegistryDb db) => db.Outlets.Where(o => db.Bindings.Select(b => b.OutletId).Contains(o.Id));
+
+    private static IQueryable<Enterprise> Enterprises(RegistryDb db) => db.Enterprises.Where(e => db.Monitors.Select(m => m.EnterpriseId).Contains(e.Id));
 
     private async Task<List<Station>> Read(RegistryDb db, CancellationToken stop)
     {
         var monitors = await db.Monitors.AsNoTracking().ToListAsync(stop);
         var bindings = (await db.Bindings.AsNoTracking().ToListAsync(stop)).ToLookup(b => b.MonitorId);
-        var outlets = await db
-            .Outlets.AsNoTracking()
+        var outlets = await Outlets(db)
             .Select(o => new
             {
                 o.Id,
@@ -93,7 +98,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
                 o.Code,
             })
             .ToDictionaryAsync(o => o.Id, stop);
-        var names = await db.Enterprises.AsNoTracking().Select(e => new { e.Id, e.Name }).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
+        var names = await Enterprises(db).Select(e => new { e.Id, e.Name }).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
 
         var stations = new List<Station>(monitors.Count);
         foreach (var m in monitors)

@@ -71,12 +71,12 @@ internal static class ListVehicles
         CancellationToken stop
     )
     {
-        var rows = await Asked(query, db, every == true).Take(ListQuery.ExportLimit).ToListAsync(stop);
+        var rows = await Asked(query, db, every == true).ToAll(stop);
         return await sheet.Answer(
             "移动源清单",
             query.Division is { } division ? divisions.NameOf(division) : null,
             Columns,
-            rows.ConvertAll(v => Show(v, divisions)),
+            rows.Select(v => Show(v, divisions)),
             new Act("vehicle.export", "list", "vehicles", $"导出移动源清单{rows.Count}条"),
             stop
         );

@@ -61,8 +61,15 @@ internal static class ListCounted
     )
     {
         var (kind, rows) = Found(query, filter, db, kinds);
-        var all = (await rows.ToAll(query, Order, stop)).ConvertAll(row => View(row, kind, divisions));
-        return await sheet.Answer(kind.Title, query, Columns, all, new Act("case.export", "case", "list", $"导出{kind.Title} {all.Count} 件"), stop);
+        var all = await rows.ToAll(query, Order, stop);
+        return await sheet.Answer(
+            kind.Title,
+            query,
+            Columns,
+            all.Select(row => View(row, kind, divisions)),
+            new Act("case.export", "case", "list", $"导出{kind.Title} {all.Count} 件"),
+            stop
+        );
     }
 
     private static (CountedKind Kind, IQueryable<CountedRow> Rows) Found(ListQuery query, Filter filter, MattersDb db, CountedKinds kinds)

@@ -81,18 +81,13 @@ internal static class ListCases
         CancellationToken stop
     )
     {
-        var all = await filter.Of(query, db).ToAll(query with { State = filter.Stage ?? query.State }, Order, CaseFilter.Tabs, stop);
-        return await sheet.Answer(
-            "案件清单",
-            query,
-            Columns,
-            await Rows(db, all, stop),
-            new Act("case.export", "case", "list", $"导出案件 {all.Count} 件"),
-            stop
-        );
+        var all = await filter
+            .Of(query, db)
+            .ToAllDressed(query with { State = filter.Stage ?? query.State }, Order, CaseFilter.Tabs, some => Rows(db, some, stop), stop);
+        return await sheet.Answer("案件清单", query, Columns, all, new Act("case.export", "case", "list", $"导出案件 {all.Count} 件"), stop);
     }
 
-    private static async Task<IReadOnlyList<Row>> Rows(MattersDb db, IReadOnlyList<Case> files, CancellationToken stop)
+    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<Case> files, CancellationToken stop)
     {
         var ids = files.Select(c => c.Id).ToList();
         var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(d => ids.Contains(d.OwnerId) && d.DoneOn == null).ToListAsync(stop)).ToLookup(d =>

@@ -73,7 +73,7 @@ internal static class ListPartyCases
             "我的案件",
             query,
             Columns,
-            await Rows(db, all, stop),
+            await Rows(db, [.. all], stop),
             new Act("case.export", "case", "list", $"导出本企业案件 {all.Count} 件"),
             stop
         );

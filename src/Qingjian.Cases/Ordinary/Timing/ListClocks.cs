@@ -102,7 +102,7 @@ internal static class ListClocks
             "办案期限",
             query,
             Columns,
-            Rows(all, clocks),
+            all.Chunk(500).SelectMany(some => Rows(some, clocks)),
             new Act("deadline.export", "deadline", "list", $"导出办案期限 {all.Count} 项"),
             stop
         );

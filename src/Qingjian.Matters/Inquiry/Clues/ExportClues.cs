@@ -43,7 +43,14 @@ internal static class ExportClues
         CancellationToken stop
     )
     {
-        var rows = await ListClues.All(db, law, query, filter, stop);
-        return await sheet.Answer("线索", query, Columns, rows, new Act("clue.export", "clue", "list", $"导出线索 {rows.Count} 条"), stop);
+        var rows = await ListClues.All(db, query, filter, stop);
+        return await sheet.Answer(
+            "线索",
+            query,
+            Columns,
+            rows.Select(row => ListClues.Named(row, law)),
+            new Act("clue.export", "clue", "list", $"导出线索 {rows.Count} 条"),
+            stop
+        );
     }
 }

@@ -121,8 +121,8 @@ internal static class ListClues
     ) => TypedResults.Ok((await Rows(db, query, filter).ToPage(query, Orders, Tabs, View, stop)).As(r => Named(r, law)));
 
     /// <summary>All rows of a filter with its state, newest first, for export.</summary>
-    public static async Task<IReadOnlyList<Row>> All(MattersDb db, InquiryLaw law, ListQuery query, Filter filter, CancellationToken stop) =>
-        [.. (await Rows(db, query, filter).ToAll(query, Orders, Tabs, View, stop)).Select(r => Named(r, law))];
+    public static Task<IReadOnlyCollection<Row>> All(MattersDb db, ListQuery query, Filter filter, CancellationToken stop) =>
+        Rows(db, query, filter).ToAll(query, Orders, Tabs, View, stop);
 
     private static IQueryable<Clue> Rows(MattersDb db, ListQuery query, Filter filter)
     {
@@ -142,7 +142,7 @@ internal static class ListClues
         return filter.Overdue ? rows.Where(c => c.FilingDue < today) : rows;
     }
 
-    private static Row Named(Row row, InquiryLaw law)
+    public static Row Named(Row row, InquiryLaw law)
     {
         var sources = law.Sources(row.FilingFrom);
         return row with { Source = sources.Words(row.SourceCode, row.SourceSubcode), ElementName = sources.Element(row.Element) };

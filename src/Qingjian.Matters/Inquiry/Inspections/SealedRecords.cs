@@ -12,10 +12,11 @@ internal sealed class SealedRecords(MattersDb db, Rulebook book, IOfficers offic
 {
     public async Task<Issued?> Find(string digest, string? number, CancellationToken stop)
     {
-        var found = db
-            .Inspections.IgnoreQueryFilters()
-            .AsNoTracking()
-            .Where(r => r.Sha256 != null && (number == null ? r.SheetSha256!.StartsWith(digest) : r.Number == number && r.Sha256.StartsWith(digest)));
+        // What begins with the digest lies between it and its last continuation: an index answers that.
+        var (records, last) = (db.Inspections.IgnoreQueryFilters().AsNoTracking().Where(r => r.Sha256 != null), digest.PadRight(64, 'f'));
+        var found = number is null
+            ? records.Where(r => r.SheetSha256!.CompareTo(digest) >= 0 && r.SheetSha256.CompareTo(last) <= 0)
+            : records.Where(r => r.Number == number && r.Sha256!.StartsWith(digest));
         if (await found.FirstOrDefaultAsync(stop) is not { } record)
             return null;
         var day = BeijingTime.DayOf(record.SealedAt!.Value);

@@ -86,7 +86,10 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
     /// <summary>Industry of each enterprise, where any scope asks for it.</summary>
     public static async Task<IReadOnlyDictionary<string, string>> IndustriesOf(ISources sources, IEnumerable<AlarmScope> scopes, CancellationToken stop) =>
         scopes.Any(scope => scope.Industries.Count > 0)
-            ? (await sources.AllEnterprises(stop)).ToDictionary(each => each.Id, each => each.Industry)
+            ? (await sources.Enterprises([.. (await sources.MonitoredOutlets(stop)).Select(outlet => outlet.EnterpriseId)], stop)).ToDictionary(
+                each => each.Key,
+                each => each.Value.Industry
+            )
             : new Dictionary<string, string>();
 
     private static AlarmState Begin(AlarmCondition condition, AlarmStanding? standing, DateTime now) =>
@@ -206,7 +209,7 @@ internal sealed class DutiesOfDays(ISources sources, IReadOnlyCollection<string>
     public async Task<IReadOnlyDictionary<string, OutletDuties>> Load(DateOnly day)
     {
         if (!days.TryGetValue(day, out var known))
-            days[day] = known = only is null ? await sources.AllDuties(day, stop) : await sources.DutiesOf([.. only], day, stop);
+            days[day] = known = only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf([.. only], day, stop);
         return known;
     }
 

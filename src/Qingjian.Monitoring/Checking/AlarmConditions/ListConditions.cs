@@ -77,7 +77,7 @@ internal static class ListConditions
             "报警条件",
             query,
             Columns,
-            await Views(all, db, stop),
+            await Views([.. all], db, stop),
             new Act("alarm.export", "list", "alarm-conditions", $"导出报警条件 {all.Count} 条"),
             stop
         );

@@ -83,7 +83,7 @@ internal static class ReadCondition
 
     private static async Task<Ok<Choices>> ChoicesOf(ISources sources, MonitoringDb db, IOptions<ReadingOptions> kept, CancellationToken stop)
     {
-        var duties = await sources.AllDuties(Vocabulary.BeijingTime.DayOf(db.Now), stop);
+        var duties = await sources.MonitoredDuties(Vocabulary.BeijingTime.DayOf(db.Now), stop);
         return TypedResults.Ok(
             new Choices(
                 [

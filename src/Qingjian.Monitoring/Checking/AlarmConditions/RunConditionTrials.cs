@@ -43,7 +43,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
     {
         var (rule, leaves) = (trial.Rule, trial.Rule.Leaves().ToList());
         var industries = await FollowConditions.IndustriesOf(sources, [trial.Scope], stop);
-        var outlets = (await sources.AllDuties(DateOnly.FromDateTime(trial.Until), stop))
+        var outlets = (await sources.MonitoredDuties(DateOnly.FromDateTime(trial.Until), stop))
             .Values.Select(duty => duty.Outlet)
             .Where(outlet => FollowConditions.Watches(trial.Scope, trial.Caller.Division, outlet, industries))
             .OrderBy(outlet => outlet.Id, StringComparer.Ordinal)

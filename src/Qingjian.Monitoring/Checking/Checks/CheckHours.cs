@@ -44,7 +44,7 @@ internal sealed class CheckHours(
         var done = states.TryGetValue(CheckedDay, out var day) ? DateOnly.FromDayNumber((int)day) : closed;
         var (touched, cursor) = Touched(states.GetValueOrDefault(Cursor), closed);
         if (done < closed)
-            foreach (var outlet in await sources.AllOutlets(stop))
+            foreach (var outlet in await sources.MonitoredOutlets(stop))
                 touched[outlet.Id] = touched.TryGetValue(outlet.Id, out var first) && first < done.AddDays(1) ? first : done.AddDays(1);
         await Check(touched, closed, stop);
         await Remember(CheckedDay, Math.Max(closed.DayNumber, done.DayNumber), states, stop);
@@ -56,7 +56,7 @@ internal sealed class CheckHours(
     {
         if (wanted.Count == 0 || book.PatternsOn(last) is not { } rule)
             return;
-        var duties = await sources.AllDuties(last, stop);
+        var duties = await sources.MonitoredDuties(last, stop);
         var until = last.AddDays(1).ToDateTime(TimeOnly.MinValue);
         var stops = (await StopsOf(db, [.. wanted.Keys], until, stop)).ToLookup(mark => mark.OutletId);
         foreach (var (outlet, first) in wanted)

@@ -49,7 +49,7 @@ internal sealed class CheckMinutes(
         if (minutes.Count == 0)
             return;
         var moments = readings.All(PeriodKind.Realtime, BeijingTime.InstantOf(hour), end).ToLookup(reading => reading.Mn);
-        var duties = await sources.AllDuties(day, stop);
+        var duties = await sources.MonitoredDuties(day, stop);
         foreach (var station in stations.All)
         {
             if (

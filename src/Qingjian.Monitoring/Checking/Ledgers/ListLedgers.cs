@@ -98,7 +98,7 @@ internal static class ListLedgers
         CancellationToken stop
     )
     {
-        var all = await Views(db, await Rows(db, query, filter).ToAll(query, Orders, Tabs, stop), stop);
+        var all = await Rows(db, query, filter).ToAllDressed(query, Orders, Tabs, some => Views(db, some, stop), stop);
         return await sheet.Answer("生产台账", query, Columns, all, new Act("ledger.export", "ledger", "list", $"导出台账 {all.Count} 条"), stop);
     }
 

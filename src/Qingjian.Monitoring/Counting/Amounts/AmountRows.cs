@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
@@ -77,15 +78,22 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
     /// <param name="division">Narrows to a division.</param>
     /// <param name="stop">Cancels.</param>
     /// <param name="until">Last day that counts; null for the last with results.</param>
-    public async Task<List<AmountRow>> Of(RateLevel level, int year, string? factor, string? division, CancellationToken stop, DateOnly? until = null)
+    /// <param name="enterpriseId">Narrows to an enterprise.</param>
+    public async Task<List<AmountRow>> Of(
+        RateLevel level,
+        int year,
+        string? factor,
+        string? division,
+        CancellationToken stop,
+        DateOnly? until = null,
+        string? enterpriseId = null
+    )
     {
         if (await LastDay(year, stop) is not { } last)
             return [];
         last = until < last ? until.Value : last;
         var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - Recent));
-        var rows = Days(first, last, division);
-        if (!string.IsNullOrEmpty(factor))
-            rows = rows.Where(row => row.Factor == factor);
+        var rows = Days(first, last, division).Being(row => row.Factor, factor).Being(row => row.EnterpriseId, enterpriseId);
         var sums = (
             await rows.GroupBy(row => new
                 {
@@ -130,7 +138,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
             )
         );
 
-        var permits = (await sources.AllDuties(last, stop))
+        var permits = (await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, stop))
             .SelectMany(duty => duty.Value.Factors.Where(each => each.YearlyTonnes is not null).Select(each => (Key: (duty.Key, each.Code), each.YearlyTonnes)))
             .ToDictionary(each => each.Key, each => each.YearlyTonnes!.Value);
         var outlets = await sources.Outlets([.. sums.Select(sum => sum.OutletId).Distinct()], stop);

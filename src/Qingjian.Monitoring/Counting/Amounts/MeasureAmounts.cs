@@ -30,7 +30,7 @@ internal sealed class MeasureAmounts(MonitoringDb db, Rulebook book, ISources so
     public async Task<List<MeasuredDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, CancellationToken stop)
     {
         var measured = new List<MeasuredDay>();
-        var duties = (only is null ? await sources.AllDuties(day, stop) : await sources.DutiesOf(only, day, stop))
+        var duties = (only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf(only, day, stop))
             .Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .ToList();
         var ids = duties.ConvertAll(duty => duty.Outlet.Id);

@@ -41,7 +41,7 @@ internal sealed class CloseMeans(
 
     private async Task Count(DateOnly day, IReadOnlyCollection<string>? only, string why, CancellationToken stop)
     {
-        var duties = (only is null ? await sources.AllDuties(day, stop) : await sources.DutiesOf(only, day, stop))
+        var duties = (only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf(only, day, stop))
             .Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .ToList();
         foreach (var some in duties.Chunk(OutletsAtOnce))

@@ -26,7 +26,7 @@ internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources
         var counted = new List<CountedDay>();
         if (book.TransmissionOn(day) is not { } rule)
             return counted;
-        var duties = only is null ? await sources.AllDuties(day, stop) : await sources.DutiesOf(only, day, stop);
+        var duties = only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf(only, day, stop);
         var outlets = duties.Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal).ToList();
         var ids = outlets.ConvertAll(duty => duty.Outlet.Id);
         var decided = await judge.DecisionsOf(ids, day, stop);

@@ -86,7 +86,7 @@ internal static class ListMeters
             "用电监控点",
             query,
             Columns,
-            Live(all, db.Now, power, book),
+            Live([.. all], db.Now, power, book),
             new Act("meter.export", "meter", "list", $"导出用电监控点 {all.Count} 个"),
             stop
         );

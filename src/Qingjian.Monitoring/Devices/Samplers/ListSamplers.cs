@@ -73,7 +73,7 @@ internal static class ListSamplers
             "自动采样器",
             query,
             Columns,
-            await Views(all, db, stop),
+            await Views([.. all], db, stop),
             new Act("sampler.export", "sampler", "list", $"导出自动采样器 {all.Count} 台"),
             stop
         );

@@ -47,7 +47,7 @@ internal sealed class CloseDays(
         }
         for (var day = first; day <= last; day = day.AddDays(1))
         {
-            var outlets = await sources.AllOutlets(stop);
+            var outlets = await sources.MonitoredOutlets(stop);
             var judged = await judge.Judge([.. outlets.Select(outlet => new JudgeDays.Wanted(outlet.Id, day, [], true))], stop);
             await write.Write(judged, "日终判定", [(JudgementState.ClosedDay, day.DayNumber)], stop);
         }

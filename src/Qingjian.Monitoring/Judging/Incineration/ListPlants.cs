@@ -79,7 +79,7 @@ internal static class ListPlants
     private static async Task<List<Row>> Rows(ListQuery query, WatchPlant watch, ISources sources, Rulebook book, DateOnly day, CancellationToken stop)
     {
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
-        var plants = (await sources.AllDuties(day, stop))
+        var plants = (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop), day, stop))
             .Values.Where(duty =>
                 duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)
                 && query.Says(duty.Outlet.EnterpriseName)

@@ -64,7 +64,9 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
                 scope.ServiceProvider.GetRequiredService<IDivisions>()
             );
             var day = BeijingTime.DayOf(now);
-            var found = (await sources.AllDuties(day, stop))
+            var found = (
+                await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop), day, stop)
+            )
                 .Values.Where(duty => book.MarksOn([.. duty.Standards.Select(standard => standard.StandardNo)], day)?.Incineration is not null)
                 .Select(duty => new PublicName(duty.Outlet.EnterpriseId, duty.Outlet.EnterpriseName, divisions.NameOf(duty.Outlet.Division)))
                 .DistinctBy(name => name.Id)

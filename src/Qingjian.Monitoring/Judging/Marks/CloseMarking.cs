@@ -38,7 +38,7 @@ internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays jud
             first = last.AddDays(1 - DaysAtOnce);
         for (var day = first; day <= last; day = day.AddDays(1))
         {
-            var outlets = await sources.AllOutlets(stop);
+            var outlets = await sources.MonitoredOutlets(stop);
             await write.Write(
                 await judge.Judge([.. outlets.Select(outlet => new JudgeDays.Wanted(outlet.Id, day, [], true))], stop),
                 "标记时限届满",

@@ -19,7 +19,7 @@ internal sealed class CountQuarter(MonitoringDb db, ISources sources, Rulebook b
     /// <param name="stop">Cancels.</param>
     public async Task<IReadOnlyList<Unit>> Of(DateOnly first, DateOnly last, CardRule rule, CancellationToken stop)
     {
-        var outlets = (await sources.AllOutlets(stop)).ToDictionary(outlet => outlet.Id);
+        var outlets = (await sources.MonitoredOutlets(stop)).ToDictionary(outlet => outlet.Id);
         var rows = await new JudgedRows(db).Read(LimitPeriod.Day, null, Slot(first), Slot(last), stop);
         var days = new Dictionary<string, List<CardDay>>(StringComparer.Ordinal);
         foreach (var row in rows.Values)

@@ -25,11 +25,11 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
 
     public async Task<PublicFigures> Of(string enterpriseId, CancellationToken stop)
     {
-        var duties = await sources.AllDuties(BeijingTime.DayOf(db.Now), stop);
         var rows = (await latest.Of(PeriodKind.Hour, null, stop)).Where(row => row.EnterpriseId == enterpriseId).ToList();
+        var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), BeijingTime.DayOf(db.Now), stop);
         var year = BeijingTime.DayOf(db.Now).Year;
-        var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, stop);
-        sums.RemoveAll(row => row.EnterpriseId != enterpriseId || row.PermitTonnes is not > 0);
+        var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, stop, enterpriseId: enterpriseId);
+        sums.RemoveAll(row => row.PermitTonnes is not > 0);
         return new(
             [
                 .. rows.OrderBy(row => row.Code, StringComparer.Ordinal)

@@ -56,8 +56,8 @@ internal sealed class GatherLatest(
         var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
         var span = LatestSpan.Of(kind == PeriodKind.Day, BeijingTime.ClockOf(now));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
-        var duties = await sources.AllDuties(today, stop);
-        var enterprises = (await sources.AllEnterprises(stop)).ToDictionary(enterprise => enterprise.Id);
+        var duties = await sources.MonitoredDuties(today, stop);
+        var enterprises = await sources.Enterprises([.. duties.Values.Select(duty => duty.Outlet.EnterpriseId)], stop);
         var known = await Learn(kind, span, now, stop);
         var rows = new List<LatestRow>(duties.Count);
         foreach (var duty in duties.Values.Where(duty => duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)))

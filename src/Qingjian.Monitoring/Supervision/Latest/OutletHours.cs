@@ -50,9 +50,11 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
             .ToLookup(reading => reading.Mn, StringComparer.OrdinalIgnoreCase);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, first);
         var judged = await new JudgedRows(db).Read(LimitPeriod.Hour, null, slot, slot + 23, stop);
-        var operating = (await sources.AllEnterprises(stop)).Where(each => each.State == EnterpriseState.Operating).Select(each => each.Id).ToHashSet();
+        var duties = (await sources.MonitoredDuties(day, stop)).Values.ToList();
+        var firms = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), stop);
+        var operating = firms.Values.Where(each => each.State == EnterpriseState.Operating).Select(each => each.Id).ToHashSet();
         var outlets = new List<Outlet>();
-        foreach (var duty in (await sources.AllDuties(day, stop)).Values)
+        foreach (var duty in duties)
         {
             var outlet = duty.Outlet;
             if (outlet is not { Longitude: { } longitude, Latitude: { } latitude } || !outlet.Division.StartsWith(area, StringComparison.Ordinal))

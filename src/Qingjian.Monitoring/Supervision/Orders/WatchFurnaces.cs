@@ -26,7 +26,7 @@ internal sealed class WatchFurnaces(
         var day = BeijingTime.DayOf(now);
         if (book.SupervisionOn(day) is null)
             return;
-        foreach (var duties in (await sources.AllDuties(day, stop)).Values)
+        foreach (var duties in (await sources.MonitoredDuties(day, stop)).Values)
         {
             if (furnaces.RuleOf(duties) is not var (catalogue, rule))
                 continue;

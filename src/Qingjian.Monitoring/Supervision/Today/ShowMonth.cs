@@ -45,7 +45,7 @@ internal static class ShowMonth
         var first = await db
             .DayTransmissions.AsNoTracking()
             .In(division)
-            .Where(row => row.Day >= from)
+            .Where(row => row.SupersededAt == null && row.Day >= from)
             .OrderBy(row => row.Day)
             .Select(row => (DateOnly?)row.Day)
             .FirstOrDefaultAsync(stop)

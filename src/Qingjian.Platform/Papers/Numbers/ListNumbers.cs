@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -22,6 +23,8 @@ internal static class ListNumbers
         ["title"] = p => p.Title,
     };
 
+    private static readonly Expression<Func<Paper, Row>> View = p => new Row(p.Id, p.Number!, p.Title, p.PrintedOn, p.IssuedByName, p.CancelledReason);
+
     private static readonly SheetColumns<Row> Columns = new()
     {
         ["number"] = new("文号", r => r.Number, 28),
@@ -38,15 +41,15 @@ internal static class ListNumbers
     }
 
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, string? kind, PlatformDb db, CancellationToken stop) =>
-        TypedResults.Ok(
-            await db.Set<Paper>()
-                .AsNoTracking()
-                .Where(p => db.Set<PaperNumber>().Any(n => n.PaperId == p.Id && (kind == null || n.Kind == kind)))
-                .Saying(query, p => p.Number, p => p.Title)
-                .In(query.Division)
-                .Between(query, p => p.IssuedAt)
-                .ToPage(query, Orders, p => new Row(p.Id, p.Number!, p.Title, p.PrintedOn, p.IssuedByName, p.CancelledReason), stop)
-        );
+        TypedResults.Ok(await Found(query, kind, db).ToPage(query, Orders, View, stop));
+
+    private static IQueryable<Paper> Found(ListQuery query, string? kind, PlatformDb db) =>
+        db.Set<Paper>()
+            .AsNoTracking()
+            .Where(p => p.Number != null && db.Set<PaperNumber>().Any(n => n.PaperId == p.Id && (kind == null || n.Kind == kind)))
+            .Saying(query, p => p.Number, p => p.Title)
+            .In(query.Division)
+            .Between(query, p => p.IssuedAt);
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
@@ -56,7 +59,7 @@ internal static class ListNumbers
         CancellationToken stop
     )
     {
-        var rows = await query.AllPages(async page => (await List(page, kind, db, stop)).Value!);
+        var rows = await Found(query, kind, db).ToAll(query, Orders, View, stop);
         return await sheet.Answer(
             "文号登记簿",
             query,

@@ -128,13 +128,32 @@ public abstract class ListFiltersTests(HostFixture host)
         var orders = new Orders<OutsideMessage> { ["channelName"] = m => m.ChannelName };
         var pages = await Over(async rows =>
         {
-            var all = await rows.ToAll(new ListQuery(Sort: "-channelName"), orders, m => m.Id, default);
+            var all = (await rows.ToAll(new ListQuery(Sort: "-channelName"), orders, m => m.Id, default)).ToList();
             foreach (var page in Enumerable.Range(1, 4))
                 (await rows.ToPage(new ListQuery(Page: page, Size: 1, Sort: "-channelName"), orders, m => m.Id, default)).Items.ShouldBe([all[page - 1]]);
             return all;
         });
         pages.ShouldBe(pages.Order(StringComparer.Ordinal));
     }
+
+    [Fact]
+    public async Task Rows_that_are_dressed_for_an_export_keep_the_asked_order_and_may_ask_the_database() =>
+        (
+            await Over(async rows =>
+                string.Join(' ', await rows.ToAllDressed(new ListQuery(Sort: "madeAt"), new() { ["madeAt"] = m => m.MadeAt }, Tabs, Dress(rows), default))
+            )
+        ).ShouldBe("A_1/4 AB1/4 c%2/4 d\\3/4");
+
+    private static Func<IReadOnlyList<OutsideMessage>, Task<List<string>>> Dress(IQueryable<OutsideMessage> rows) =>
+        async some => await rows.CountAsync() is var all ? [.. some.Select(m => $"{m.Number}/{all}")] : [];
+
+    [Fact]
+    public async Task An_export_above_its_limit_is_refused_and_not_cut_short() =>
+        (
+            await Should.ThrowAsync<TooManyRowsException>(() =>
+                new ListQuery().AllPages(_ => Task.FromResult(new Page<int>([1], ListQuery.ExportLimit + 1, 1, 200)))
+            )
+        ).Message.ShouldContain("分批导出");
 
     [Fact]
     public async Task What_is_asked_stays_a_parameter_so_that_one_plan_serves_all_questions() =>

@@ -383,7 +383,11 @@ public abstract class SourceTests(HostFixture host)
             var sources = services.GetRequiredService<ISources>();
             (await sources.DutiesOf(outlet, new DateOnly(2026, 1, 1), default))!.OwnLimits.Single().Upper.ShouldBe(40m);
             (await sources.DutiesOf(outlet, new DateOnly(2025, 12, 31), default))!.OwnLimits.ShouldBeEmpty();
-            (await sources.AllDuties(new DateOnly(2026, 1, 1), default))[outlet].Standards.Single().Category.ShouldBe("城镇污水处理厂-一级A");
+            var standard = (await sources.DutiesOf(outlet, new DateOnly(2026, 1, 1), default))!.Standards.Single();
+            standard.Category.ShouldBe("城镇污水处理厂-一级A");
+            (await sources.OutletsUnder(number => number == standard.StandardNo, default)).ShouldContain(outlet);
+            // It has no logger.
+            (await sources.MonitoredDuties(new DateOnly(2026, 1, 1), default)).Keys.ShouldNotContain(outlet);
             return 0;
         });
         var shown = (await engineer.GetAsync($"/api/sources/{id}").Done()).GetProperty("outlets")[0].GetProperty("inForce");

@@ -71,7 +71,7 @@ internal sealed class RemindTrends(
         var day = DateOnly.FromDateTime(now.AddTicks(-1));
         if (book.TrendsOn(day) is not { } rule)
             return;
-        var duties = await sources.AllDuties(day, stop);
+        var duties = await sources.MonitoredDuties(day, stop);
         var stops = (await CheckHours.StopsOf(db, outlets, now, stop)).ToLookup(mark => mark.OutletId);
         var told = (
             await db

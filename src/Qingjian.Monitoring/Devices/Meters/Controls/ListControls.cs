@@ -99,7 +99,7 @@ internal static class ListControls
             "停限产指令",
             query,
             Columns,
-            await Views(all, db, stop),
+            await Views([.. all], db, stop),
             new Act("control.export", "control", "list", $"导出停限产指令 {all.Count} 道"),
             stop
         );

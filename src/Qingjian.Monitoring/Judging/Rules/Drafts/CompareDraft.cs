@@ -58,7 +58,9 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     public async Task<Compared> Day(DraftTrial trial, Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day, CancellationToken stop)
     {
         var prefix = DivisionScope.Prefix(trial.Division);
-        var duties = (await sources.AllDuties(day, stop)).Values.Where(duty => duty.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal)).ToList();
+        var duties = (await sources.MonitoredDuties(day, stop))
+            .Values.Where(duty => duty.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal))
+            .ToList();
         var outlets = duties.ConvertAll(duty => duty.Outlet.Id);
         // Only a rule of furnaces lays marks in another way.
         var known = present.Rules.Select(rule => rule.Digest).ToHashSet();

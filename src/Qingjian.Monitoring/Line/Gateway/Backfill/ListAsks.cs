@@ -118,7 +118,7 @@ internal static class ListAsks
             "自动补数记录",
             query,
             Columns,
-            Named(all, stations),
+            Named([.. all], stations),
             new Act("backfill.export", "list", "backfill", $"导出补数记录 {all.Count} 条"),
             stop
         );

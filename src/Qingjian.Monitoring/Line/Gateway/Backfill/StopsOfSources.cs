@@ -39,11 +39,12 @@ internal sealed class StopsOfSources(IServiceScopeFactory scopes)
         await using var scope = scopes.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var sources = scope.ServiceProvider.GetRequiredService<ISources>();
-        var working = (await sources.AllEnterprises(stop))
-            .Where(firm => firm.State == EnterpriseState.Operating)
+        var outlets = await sources.MonitoredOutlets(stop);
+        var working = (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], stop))
+            .Values.Where(firm => firm.State == EnterpriseState.Operating)
             .Select(firm => firm.Id)
             .ToHashSet(StringComparer.Ordinal);
-        var open = (await sources.AllOutlets(stop)).Select(outlet => outlet.Id).ToHashSet(StringComparer.Ordinal);
+        var open = outlets.Select(outlet => outlet.Id).ToHashSet(StringComparer.Ordinal);
         var marks = await scope.ServiceProvider.GetRequiredService<IOverlays>().Between(null, since, null, stop);
         return new(working, open, marks.Where(mark => mark.Effect == MarkEffect.Stopped).ToLookup(mark => mark.OutletId));
     }

@@ -44,7 +44,7 @@ internal sealed class ImportReadings(GatewayDb db, ISources sources, IStations s
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
     {
-        var measured = (await sources.AllDuties(BeijingTime.DayOf(db.Now), stop))
+        var measured = (await sources.MonitoredDuties(BeijingTime.DayOf(db.Now), stop))
             .Values.SelectMany(duties => duties.Factors)
             .GroupBy(factor => factor.Code)
             .OrderByDescending(group => group.Count())

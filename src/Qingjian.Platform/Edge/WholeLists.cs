@@ -1,0 +1,99 @@
+using System.Collections;
+using System.Linq.Expressions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Qingjian.Platform.Edge;
+
+/// <summary>
+/// Every row of a list in the asked order, for an export. The rows are counted at once and read while they are written, so memory does not grow with them.
+/// Above <see cref="ListQuery.ExportLimit"/> the request is refused (422).
+/// </summary>
+public static class WholeLists
+{
+    private const int AtOnce = 500;
+
+    /// <summary>Rows that are sorted already. While they are gone through, the context can be asked nothing else.</summary>
+    public static async Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> sorted, CancellationToken stop) =>
+        new Counted<T>(Allowed(await sorted.CountAsync(stop)), sorted.AsAsyncEnumerable(), stop);
+
+    /// <summary>The rows as the database shows them.</summary>
+    public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Expression<Func<T, TView>> view,
+        CancellationToken stop
+    ) => rows.Sorted(query, orders).Select(view).ToAll(stop);
+
+    /// <summary>Every row itself.</summary>
+    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken stop) =>
+        rows.ToAll(query, orders, row => row, stop);
+
+    /// <summary>Every row of the tab that is asked.</summary>
+    public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Tabs<T> tabs,
+        Expression<Func<T, TView>> view,
+        CancellationToken stop
+    ) => rows.Under(tabs, query.State).ToAll(query, orders, view, stop);
+
+    /// <summary>Every row itself of the tab that is asked.</summary>
+    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken stop) =>
+        rows.Under(tabs, query.State).ToAll(query, orders, stop);
+
+    /// <summary>For rows with a text as id that need further questions to be shown: <paramref name="dress"/> is given some hundred at a time.</summary>
+    public static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Tabs<T> tabs,
+        Func<IReadOnlyList<T>, Task<List<TView>>> dress,
+        CancellationToken stop
+    )
+    {
+        var id = Listing.Ties<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
+        var ids = (await rows.ToAll(query, orders, tabs, id, stop)).ToList();
+        return new Counted<TView>(ids.Count, Dressed(), stop);
+
+        async IAsyncEnumerable<TView> Dressed()
+        {
+            var idOf = id.Compile();
+            foreach (var some in ids.Chunk(AtOnce))
+            {
+                var found = (await rows.Where(id.Is(each => EF.Parameter(some).Contains(each))).ToListAsync(stop)).ToDictionary(idOf);
+                foreach (var row in await dress([.. some.Where(found.ContainsKey).Select(each => found[each])]))
+                    yield return row;
+            }
+        }
+    }
+
+    /// <summary>All rows of a list that is not long, page after page.</summary>
+    public static async Task<IReadOnlyList<T>> AllPages<T>(this ListQuery query, Func<ListQuery, Task<Page<T>>> read)
+    {
+        var rows = new List<T>();
+        for (var page = 1; ; page++)
+        {
+            var found = await read(query with { Page = page, Size = 200 });
+            rows.AddRange(found.Items);
+            if (found.Items.Count == 0 || rows.Count >= Allowed(found.Total))
+                return rows;
+        }
+    }
+
+    private static int Allowed(int count) => count <= ListQuery.ExportLimit ? count : throw new TooManyRowsException(count);
+
+    private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken stop) : IReadOnlyCollection<T>
+    {
+        public int Count => count;
+
+        public IEnumerator<T> GetEnumerator() => rows.ToBlockingEnumerable(stop).GetEnumerator();
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
+}
+
+/// <summary>More rows were asked for than one export holds.</summary>
+internal sealed class TooManyRowsException(int count)
+    : Exception(FormattableString.Invariant($"符合条件的有 {count} 条，一次最多导出 {ListQuery.ExportLimit} 条。请按日期或行政区分批导出。"));

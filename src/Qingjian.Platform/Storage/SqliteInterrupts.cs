@@ -1,0 +1,54 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+using SQLitePCL;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Ends the query of a person who has gone away. SQLite by itself reads on, and whoever reloads a slow page would start one more each time.</summary>
+internal sealed class SqliteInterrupts : DbCommandInterceptor
+{
+    private readonly ConcurrentDictionary<Guid, CancellationTokenRegistration> reading = new();
+
+    public static SqliteInterrupts Instance { get; } = new();
+
+    public override ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
+        DbCommand command,
+        CommandEventData eventData,
+        InterceptionResult<DbDataReader> result,
+        CancellationToken cancellationToken = default
+    )
+    {
+        if (
+            eventData is { CommandSource: CommandSource.LinqQuery, Context: ModuleDb { Caller.Role: not null } }
+            && command is { Transaction: null, Connection: SqliteConnection line }
+        )
+            reading[eventData.CommandId] = cancellationToken.Register(() => raw.sqlite3_interrupt(line.Handle));
+        return new(result);
+    }
+
+    public override InterceptionResult DataReaderDisposing(DbCommand command, DataReaderDisposingEventData eventData, InterceptionResult result)
+    {
+        End(eventData.CommandId);
+        return result;
+    }
+
+    public override Task CommandFailedAsync(DbCommand command, CommandErrorEventData eventData, CancellationToken cancellationToken = default)
+    {
+        End(eventData.CommandId);
+        return Task.CompletedTask;
+    }
+
+    public override Task CommandCanceledAsync(DbCommand command, CommandEndEventData eventData, CancellationToken cancellationToken = default)
+    {
+        End(eventData.CommandId);
+        return Task.CompletedTask;
+    }
+
+    private void End(Guid command)
+    {
+        if (reading.TryRemove(command, out var watch))
+            watch.Dispose();
+    }
+}
