@@ -1,8 +1,11 @@
 using System.Diagnostics;
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Qingjian.Bench;
 
-/// <summary>Times one question to a house, asked again and again.</summary>
+/// <summary>Asks a house over HTTP, and times a question that is asked again and again.</summary>
 internal static class Asking
 {
     /// <summary>Calls that count, after one that does not.</summary>
@@ -25,5 +28,22 @@ internal static class Asking
                 $"{what}: p50 {taken[Times / 2]:0} ms, p95 {taken[Times * 95 / 100]:0} ms{(goal is { } most ? $" (goal {most} ms)" : "")}"
             )
         );
+    }
+
+    /// <exception cref="InvalidOperationException">The house refused.</exception>
+    public static async Task<JsonNode> Read(HttpResponseMessage answer)
+    {
+        var text = await answer.Content.ReadAsStringAsync();
+        return answer.IsSuccessStatusCode
+            ? JsonNode.Parse(text.Length == 0 ? "{}" : text)!
+            : throw new InvalidOperationException($"{answer.RequestMessage?.RequestUri}: {text}");
+    }
+
+    /// <summary>Takes an act on the version of a thing that is there now.</summary>
+    public static async Task<JsonNode> Take(HttpClient who, string thing, string act, object fields)
+    {
+        var body = JsonSerializer.SerializeToNode(fields)!;
+        body["version"] = (await Read(await who.GetAsync(thing)))["version"]!.GetValue<long>();
+        return await Read(await who.PostAsJsonAsync($"{thing}/{act}", body));
     }
 }

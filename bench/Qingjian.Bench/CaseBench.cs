@@ -39,18 +39,7 @@ internal static class CaseBench
         )
             await Say(what, goal, () => played.Officer.GetByteArrayAsync(path));
         var receipt = 0;
-        await Say("an act on the case", null, () => played.Act(
-                played.Officer,
-                "payments",
-                new
-                {
-                    on = played.Today,
-                    principal = 1,
-                    lateFee = 0,
-                    receiptNo = $"NO.{++receipt}",
-                    channel = "银行",
-                }
-            ));
+        await Say("an act on the case", null, () => played.Pay(1, $"NO.{++receipt}"));
         foreach (var what in new[] { "first sweep of the clocks", "the next, with nothing new" })
         {
             await using var own = house.Services.CreateAsyncScope();

@@ -23,17 +23,19 @@ using Monitor = Qingjian.Registry.Sources.Monitor;
 
 namespace Qingjian.Bench;
 
-/// <summary>The whole program on SQLite in a folder of its own, with a crowd of registered loggers: cement kilns under GB 4915-2013 in one county.</summary>
+/// <summary>The whole program with a crowd of registered loggers: cement kilns under GB 4915-2013 in one county. Unless the settings name a store, it is
+/// SQLite in a folder that goes with the house.</summary>
 internal sealed class CrowdHouse : IAsyncDisposable
 {
     /// <summary>Names of the enterprises: this and the MN of the logger.</summary>
     public const string NamePrefix = "演示";
 
-    private readonly string folder = Directory.CreateTempSubdirectory("qj-crowd").FullName;
+    private readonly string? folder;
     private readonly WebApplication app;
 
     private CrowdHouse(IReadOnlyDictionary<string, string?> settings)
     {
+        folder = settings.ContainsKey("Storage:Folder") ? null : Directory.CreateTempSubdirectory("qj-crowd").FullName;
         app = House.Build([], builder =>
         {
             builder.Configuration.AddInMemoryCollection(
@@ -56,6 +58,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
     /// <summary>The time of the program.</summary>
     public ShiftedClock Clock { get; } = new();
     public IServiceProvider Services => app.Services;
+    public Uri Pages => new(app.Urls.First());
     public GatewayService Gateway => Services.GetRequiredService<GatewayService>();
     public IReadOnlyList<Plant> Plants { get; private set; } = [];
     public IReadOnlyList<string> OutletIds { get; private set; } = [];
@@ -65,7 +68,8 @@ internal sealed class CrowdHouse : IAsyncDisposable
         var house = new CrowdHouse(settings);
         await house.app.Start();
         house.Plants = [.. Enumerable.Range(1, loggers).Select(number => Plant.OfCrowd(number, "0BE0"))];
-        await house.Register();
+        if (loggers > 0)
+            await house.Register();
         return house;
     }
 
@@ -73,7 +77,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
     public void Settle() => SpinWait.SpinUntil(() => Gateway.Backlog == 0, TimeSpan.FromMinutes(2));
 
     /// <summary>A client of the pages' interface, signed in as a new person with the post.</summary>
-    public async Task<HttpClient> As(Role role, string? personId = null)
+    public async Task<HttpClient> As(Role role, string? personId = null, string division = "611000", string? enterpriseId = null)
     {
         await using var scope = Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
@@ -97,7 +101,8 @@ internal sealed class CrowdHouse : IAsyncDisposable
                 Title = "测量",
                 Role = role,
                 OrganisationName = "演示市生态环境局",
-                Division = "611000",
+                Division = division,
+                EnterpriseId = enterpriseId,
                 DivisionName = "演示市",
                 Since = new DateOnly(2020, 1, 1),
             }
@@ -112,11 +117,11 @@ internal sealed class CrowdHouse : IAsyncDisposable
                 Name = "bench",
                 CreatedAt = db.Now,
                 SeenAt = db.Now,
-                EndsAt = db.Now.AddDays(1),
+                EndsAt = db.Now.AddDays(3),
             }
         );
         await db.Commit(new Act("bench.sign-in", "account", account, "测量登录"), default);
-        var client = new HttpClient { BaseAddress = new Uri(app.Urls.First()) };
+        var client = new HttpClient { BaseAddress = Pages };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", secret);
         return client;
     }
@@ -140,7 +145,8 @@ internal sealed class CrowdHouse : IAsyncDisposable
         await app.StopAsync();
         await app.DisposeAsync();
         Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
-        Directory.Delete(folder, true);
+        if (folder is not null)
+            Directory.Delete(folder, true);
     }
 
     private async Task Register()

@@ -9,6 +9,7 @@ using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Vocabulary;
+using static Qingjian.Bench.Asking;
 
 namespace Qingjian.Bench;
 
@@ -43,7 +44,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             fileIds = new[] { proof },
         };
         var clue = $"/api/clues/{(await Read(await lead.PostAsJsonAsync("/api/clues", found)))["id"]}";
-        await Read(await lead.PostAsJsonAsync($"{clue}/verify", new { version = (await Read(await lead.GetAsync(clue)))["version"], opinion = "核查" }));
+        await Take(lead, clue, "verify", new { opinion = "核查" });
         var conditions = new
         {
             primaFacie = true,
@@ -76,6 +77,37 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
         version = done["version"]!.GetValue<long>();
         return done;
     }
+
+    /// <summary>Paid in full, published and closed.</summary>
+    public async Task Close(CrowdHouse house)
+    {
+        using HttpClient head = await house.As(Role.BureauLeader),
+            legal = await house.As(Role.LegalReviewer);
+        await Pay(150_000, "NO.1");
+        JsonNode? prepared;
+        while ((prepared = (await Read(await legal.GetAsync("/api/publications?state=prepared")))["items"]!.AsArray().FirstOrDefault()) is null)
+            await Task.Delay(200);
+        await Take(legal, $"/api/publications/{prepared["id"]}", "publish", new { compared = true });
+        while ((await Read(await officer.GetAsync($"/api/cases/{Id}")))["case"]!["publishedOn"] is null)
+            await Task.Delay(200);
+        version = (await Read(await officer.GetAsync($"/api/cases/{Id}")))["case"]!["version"]!.GetValue<long>();
+        await Act(officer, "propose-closing", new { ground = "行政处罚决定由当事人履行完毕", result = "罚款缴清" });
+        await Act(head, "close", new { });
+    }
+
+    public Task<JsonNode> Pay(int yuan, string receiptNo) =>
+        Act(
+            officer,
+            "payments",
+            new
+            {
+                on = today,
+                principal = yuan,
+                lateFee = 0,
+                receiptNo,
+                channel = "银行",
+            }
+        );
 
     private async Task Decide(HttpClient head, HttpClient reviewer, string proof)
     {
@@ -151,7 +183,8 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             );
     }
 
-    private static async Task<string[]> Officers(RegistryDb db)
+    /// <summary>Two new people with certificates.</summary>
+    public static async Task<string[]> Officers(RegistryDb db)
     {
         string[] pair = [NewId.Make(), NewId.Make()];
         var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
@@ -182,11 +215,5 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
         }
         await db.Commit(new Act("bench.officers", "organisation", bureau.Id, "测量人员"), default);
         return pair;
-    }
-
-    private static async Task<JsonNode> Read(HttpResponseMessage answer)
-    {
-        var text = await answer.Content.ReadAsStringAsync();
-        return answer.IsSuccessStatusCode ? JsonNode.Parse(text)! : throw new InvalidOperationException(text);
     }
 }

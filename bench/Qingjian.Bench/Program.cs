@@ -1,4 +1,5 @@
 using Qingjian.Bench;
+using Qingjian.Bench.Whole;
 
 return args.FirstOrDefault() switch
 {
@@ -16,6 +17,7 @@ return args.FirstOrDefault() switch
     "sources" => SourceBench.Run(args),
     "matters" => MatterBench.Run(args),
     "cases" => CaseBench.Run(args),
+    "whole" => WholeBench.Run(args),
     "dossier" => DossierBench.Run(args),
     "draw" => DrawBench.Run(args),
     "evidence" => EvidenceBench.Run(args),
@@ -37,6 +39,7 @@ static int Usage()
     Console.WriteLine("sources [sources] [vehicles]");
     Console.WriteLine("matters [clues and tasks]");
     Console.WriteLine("cases [cases]");
+    Console.WriteLine(WholeBench.Usage);
     Console.WriteLine("dossier [papers] [photos] [pages]");
     Console.WriteLine("draw [objects] [inspectors]");
     Console.WriteLine("evidence [entries] [files] [folder that keeps the bundles]");

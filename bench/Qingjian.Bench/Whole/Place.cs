@@ -1,0 +1,54 @@
+using System.Diagnostics;
+using Qingjian.Simulator.Plants;
+
+namespace Qingjian.Bench.Whole;
+
+/// <summary>Where the whole house is kept.</summary>
+/// <param name="Folder">Its data folder.</param>
+/// <param name="Postgres">Connection to its database; null for SQLite.</param>
+internal sealed record Place(string Folder, string? Postgres)
+{
+    /// <summary>The loggers of the demo city stand so many times in the house.</summary>
+    public const int Cities = 8;
+
+    /// <summary>The matters were handled by so many people, <c>person0</c> and on.</summary>
+    public const int People = 300;
+
+    public static List<Plant> DemoPlants => CityPlants.Read(Path.Combine(AppContext.BaseDirectory, "demo", "city.json"));
+
+    /// <summary>The loggers of outlets in all cities, each with its place in the demo's script.</summary>
+    public static IEnumerable<(Plant Plant, int Place)> Plants =>
+        from each in DemoPlants.Select((plant, place) => (plant, place))
+        where each.plant.Habit is null
+        from city in Enumerable.Range(0, Cities)
+        select (city == 0 ? each.plant : each.plant with { Mn = $"A{city}{each.plant.Mn[2..]}" }, each.place);
+
+    /// <summary>Resident memory of this process, which is house and driver together, and what of it is living objects.</summary>
+    public static string Memory
+    {
+        get
+        {
+            using var process = Process.GetCurrentProcess();
+            return $"{process.WorkingSet64 >> 20} MB resident, at most {process.PeakWorkingSet64 >> 20}, {GC.GetTotalMemory(true) >> 20} MB of objects";
+        }
+    }
+
+    /// <param name="scheduled">Whether recurring work runs by itself.</param>
+    public async Task<CrowdHouse> Open(bool scheduled)
+    {
+        var watch = Stopwatch.StartNew();
+        var house = await CrowdHouse.Open(
+            0,
+            new Dictionary<string, string?>
+            {
+                ["Storage:Folder"] = Folder,
+                ["Storage:Kind"] = Postgres is null ? "Embedded" : "Postgres",
+                ["Storage:ConnectionString"] = Postgres,
+                ["Demo:Enabled"] = "true",
+                ["Schedule:Enabled"] = $"{scheduled}",
+            }
+        );
+        Console.WriteLine($"started in {watch.Elapsed.TotalSeconds:0.0} s: {Memory}");
+        return house;
+    }
+}

@@ -1,0 +1,84 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Diagnostics;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+
+namespace Qingjian.Bench.Whole;
+
+/// <summary>Counts the queries to the house's database, and writes each slow one with its values into <c>slow.sql</c> of the folder.</summary>
+internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IDisposable
+{
+    private static readonly TimeSpan Slow = TimeSpan.FromMilliseconds(100);
+    private readonly ConcurrentDictionary<Guid, long> begun = new();
+    private readonly ConcurrentDictionary<string, bool> written = new();
+    private readonly List<IDisposable> subscriptions = [];
+    private readonly TextWriter slow;
+    private long count;
+
+    public Queries(Place place)
+    {
+        slow = TextWriter.Synchronized(new StreamWriter(Path.Combine(place.Folder, "slow.sql")) { AutoFlush = true });
+        subscriptions.Add(DiagnosticListener.AllListeners.Subscribe(this));
+    }
+
+    public long Count => Interlocked.Read(ref count);
+
+    /// <summary>What is being asked, to stand above its slow queries.</summary>
+    public string Asking { get; set; } = "";
+
+    public void OnNext(DiagnosticListener value)
+    {
+        if (value.Name == DbLoggerCategory.Name)
+            subscriptions.Add(
+                value.Subscribe(this, name => name == RelationalEventId.CommandExecuting.Name || name == RelationalEventId.DataReaderClosing.Name)
+            );
+    }
+
+    public void OnNext(KeyValuePair<string, object?> value)
+    {
+        if (value.Value is DataReaderClosingEventData read)
+        {
+            if (begun.TryRemove(read.CommandId, out var since) && Stopwatch.GetElapsedTime(since) is var taken && taken > Slow)
+                Write(read.Command, taken, read.ReadCount);
+        }
+        else if (value.Value is CommandEventData asked)
+        {
+            Interlocked.Increment(ref count);
+            if (asked.ExecuteMethod == DbCommandMethod.ExecuteReader)
+                begun[asked.CommandId] = Stopwatch.GetTimestamp();
+        }
+    }
+
+    public void OnCompleted() { }
+
+    public void OnError(Exception error) { }
+
+    public void Dispose()
+    {
+        subscriptions.ForEach(each => each.Dispose());
+        slow.Dispose();
+    }
+
+    private void Write(DbCommand command, TimeSpan taken, int rows)
+    {
+        if (!written.TryAdd(Asking + command.CommandText, true))
+            return;
+        var sql = command
+            .Parameters.Cast<DbParameter>()
+            .OrderByDescending(each => each.ParameterName.Length)
+            .Aggregate(command.CommandText, (text, each) =>
+                text.Replace($"@{each.ParameterName.TrimStart('@')}", Literal(each.Value), StringComparison.Ordinal)
+            );
+        slow.WriteLine($"-- {Asking}: {taken.TotalMilliseconds:0} ms, {rows} rows\n{sql};\n");
+    }
+
+    private static string Literal(object? value) =>
+        value switch
+        {
+            null or DBNull => "NULL",
+            string text => $"'{text}'",
+            System.Collections.IEnumerable many => $"'{{{string.Join(',', many.Cast<object>())}}}'",
+            _ => $"{value}",
+        };
+}

@@ -1,0 +1,93 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Registry;
+using Qingjian.Simulator.Loggers;
+using Qingjian.Simulator.People;
+using Qingjian.Vocabulary;
+using static Qingjian.Bench.Asking;
+
+namespace Qingjian.Bench.Whole;
+
+/// <summary>What the product made by itself and the rest is copied from: a week of the demo city, and one matter of each kind.</summary>
+/// <param name="Today">The Beijing day on which it was played.</param>
+/// <param name="ClosedCase">Id of a case that is paid, published and closed.</param>
+/// <param name="OpenCase">Id of a case whose decision is served.</param>
+/// <param name="Visit">Id of a task whose officers have arrived.</param>
+internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, string Visit)
+{
+    public static Seed Of(Place place) => JsonSerializer.Deserialize<Seed>(File.ReadAllText(PathIn(place)))!;
+
+    public static async Task Sow(Place place)
+    {
+        await using var house = await place.Open(scheduled: true);
+        await City(house);
+        await using var scope = house.Services.CreateAsyncScope();
+        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        var registry = scope.ServiceProvider.GetRequiredService<RegistryDb>();
+        var closed = await PlayedCase.ToServed(house, registry);
+        await closed.Close(house);
+        var open = await PlayedCase.ToServed(house, registry);
+        var seed = new Seed(BeijingTime.DayOf(registry.Now), closed.Id, open.Id, await Arrive(house, registry));
+        await Read(
+            await open.Officer.PostAsJsonAsync(
+                "/api/public/complaints",
+                new
+                {
+                    kind = "smell",
+                    division = "611002",
+                    place = "河滨路",
+                    text = "夜里有刺鼻的气味，持续到天亮。",
+                }
+            )
+        );
+        await Day.RunJobs(house, []);
+        await File.WriteAllTextAsync(PathIn(place), JsonSerializer.Serialize(seed));
+    }
+
+    private static string PathIn(Place place) => Path.Combine(place.Folder, "seed.json");
+
+    private static async Task City(CrowdHouse house)
+    {
+        using var stop = new CancellationTokenSource();
+        var tally = new Tally();
+        var loggers = Place
+            .DemoPlants.Where(plant => plant.Habit is null)
+            .Select((plant, place) => new Logger(plant, place, "127.0.0.1", house.Gateway.Port, TimeProvider.System, tally))
+            .ToList();
+        var running = loggers.ConvertAll(logger => logger.Run(8, stop.Token));
+        await Task.WhenAll(loggers.Select(logger => logger.History));
+        await Day.Judged(house);
+        await Day.RunJobs(house, []);
+        var phones = new Phones(house.Gateway.Port + 1, tally);
+        running.Add(phones.Run(stop.Token));
+        running.Add(new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, TimeProvider.System).Run(Task.CompletedTask, stop.Token));
+        stop.CancelAfter(TimeSpan.FromSeconds(20));
+        await Task.WhenAll(running);
+    }
+
+    private static async Task<string> Arrive(CrowdHouse house, RegistryDb registry)
+    {
+        var pair = await PlayedCase.Officers(registry);
+        using HttpClient lead = await house.As(Role.EnforcementLead),
+            officer = await house.As(Role.EnforcementOfficer, pair[0]);
+        var enterpriseId = await registry.Enterprises.Select(each => each.Id).FirstAsync();
+        var id = $"{(await Read(await lead.PostAsJsonAsync("/api/tasks", new { enterpriseId, element = "air", matter = "日常检查" })))["id"]}";
+        await Take(lead, $"/api/tasks/{id}", "dispatch", new { lead = pair[0], second = pair[1] });
+        await Take(officer, $"/api/tasks/{id}", "accept", new { });
+        await Take(
+            officer,
+            $"/api/tasks/{id}",
+            "arrive",
+            new
+            {
+                longitude = 109.94,
+                latitude = 33.87,
+                accuracy = 12,
+            }
+        );
+        return id;
+    }
+}
