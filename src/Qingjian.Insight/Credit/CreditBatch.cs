@@ -121,11 +121,7 @@ internal sealed record CreditFacts(
 /// <summary>From the first decision of a batch to the receipt of the platform.</summary>
 internal static class BatchLife
 {
-    public static readonly Life<CreditBatch, CreditBatchState> Table = new Life<CreditBatch, CreditBatchState>(
-        "credit-batch",
-        "报送批次",
-        topic: "credit-batches"
-    )
+    public static readonly Life<CreditBatch, CreditBatchState> Table = new Life<CreditBatch, CreditBatchState>("credit-batch", "报送批次")
         .Act<SealBatch, Plain>("seal", "封批", Duty.Publish, From(Collecting).To(Sealed))
         .Act<RecordSending, RecordSending.Request>("send", "登记报送", Duty.Publish, From(Sealed).To(Sent))
         .House<TakeOutOfBatch, CreditEntry>("take-out", "撤出", From(Collecting).Or(Emptied));

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Emergencies;
 
 internal static class EmergencyLife
 {
-    public static readonly Life<Emergency, EmergencyState> Table = new Life<Emergency, EmergencyState>("emergency", "事件", topic: "emergencies")
+    public static readonly Life<Emergency, EmergencyState> Table = new Life<Emergency, EmergencyState>("emergency", "事件")
         .Act<DoStep, DoStep.Request>("step", "完成步骤", Duty.StandDuty, From(Responding))
         .Act<AddWatchPoint, AddWatchPoint.Request>("point", "布设监测点", Duty.StandDuty, From(Responding))
         .Act<EnterRound, EnterRound.Request>("values", "录入监测结果", Duty.StandDuty, From(Responding))

@@ -40,6 +40,9 @@ public interface ILife
 
     /// <summary>Chinese word for the thing.</summary>
     string Word { get; }
+
+    /// <summary>Topic of live signals that pages of this thing listen to.</summary>
+    string Topic { get; }
 }
 
 /// <summary>
@@ -62,7 +65,7 @@ public abstract class Life<T> : ILife
     /// <summary>Code of the refusal for an act that the state does not allow.</summary>
     public string Refusal { get; }
 
-    /// <summary>Topic of live signals that pages of this thing listen to.</summary>
+    /// <inheritdoc />
     public string Topic { get; }
 
     /// <summary>How the names of its acts begin, e.g. <c>order</c> in <c>order.accept</c>.</summary>
@@ -113,7 +116,15 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="topic">Topic of live signals; the type's plural when null.</param>
     /// <param name="trail">How the names of its acts begin; the type when null.</param>
     public Life(string type, string word, string refusal = "act-not-allowed", string? topic = null, string? trail = null)
-        : base(type, word, refusal, topic ?? type + "s", trail ?? type) { }
+        : base(type, word, refusal, topic ?? Plural(type), trail ?? type) { }
+
+    private static string Plural(string type) =>
+        type switch
+        {
+            [.., 's' or 'x'] or [.., 'c' or 's', 'h'] => type + "es",
+            [.., not ('a' or 'e' or 'o' or 'u'), 'y'] => type[..^1] + "ies",
+            _ => type + "s",
+        };
 
     /// <summary>An act for people: a route, a button, a duty.</summary>
     /// <param name="name">Name in addresses and in the trail, e.g. <c>send-back</c>.</param>

@@ -54,7 +54,7 @@ internal sealed class ThirdParty : ILiving<ThirdPartyState>, IOfHouse
 /// <summary>From registration to a bar and back.</summary>
 internal static class ThirdPartyLife
 {
-    public static readonly Life<ThirdParty, ThirdPartyState> Table = new Life<ThirdParty, ThirdPartyState>("third-party", "第三方机构", topic: "third-parties")
+    public static readonly Life<ThirdParty, ThirdPartyState> Table = new Life<ThirdParty, ThirdPartyState>("third-party", "第三方机构")
         .Act<EditThirdParty, EditThirdParty.Request>("edit", "修改", Duty.EditSources, Way.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
         .Act<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Duty.DispatchTasks, Way.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
         .Act<Reasoned>("readmit", "解除禁入", Duty.DispatchTasks, Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
