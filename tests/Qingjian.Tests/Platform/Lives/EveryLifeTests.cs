@@ -182,9 +182,13 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             thing.State = state;
             life.Entered?.Invoke(host.Services, thing, host.Clock.GetUtcNow());
             var acts = life.Acts.Where(row => row.Duty is not null && row.Opens(thing)).Select(row => row.Name).ToList();
-            var somebody = thing.Standing().Turns.Any(turn => turn.Box is not (InboxBox.Done or InboxBox.Returned));
+            var somebody = Should
+                .NotThrow(thing.Standing, $"this {life.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
+                .Turns.Any(turn => turn.Box is not (InboxBox.Done or InboxBox.Returned));
             if (AtRest.ContainsKey($"{life.Type} {state}") == somebody && acts.Count > 0)
-                yield return $"{state}: {string.Join(", ", acts)}";
+                yield return somebody
+                    ? $"{state} has a turn: take it off {nameof(AtRest)}"
+                    : $"{state} waits for {string.Join(", ", acts)}: give it a Turn in Standing(), or say in {nameof(AtRest)} why nobody is waited for";
         }
     }
 
