@@ -25,7 +25,7 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters;
 
-/// <summary>The rows of all wings. Each maps its own in its <c>…Tables.cs</c>.</summary>
+/// <summary>The rows of all wings. A plain row needs only its set; what needs more, its wing maps.</summary>
 internal sealed class MattersDb(DbContextOptions<MattersDb> options, CallerContext caller, TimeProvider clock, IEnumerable<MoreMatters> above)
     : ModuleDb(options, caller, clock)
 {
