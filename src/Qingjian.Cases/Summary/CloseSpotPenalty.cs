@@ -30,11 +30,12 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
             : null
         );
 
-    /// <summary>What the clue came from ends with the penalty: its visit, and its supervision order.</summary>
+    /// <summary>What the clues came from ends with the penalty: their visit, and their supervision orders.</summary>
     public static async Task<Refusal?> EndOrigin(MattersDb db, SpotPenalty spot, string result, Work work)
     {
         var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Stop);
-        if (clue.OrderId is { } order)
+        var settled = db.Clues.IgnoreQueryFilters().Where(each => each.ThreadId == clue.ThreadId && each.SpotPenaltyId == spot.Id);
+        foreach (var order in (await settled.Select(each => each.OrderId).ToListAsync(work.Stop)).Prepend(clue.OrderId).OfType<string>().Distinct())
             work.Tell(new MatterEnded(order, $"当场处罚{spot.Number}{result}", $"/spot-penalties/{spot.Id}"));
         var tasks = db.Tasks.Where(task => task.Id == clue.TaskId && (task.State == TaskState.Feedback || task.State == TaskState.Verified));
         return await tasks.SingleOrDefaultAsync(work.Stop) is { } visit

@@ -115,7 +115,7 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, stop) is not { } found)
             return Problems.NotFound();
-        var (draft, limits) = (await origin.Draft(found, stop), summary.On(BeijingTime.DayOf(db.Now)));
+        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), stop), summary.On(BeijingTime.DayOf(db.Now)));
         var others = (await officers.Qualified(found.Division, db.Now, stop)).Where(each => each.PersonId != db.Caller.PersonId);
         return TypedResults.Ok(
             new Draft(
@@ -123,7 +123,7 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
                 limits,
                 [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation)],
                 [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
-                await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(stop)
+                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(stop)
             )
         );
     }
@@ -137,7 +137,7 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
 
     private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken stop)
     {
-        var (draft, today) = (await origin.Draft(clue, stop), BeijingTime.DayOf(db.Now));
+        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), stop), BeijingTime.DayOf(db.Now));
         var party = ask.Person is { } one ? new Party(PartyKind.Person, one.Name.Trim(), one.IdNumber.Trim(), null, one.Address.Trim(), null) : draft.Party;
         var limits = summary.On(today);
         if (draft.Agency is null)
@@ -204,7 +204,11 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
         if (await effect.Do(spot, new(spot.Version), work) is { } why)
             return why;
         work.Say($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").Fixed(decision.DocxSha256);
-        return await work.Along<Clue, PunishOnSpot, PunishOnSpot.Decided>(clue, new(spot.Number, $"/spot-penalties/{spot.Id}"));
+        // One act is fined once (处罚法 art 29), however many clues spoke of it.
+        foreach (var each in (await db.VisitedWith(clue, work.Stop)).Prepend(clue))
+            if (await work.Along<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
+                return open;
+        return null;
     }
 
     private static Refusal? TooHeavy(Request ask, Party party, SummaryLimits limits)

@@ -66,6 +66,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                 },
                 work.Stop
             );
+            clue.AssignBy = receive.Last("complaint_assign", work.Today);
             work.Begins(clue, "register", $"登记线索，来自群众举报{thing.Number}");
             (thing.ClueId, thing.EnterpriseId, thing.EnterpriseName) = (clue.Id, firm?.Id, firm?.Name);
             work.Say($"受理，登记线索{clue.Number}").At($"/clues/{clue.Id}");

@@ -39,7 +39,13 @@ internal static class ProposeReward
             return Refusal.Of("reward-unnamed", "有奖举报须实名：举报人没有留下姓名或者电话。").ToProblem();
         if (clue?.State is not (ClueState.Confirmed or ClueState.Filed or ClueState.Punished))
             return Refusal.Of("reward-unproved", "还没有查实，查实后再提出奖励。").ToProblem();
-        var same = db.Clues.Where(each => each.Id == clue.Id || (each.CaseId != null && each.CaseId == clue.CaseId)).Select(each => each.Id);
+        var same = db
+            .Clues.Where(each =>
+                each.Id == clue.Id
+                || (each.CaseId != null && each.CaseId == clue.CaseId)
+                || (each.SpotPenaltyId != null && each.SpotPenaltyId == clue.SpotPenaltyId)
+            )
+            .Select(each => each.Id);
         var rivals = db.Set<Complaint>().Where(each => same.Contains(each.ClueId));
         if (await db.Set<Reward>().AnyAsync(each => each.State != RewardState.Refused && rivals.Any(one => one.Id == each.ComplaintId), stop))
             return Refusal.Of("reward-once", "这件违法行为已经提出过奖励，同一行为只奖励一次。").ToProblem();

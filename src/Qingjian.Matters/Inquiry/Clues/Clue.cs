@@ -103,12 +103,18 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles
     /// <summary>The case filed on it.</summary>
     public string? CaseId { get; set; }
 
+    /// <summary>The penalty on the spot that settled it, whichever clue that began from. Older ones name their one clue themselves.</summary>
+    public string? SpotPenaltyId { get; set; }
+
     /// <summary>What the inspection said, once it is back.</summary>
     public string? Findings { get; set; }
     public DateTimeOffset? FindingsAt { get; set; }
 
     /// <summary>Ids of the officers who went there.</summary>
     public IReadOnlyList<string> FoundBy { get; set; } = [];
+
+    /// <summary>Of a complaint: the last instant to send somebody (环保举报热线工作管理办法 arts 9, 10).</summary>
+    public DateTimeOffset? AssignBy { get; set; }
 
     // 办理期限: the filing clock (办法30 art 18)
     public DateOnly FilingFrom { get; set; }
@@ -169,6 +175,8 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles
             yield break;
         DateTimeOffset? due = FilingDue is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         DateTimeOffset? late = FilingWarn is { } warn ? BeijingTime.StartOf(warn.AddDays(1)) : null;
+        if (CaseId is null && State is ClueState.Registered or ClueState.Verified && AssignBy is { } sendBy)
+            (due, late) = (due < sendBy ? due : sendBy, late < sendBy ? late : sendBy);
         var triage = new Turn(Awaits, FindingsAt ?? ReviewedAt ?? RegisteredAt) { Of = Duty.TriageClues, Due = due };
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified)
             yield return triage;

@@ -20,9 +20,15 @@ internal static class Doubles
     }
 
     /// <summary>Those that were verified as the same matter and borne out by the same visit, and that no case has taken. The oldest first.</summary>
-    public static Task<List<Clue>> ConfirmedWith(this MattersDb db, Clue clue, CancellationToken stop) =>
+    public static Task<List<Clue>> ConfirmedWith(this MattersDb db, Clue clue, CancellationToken stop) => db.SameMatter(clue, [ClueState.Confirmed], stop);
+
+    /// <summary>The same while the visit may still be under way.</summary>
+    public static Task<List<Clue>> VisitedWith(this MattersDb db, Clue clue, CancellationToken stop) =>
+        db.SameMatter(clue, [ClueState.Inspecting, ClueState.Confirmed], stop);
+
+    private static Task<List<Clue>> SameMatter(this MattersDb db, Clue clue, ClueState[] states, CancellationToken stop) =>
         db
-            .Clues.Where(c => c.Id != clue.Id && c.CaseId == null && c.State == ClueState.Confirmed)
+            .Clues.Where(c => c.Id != clue.Id && c.CaseId == null && states.Contains(c.State))
             .Where(c => c.TaskId != null && c.TaskId == clue.TaskId && c.ThreadId == clue.ThreadId)
             .Where(c => c.Element == clue.Element && c.OutletId == clue.OutletId && c.FactorCode == clue.FactorCode)
             .OrderBy(c => c.RegisteredAt)

@@ -6,15 +6,16 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>当场处罚: the clue is settled without a case, and its filing clock stops.</summary>
 internal sealed class PunishOnSpot : ActOn<Clue, PunishOnSpot.Decided>
 {
+    /// <param name="Id">Id of the penalty.</param>
     /// <param name="Number">Number of the decision.</param>
     /// <param name="Path">Its page.</param>
-    internal sealed record Decided(string Number, string Path);
+    internal sealed record Decided(string Id, string Number, string Path);
 
     public override Task<Refusal?> Not(Clue thing, Work work) => Task.FromResult(thing.InCase());
 
     public override Task<Refusal?> Do(Clue thing, Decided ask, Work work)
     {
-        thing.FilingDone = work.Today;
+        (thing.FilingDone, thing.SpotPenaltyId) = (work.Today, ask.Id);
         work.Say($"当场处罚 {ask.Number}").At(ask.Path).Answers(thing, "已当场处罚");
         return Task.FromResult<Refusal?>(null);
     }

@@ -242,9 +242,17 @@ public abstract class ComplaintTests(HostFixture host)
         await lead.Take($"/api/complaints/{taken.Id()}", "accept", new { matter = "夜市噪声", place = "北新街" }).Done();
         var clue = (await lead.GetAsync($"/api/complaints/{taken.Id()}/beside").Done()).GetProperty("clue");
         clue.GetProperty("assignBy").GetDateTimeOffset().ShouldBe(BeijingTime.EndOf(new(2026, 11, 23)));
+        (await lead.GetAsync("/api/inbox?size=200").Done())
+            .GetProperty("items")
+            .EnumerateArray()
+            .Single(line => line.Id() == clue.Id())
+            .GetProperty("dueAt")
+            .GetDateTimeOffset()
+            .ShouldBe(BeijingTime.EndOf(new(2026, 11, 23)));
         var objection = new { to = "市12345热线", reason = "社会生活噪声由公安机关处理" };
         host.Clock.SetBeijing(2026, 11, 25, 23);
         using var inTime = await host.As(Role.EnforcementLead, "611000");
+        (await inTime.Box("urged")).ShouldContain(clue.Id());
         await inTime.Take($"/api/complaints/{back.Id()}", "return", objection).Done();
         (await stranger.GetAsync($"/api/public/complaints/{back.Text("code")}").Done()).Text("forwardedTo").ShouldBe("市12345热线");
         host.Clock.SetBeijing(2026, 11, 26, 8);

@@ -156,6 +156,66 @@ public abstract class CluePoolTests(HostFixture host)
         told.ShouldBe(actFrom is null);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_penalty_on_the_spot_settles_every_clue_of_its_matter(bool sealedFirst)
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 9);
+        var scene = await MattersScene.Set(host);
+        using var lead = await scene.Lead();
+        using var wang = await scene.Officer(scene.Wang, "王执法");
+        using var leader = await host.As(Role.BureauLeader, "611000");
+        var order = NewId.Make();
+        var (other, own) = ((await scene.ClueFromExceedance(lead, order)).Id(), (await scene.ClueFromExceedance(lead)).Id());
+        var task = (
+            await lead.Take(
+                    $"/api/clues/{own}",
+                    "verify",
+                    new
+                    {
+                        opinion = "同一件事",
+                        joinTaskId = "",
+                        along = new[] { other },
+                    }
+                )
+                .Done()
+        ).Text("taskId");
+        await scene.Accepted(lead, wang, task);
+        var record = await scene.Arrived(wang, task);
+        await scene.Filled(wang, record);
+        if (sealedFirst)
+            await scene.Seal(wang, record).Done();
+        var warning = new
+        {
+            secondOfficerId = scene.Li,
+            facts = "台账不全",
+            warning = true,
+            violated = "某条例第10条",
+            basis = "某条例第40条",
+            certificatesShown = true,
+            rightsTold = true,
+            statement = "无异议",
+            finding = "无须复核",
+            receiver = "吴某",
+            refusedToSign = false,
+        };
+        var spot = (await wang.PostAsJsonAsync($"/api/clues/{own}/spot-penalty", warning).Done()).Id();
+        if (!sealedFirst)
+            await scene.Seal(wang, record).Done();
+
+        (await lead.GetAsync($"/api/clues/{other}").Done()).Text("state").ShouldBe("punished");
+        (await wang.GetAsync($"/api/clues/{other}/spot-penalty").Done()).Text("penaltyId").ShouldBe(spot);
+        await leader.Take($"/api/spot-penalties/{spot}", "revoke", new { reason = "依据有误", ground = "evidence" }).Done();
+        await host.InScope(async services =>
+        {
+            (
+                await services.GetRequiredService<PlatformDb>().Outbox.AnyAsync(row => row.Type.EndsWith("MatterEnded") && row.Content.Contains(order))
+            ).ShouldBeTrue();
+            return 0;
+        });
+    }
+
     [Fact]
     public async Task Another_county_of_the_house_receives_the_clue_with_its_clock_and_its_result_comes_back()
     {

@@ -1,0 +1,1 @@
+ALTER TABLE matters_clue ADD COLUMN assign_by BIGINT;
