@@ -64,7 +64,7 @@ internal static partial class AddPoints
                 )
                 .ToProblem();
         var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(stop);
-        // A place that was removed may be pasted again; an enterprise that was does not come back with each label and ring.
+        // A place that was removed may be pasted again; an enterprise comes back by RestorePoint, not with each label and ring.
         there.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
         var found = new List<CampaignPoint>();
         if (Typed.Text(request.Label) is { Length: > 0 } label)
@@ -166,7 +166,8 @@ internal static partial class AddPoints
     private static async Task<IEnumerable<SourceEnterprise>> Operating(ISources sources, CancellationToken stop) =>
         (await sources.AllEnterprises(stop)).Where(each => each.State == EnterpriseState.Operating);
 
-    private static List<CampaignPoint> Fresh(List<CampaignPoint> found, List<CampaignPoint> there)
+    /// <summary>Those that are not there yet, each once.</summary>
+    public static List<CampaignPoint> Fresh(List<CampaignPoint> found, List<CampaignPoint> there)
     {
         var known = there.GroupBy(KeyOf).ToDictionary(same => same.Key, same => same.ToList());
         var fresh = new List<CampaignPoint>();

@@ -28,6 +28,7 @@ internal static class CampaignLife
         )
         .Act<InspectPoint, Plain>("inspect", "派发检查", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
         .Act<Reasoned>("remove", "移除", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
+        .Act<RestorePoint, Plain>("restore", "重新列入", Duty.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
         .House<MissPoint, MissPoint.For>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))
         .House<DropPoint, DropPoint.Why>("drop", "自动移除", From(PointState.Waiting).To(PointState.Removed))
         .House<EndPoint, Visit>("inspected", "检查结果", From(PointState.Inspecting).To(PointState.Clean).Or(PointState.Found));

@@ -15,6 +15,7 @@ namespace Qingjian.Tests.Matters.Campaigns;
     typeof(BeginCampaign),
     typeof(ChangeGroups),
     typeof(AddPoints),
+    typeof(RestorePoint),
     typeof(RecordPoint),
     typeof(InspectPoint),
     typeof(Qingjian.Matters.Campaigns.EndPoint),
@@ -177,7 +178,7 @@ public abstract class CampaignTests(HostFixture host)
     }
 
     [Fact]
-    public async Task Places_of_one_name_far_apart_are_two_and_a_removed_one_can_be_pasted_again()
+    public async Task Places_of_one_name_far_apart_are_two_and_a_removed_one_comes_back_once()
     {
         host.Clock.SetBeijing(2026, 11, 1, 10);
         using var lead = await host.As(Role.EnforcementLead, "611000");
@@ -199,7 +200,11 @@ public abstract class CampaignTests(HostFixture host)
         (await Added()).ShouldBe(2);
         var point = (await lead.GetAsync($"/api/campaign-points?campaignId={id}").Done()).Each("items", "id")[0];
         await lead.Take($"/api/campaign-points/{point}", "remove", new { reason = "点错了" }).Done();
+        await lead.Take($"/api/campaign-points/{point}", "restore").Done();
+        (await Added()).ShouldBe(0);
+        await lead.Take($"/api/campaign-points/{point}", "remove", new { reason = "又点错了" }).Done();
         (await Added()).ShouldBe(1);
+        (await lead.Take($"/api/campaign-points/{point}", "restore").Code()).ShouldBe("point-known");
 
         async Task<int> Added() => (await Add(lead, $"/api/campaigns/{id}", schools).Done()).GetProperty("added").GetInt32();
     }

@@ -82,14 +82,15 @@ function show(next: string) { [state.value, page.value] = [next, 1]; void points
             v-else>{{ plainText(row.name) }}</span>
           <span v-if="row.near" class="hint"> {{ plainText(row.near) }}周边</span>
           <span v-if="row.group" class="hint"> {{ plainText(row.group) }}</span>
-          <PointActs v-if="phone" :point="(row as Point)" :running="thing.state === 'running'" :survey="thing.kind === 'survey'" @done="reload" />
+          <PointActs v-if="phone" :point="(row as Point)" :running="thing.state === 'running'" :ended="thing.state === 'ended'"
+            :survey="thing.kind === 'survey'" @done="reload" />
         </template></el-table-column>
         <el-table-column label="结果" width="110"><template #default="{ row }"><StateTag
           v-bind="words.PointState[(row as Point).state]" /></template></el-table-column>
         <el-table-column label="情况" min-width="240"><template #default="{ row }">{{ plainText(row.note ?? '') || '未登记' }}</template></el-table-column>
         <el-table-column label="检查人" width="100"><template #default="{ row }">{{ row.visitedBy ?? '无' }}</template></el-table-column>
         <el-table-column v-if="!phone" label="办理" width="240"><template #default="{ row }"><PointActs :point="(row as Point)"
-          :running="thing.state === 'running'" :survey="thing.kind === 'survey'" @done="reload" /></template></el-table-column>
+          :running="thing.state === 'running'" :ended="thing.state === 'ended'" :survey="thing.kind === 'survey'" @done="reload" /></template></el-table-column>
       </el-table>
       <p v-else class="hint">{{ state ? '没有这样的点位。' : '还没有点位：按标签添加企业，粘贴地点，或者查找地点周边的单位。' }}</p>
       <el-pagination v-if="(points.data.value?.total ?? 0) > 50" v-model:current-page="page" layout="total, prev, pager, next"

@@ -9,7 +9,7 @@ import { act, confirmAct } from '@/ui/say'
 import { plainText } from '@/ui/words'
 
 /** What can be done at a point of a campaign, or where its result stands. */
-const props = defineProps<{ point: RowOf<'/api/campaign-points'>, running: boolean, survey: boolean }>()
+const props = defineProps<{ point: RowOf<'/api/campaign-points'>, running: boolean, ended: boolean, survey: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const asking = ref(false)
@@ -38,6 +38,11 @@ async function remove() {
   await act(() => call('POST', `${at()}/remove`, { version, reason: '不属于这次行动' }), '已移除')
   emit('done')
 }
+async function restore() {
+  const { version } = await get(at())
+  await act(() => call('POST', `${at()}/restore`, { version }), '已重新列入')
+  emit('done')
+}
 </script>
 
 <template>
@@ -50,6 +55,7 @@ async function remove() {
       @click="discover">登记新发现</el-button>
     <a v-for="(file, number) in point.fileIds" :key="file" :href="`${at()}/photos/${file}`" target="_blank" rel="noopener">照片{{ number + 1 }}</a>
     <el-button v-if="point.state === 'waiting' && session.may('dispatchTasks')" size="small" text @click="remove">移除</el-button>
+    <el-button v-if="!ended && point.state === 'removed' && session.may('dispatchTasks')" size="small" text @click="restore">重新列入</el-button>
     <RouterLink v-if="point.problemId" :to="`/problems/${point.problemId}`">看问题</RouterLink>
     <RouterLink v-else-if="point.taskId" :to="`/tasks/${point.taskId}`">看任务</RouterLink>
     <AskForm v-model:open="asking" :path="`${at()}/record`" :title="`登记结果：${plainText(point.name)}`" verb="登记" next="有问题的自动列入问题清单。" :along="{ version }"
