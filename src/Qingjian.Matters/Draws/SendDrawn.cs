@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
@@ -16,8 +17,12 @@ namespace Qingjian.Matters.Draws;
 /// <summary>按抽取派发: sends the inspectors drawn to all enterprises of a draw that still wait for them, each with its own approval.</summary>
 internal static class SendDrawn
 {
-    /// <param name="VisitOn">Beijing day of the visits.</param>
-    internal sealed record Request([Asks("检查日期")] DateOnly VisitOn);
+    /// <param name="VisitOn">Beijing day of the first visits.</param>
+    /// <param name="PerDay">Most visits of one inspector on a day, his others included; the rest follow on working days. Null puts all on the one day.</param>
+    internal sealed record Request(
+        [Asks("检查日期")] DateOnly VisitOn,
+        [Asks("每人每天最多几家", Optional = true, Hint = "排不下的顺延到以后的工作日；不填则都在同一天")] int? PerDay = null
+    );
 
     /// <param name="Count">How many tasks were sent out.</param>
     /// <param name="Left">Those that were not, and why.</param>
@@ -32,6 +37,7 @@ internal static class SendDrawn
         MattersDb db,
         Desk<FieldTask> desk,
         IListings listings,
+        Rulebook book,
         CancellationToken stop
     )
     {
@@ -39,7 +45,14 @@ internal static class SendDrawn
             return Problems.NotFound();
         if (request.VisitOn < BeijingTime.DayOf(db.Now))
             return Refusal.OfField("visit-past", "visitOn", "检查日期不能早于今天。").ToProblem();
-        var waiting = await db.Tasks.Where(task => task.DrawId == id && task.State == TaskState.Triaged).Select(task => task.Id).ToListAsync(stop);
+        if (request.PerDay < 1)
+            return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家；都排在同一天的，请不填。").ToProblem();
+        var waiting = await db
+            .Tasks.Where(task => task.DrawId == id && task.State == TaskState.Triaged)
+            .OrderBy(task => task.Division)
+            .ThenBy(task => task.Id)
+            .Select(task => task.Id)
+            .ToListAsync(stop);
         var (sent, remote, left) = (0, 0, new List<LeftOut>());
         foreach (var each in waiting)
         {
@@ -52,14 +65,34 @@ internal static class SendDrawn
                     remote++;
                 continue;
             }
-            var why = task.DrawnCrew is [var lead, var second]
-                ? await desk.Take<DispatchTask, DispatchTask.Request>(task, new(task.Version, lead, second, request.VisitOn, null, task.Partners), stop)
-                : Refusal.Of("drawn-nobody", "没有抽到检查人员，请在任务中指定。");
+            var why =
+                task.DrawnCrew is not [var lead, var second] ? Refusal.Of("drawn-nobody", "没有抽到检查人员，请在任务中指定。")
+                : await FreeDay(task, lead, second) is not { } day
+                    ? Refusal.Of("drawn-full", "抽中的人员在任务期限以前已经排满，请增加每天的家数，或者在任务中指定日期。")
+                : await desk.Take<DispatchTask, DispatchTask.Request>(task, new(task.Version, lead, second, day, null, task.Partners), stop);
             if (why is null)
                 sent++;
             else
                 left.Add(new(name, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
         }
         return TypedResults.Ok(new Sent(sent, left, remote));
+
+        async Task<DateOnly?> FreeDay(FieldTask task, string lead, string second)
+        {
+            var day = request.VisitOn;
+            while (request.PerDay is { } most && (await Visits(lead, day) >= most || await Visits(second, day) >= most))
+            {
+                day = book.Calendar.WorkdaysAfter(day, 1).Day;
+                if (BeijingTime.StartOf(day) >= task.DueAt)
+                    return null;
+            }
+            return day;
+        }
+
+        Task<int> Visits(string person, DateOnly day) =>
+            db.Tasks.CountAsync(
+                task => task.VisitOn == day && (task.LeadPersonId == person || task.SecondPersonId == person) && task.State != TaskState.Dismissed,
+                stop
+            );
     }
 }

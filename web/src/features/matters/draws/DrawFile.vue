@@ -39,7 +39,7 @@ for (const topic of ['draws', 'tasks']) useLive(topic, () => { if (session.may('
       <p><a :href="`/public/draws/${id}`" target="_blank" rel="noopener">公众看到的页面</a></p>
       <template v-if="inside.data.value">
         <AskButton v-if="inside.data.value.picks.some(pick => pick.task === 'triaged')" :path="`/api/draws/${id}/send`" word="按抽取派发"
-          next="抽中的检查人员收到待办；有冲突的留下，逐家指定。" duty="dispatchTasks" :given="() => ({ visitOn: today(1) })" @done="sent" />
+          next="抽中的检查人员收到待办；有冲突的留下，逐家指定。" duty="dispatchTasks" :given="() => ({ visitOn: today(1), perDay: 2 })" @done="sent" />
         <table v-if="inside.data.value.picks.length" class="picks">
           <thead><tr><th>序号</th><th>抽中的企业</th><th>检查人员</th><th>任务</th><th>结果</th></tr></thead>
           <tbody><tr v-for="pick in inside.data.value.picks" :key="pick.taskId">
