@@ -223,7 +223,10 @@ internal static class QueryReadings
         var size = Math.Clamp(query.Size, 1, 200);
         var page = Math.Max(1, query.Page);
         var columns = CodesOf(query, rows, null).Select(code => new Column(code, ReadSource.NameOf(code), UnitOf(code))).ToList();
-        return TypedResults.Ok(new Table(source.Title, columns, [.. rows.Skip((page - 1) * size).Take(size).Select(Row)], rows.Count, page, size));
+        var asked = query.Codes is { Length: > 0 } ? columns.ConvertAll(column => column.Code) : null;
+        return TypedResults.Ok(
+            new Table(source.Title, columns, [.. rows.Skip((page - 1) * size).Take(size).Select(row => Row(row, asked))], rows.Count, page, size)
+        );
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
@@ -283,13 +286,13 @@ internal static class QueryReadings
         ]);
     }
 
-    private static RowView Row(Reading row) =>
+    private static RowView Row(Reading row, List<string>? asked) =>
         new(
             row.Time,
             row.Factors.Max(factor => factor.ReceivedAt).ToOffset(Storage.Beijing.Offset),
             row.Revision,
             row.Factors.Any(factor => factor.Late),
-            [.. row.Factors.Select(Cell)]
+            [.. row.Factors.Where(factor => asked?.Contains(factor.Code) != false).Select(Cell)]
         );
 
     private static CellView Cell(FactorReading factor) =>

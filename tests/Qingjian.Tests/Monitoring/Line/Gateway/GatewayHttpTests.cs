@@ -192,6 +192,13 @@ public abstract class GatewayHttpTests(HostFixture host)
         host.Settle();
         var table = await engineer.GetAsync($"/api/readings?kind=realtime&monitor={monitor}").Done();
         table.GetProperty("items")[0].GetProperty("cells").EnumerateArray().Select(cell => cell.GetProperty("value").GetDecimal()).ShouldBe([21.5m, 47.25m]);
+        var code = table.GetProperty("columns")[1].Text("code");
+        (await engineer.GetAsync($"/api/readings?kind=realtime&monitor={monitor}&codes={code}").Done())
+            .GetProperty("items")[0]
+            .GetProperty("cells")
+            .EnumerateArray()
+            .Select(cell => cell.Text("code"))
+            .ShouldBe([code]);
 
         logger.Send(Encrypted(mn, OtherKey, 2));
         logger.Answer(400).ShouldBeNull();
