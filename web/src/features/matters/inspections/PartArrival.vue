@@ -10,6 +10,12 @@ import { rightsText } from './rights'
 defineProps<{ file: RecordFileView }>()
 const content = defineModel<RecordContent>({ required: true })
 const startedAt = defineModel<string>('startedAt', { required: true })
+// Telephone and identity number belong to the person who stood in the form at first.
+const first = { ...content.value }
+function renamed(name: string) {
+  if (name === first.siteContact) return
+  for (const key of ['siteContactPhone', 'siteContactIdentity'] as const) if (content.value[key] === first[key]) content.value[key] = ''
+}
 const located = computed(() => {
   const { latitude, longitude, accuracy } = content.value
   if (!latitude) return '设备没有给出位置'
@@ -60,7 +66,9 @@ const located = computed(() => {
     <FormField v-slot="{ id }" field="content.creditCode" label="统一社会信用代码"><el-input :id="id" v-model="content.creditCode" placeholder="没有代码的可不填" /></FormField>
     <FormField v-slot="{ id }" field="content.partyAddress" label="地址"><el-input :id="id" v-model="content.partyAddress" /></FormField>
     <FormField v-slot="{ id }" field="content.legalRepresentative" label="法定代表人或负责人"><el-input :id="id" v-model="content.legalRepresentative" /></FormField>
-    <FormField v-slot="{ id }" field="content.siteContact" label="现场负责人" required><el-input :id="id" v-model="content.siteContact" /></FormField>
+    <FormField v-slot="{ id }" field="content.siteContact" label="现场负责人" required>
+      <el-input :id="id" v-model="content.siteContact" @change="renamed" />
+    </FormField>
     <FormField v-slot="{ id }" field="content.siteContactDuty" label="职务或与被检查人的关系" required>
       <el-input :id="id" v-model="content.siteContactDuty" placeholder="例如：环保负责人" />
     </FormField>
