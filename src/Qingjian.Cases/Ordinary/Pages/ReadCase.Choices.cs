@@ -40,6 +40,9 @@ internal static partial class ReadCase
     {
         /// <summary>Its factors and grades are those of the national reference.</summary>
         public bool NationalFactors { get; init; }
+
+        /// <summary>water or air; null for a table that holds for both.</summary>
+        public string? Element { get; init; }
     }
 
     private static async Task<Results<Ok<Choices>, ProblemHttpResult>> Choose(
@@ -80,6 +83,7 @@ internal static partial class ReadCase
                     )
                     {
                         NationalFactors = t.NationalFactors,
+                        Element = t.Element,
                     }),
                 ],
                 Ordinary.PenaltyKinds.All,

@@ -20,6 +20,7 @@ import KnownLine from './KnownLine.vue'
 import PutRightOffer from './PutRightOffer.vue'
 import SpreadChart from './SpreadChart.vue'
 import SwayChart from './SwayChart.vue'
+import { firstTable } from './tables'
 
 /** 裁量: the file proposes the grades, the table suggests, the person confirms the amount and says why. */
 const props = defineProps<{ file: CaseFileView, violation?: number }>()
@@ -44,7 +45,7 @@ const load = useLoad(async () => {
   ])
   const was = weighed.value.assessment
   const kept = tables.some(one => one.id === was?.tableId) ? was : undefined
-  const tableId = kept?.tableId ?? tables[0]?.id ?? ''
+  const tableId = kept?.tableId ?? firstTable(tables)
   const owed = aid.grounds.map(ground => ground.kind)
   model.value = {
     tableId, followed: was ? !!kept : fits(aid, tableId), percent: aid.cut?.least,
@@ -132,7 +133,8 @@ async function save() {
             <p v-if="weighed.law" class="hint">
               依据 {{ weighed.law.chosen.penaltyLaw }}，法定幅度 {{ rangeText(weighed.law.chosen, weighed.law.counted) }}
             </p>
-            <FormField v-if="tables.length" v-slot="{ id: field }" field="tableId" label="裁量表">
+            <FormField v-if="tables.length" v-slot="{ id: field }" field="tableId" label="裁量表"
+              :hint="model.tableId || firstTable(tables) ? undefined : '案卷没有写明是水还是大气，请选择相应的裁量表'">
               <el-select :id="field" v-model="model.tableId" clearable placeholder="不用裁量表" class="whole" @change="changeTable">
                 <el-option v-for="one in tables" :key="one.id" :value="one.id" :label="one.title" />
               </el-select>
