@@ -31,8 +31,16 @@ internal sealed class ElementLaw(IOptions<HouseOptions> house)
     /// <param name="standing">Its evidence without what was excluded.</param>
     /// <param name="db">Holds the ticks of the officers.</param>
     /// <param name="stop">Cancels.</param>
-    public async Task<IReadOnlyList<ElementProof>> Proven(Case file, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken stop) =>
-        ElementProof.Of(file, For(file), standing, await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.Id, stop));
+    public async Task<IReadOnlyList<ElementProof>> Proven(Case file, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken stop)
+    {
+        var elements = For(file);
+        List<string> records = elements.Any(each => each.ShownBy.Contains(EvidenceSort.Interview))
+            ? [.. standing.Where(piece => piece.Origin == "inspection").Select(piece => piece.OriginId)]
+            : [];
+        var read = records.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => records.Contains(each.Id)).ToListAsync(stop);
+        var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.Id, stop);
+        return ElementProof.Of(file, elements, standing, [.. read.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
+    }
 
     internal sealed record Table(IReadOnlyList<ViolationElement> General, IReadOnlyList<OfCauses> Sets);
 
@@ -81,4 +89,7 @@ internal enum EvidenceSort
 
     /// <summary>A monitoring report.</summary>
     Report,
+
+    /// <summary>What somebody said when asked: a piece of its own, or a part of the record of a visit.</summary>
+    Interview,
 }

@@ -10,8 +10,15 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
     /// <param name="file">The case.</param>
     /// <param name="elements">What it has to prove.</param>
     /// <param name="standing">Its evidence without what was excluded.</param>
+    /// <param name="interviewed">Ids of the records that hold an interview.</param>
     /// <param name="said">The ticks; null before any.</param>
-    public static IReadOnlyList<ElementProof> Of(Case file, IReadOnlyList<ViolationElement> elements, IReadOnlyList<CaseEvidence> standing, EvidenceLinks? said)
+    public static IReadOnlyList<ElementProof> Of(
+        Case file,
+        IReadOnlyList<ViolationElement> elements,
+        IReadOnlyList<CaseEvidence> standing,
+        IReadOnlyList<string> interviewed,
+        EvidenceLinks? said
+    )
     {
         var ticks = (said?.Links ?? []).ToLookup(link => link.EvidenceId, link => link.ElementId);
         return
@@ -22,7 +29,13 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
         ];
 
         bool Proves(CaseEvidence piece, ViolationElement element) =>
-            ticks.Contains(piece.Id) || piece.Ordinal <= said?.Seen ? ticks[piece.Id].Contains(element.Id) : element.ShownBy.Any(sort => sort == SortOf(piece));
+            ticks.Contains(piece.Id) || piece.Ordinal <= said?.Seen
+                ? ticks[piece.Id].Contains(element.Id)
+                : element.ShownBy.Any(sort => sort == EvidenceSort.Interview ? Asked(piece) : sort == SortOf(piece));
+
+        bool Asked(CaseEvidence piece) =>
+            piece.Point is null or ProofPoint.Violation or ProofPoint.Site
+            && (piece.Kind is EvidenceKind.Testimony or EvidenceKind.PartyStatement || interviewed.Contains(piece.OriginId));
     }
 
     private static EvidenceSort? SortOf(CaseEvidence piece) =>

@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Tests.Cases.Quality;
+using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
@@ -101,6 +102,18 @@ public abstract class CasePageTests(HostFixture host)
             $"{quality["completeness"]!["checks"]![0]!["findings"]![0]!["sentence"]}".ShouldBe($"“{string.Join("”“", gaps)}”没有证据");
             return gaps;
         }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_interview_in_the_record_of_the_visit_counts_as_evidence(bool interviewed)
+    {
+        var story = await CaseStory.Begin(host, interviewed: interviewed);
+        await story.ToInvestigation();
+        await story.Cause("V005");
+        var proven = (await story.Read(story.Officer))["elements"]!.AsArray().Where(each => each!["items"]!.AsArray().Count > 0);
+        proven.Any(each => $"{each!["element"]!["id"]}" == "intent").ShouldBe(interviewed);
     }
 
     [Fact]

@@ -45,7 +45,13 @@ internal sealed class CaseStory
     public string Case { get; private set; } = "";
     public long Version { get; private set; }
 
-    public static async Task<CaseStory> Begin(HostFixture host, string contact = "贾明亮", decimal? factValue = 88, string? creditCode = null)
+    public static async Task<CaseStory> Begin(
+        HostFixture host,
+        string contact = "贾明亮",
+        decimal? factValue = 88,
+        string? creditCode = null,
+        bool interviewed = false
+    )
     {
         host.Clock.SetBeijing(2026, 9, 9, 18);
         string bureau = NewId.Make(),
@@ -186,6 +192,9 @@ internal sealed class CaseStory
                     Violation =
                         $"现场负责人{contact}（身份证号610102199001011237，电话13800138000，住商州区城关街道东新路88号2单元301室）在场，称9月8日进水异常，生化池溶解氧偏低，车牌陕A12B45的药剂车未及时到场",
                     Found = true,
+                    Interviews = interviewed
+                        ? [new(contact, "", "", "办公室", Beijing(2026, 9, 9, 11), Beijing(2026, 9, 9, 12), true, [new("谁接的管？", "我。")])]
+                        : [],
                 },
                 CreatedAt = Beijing(2026, 9, 9, 12),
                 SealedAt = Beijing(2026, 9, 9, 13),

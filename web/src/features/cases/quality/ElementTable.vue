@@ -3,13 +3,14 @@ import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/words'
 import type { CaseFileView } from '../ordinary/case'
+import { blocksOf } from './links'
 
 type Link = Schemas['EvidenceLink']
 
 /** Evidence against the elements of the violation; an element without evidence is a gap. */
 const props = defineProps<{ file: CaseFileView, editing?: boolean }>()
 const links = defineModel<Link[]>({ required: true })
-const elements = computed(() => props.file.elements.map(one => one.element))
+const blocks = computed(() => blocksOf(props.file))
 const evidence = computed(() => props.file.evidence.filter(one => !one.excluded))
 
 const has = (elementId: string, evidenceId: string) => links.value.some(one => one.elementId === elementId && one.evidenceId === evidenceId)
@@ -20,13 +21,14 @@ function tick(elementId: string, evidenceId: string, on: boolean) {
 </script>
 
 <template>
-  <div class="scroll" tabindex="0" role="group" aria-label="要件与证据对照表">
+  <div v-for="{ title, elements } in blocks" :key="title" class="scroll" tabindex="0" role="group" :aria-label="`${title}要件与证据对照表`">
     <table>
+      <caption v-if="title">{{ title }}</caption>
       <thead>
         <tr>
           <th scope="col">证据</th>
           <th v-for="element in elements" :key="element.id" scope="col" :title="`常用证据：${element.how}`" :class="{ gap: !count(element.id) }">
-            {{ element.name }}<small v-if="editing">{{ element.how }}</small>
+            {{ element.own }}<small v-if="editing">{{ element.how }}</small>
           </th>
         </tr>
       </thead>
@@ -51,7 +53,8 @@ function tick(elementId: string, evidenceId: string, on: boolean) {
 </template>
 
 <style scoped>
-.scroll { overflow-x: auto; }
+.scroll { overflow-x: auto; } .scroll + .scroll { margin-top: var(--gap-4); }
+caption { padding: 4px 8px; font-weight: 600; text-align: left; }
 table { width: 100%; border-collapse: collapse; font-size: 13px; }
 th, td { padding: 4px 8px; border-bottom: 1px solid var(--line); text-align: center; }
 thead th { color: var(--ink-2); vertical-align: top; } th small { display: block; font-size: 12px; font-weight: 400; }
