@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry;
@@ -46,7 +47,7 @@ public static class SignInModule
             AutoSaveChanges = false,
         });
         services.AddOptions<PasswordHasherOptions>().Configure<IOptions<AccessOptions>>((hasher, mine) => hasher.IterationCount = mine.Value.PasswordRounds);
-        return services.AddScoped<Sessions>().AddScoped<Accounts>().AddScoped<IEnterpriseContacts, WeComContacts>();
+        return services.AddScoped<Sessions>().AddScoped<Accounts>().AddScoped<IEnterpriseContacts, WeComContacts>().AddScoped<IOutsideBodies, OutsideBodies>();
     }
 
     /// <summary>Knows the caller of each request.</summary>

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Inspections;
@@ -10,6 +11,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Papers;
+using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Transfers;
 
@@ -21,12 +23,18 @@ internal static class ReadTransfer
     /// <param name="Source">The article that lists the materials.</param>
     internal sealed record Parts(string Source, IReadOnlyList<MaterialLine> Materials, IReadOnlyList<ClockLine> Clocks);
 
+    /// <summary>Those of the agency's own level, where the house knows them.</summary>
+    internal sealed record Addressees(string? Police, string? Procuratorate);
+
     public static void Map<T>(RouteGroupBuilder transfers, Duty reads)
         where T : Transfer
     {
         transfers.MapGet("/{id}/parts", Handle<T>).Requires(reads);
         MapEnclosures<T>(transfers, reads);
     }
+
+    public static void MapAddressees<T>(RouteGroupBuilder transfers)
+        where T : Transfer => transfers.MapGet("/{id}/addressees", Address<T>).Requires(Duty.ReadCases);
 
     public static void MapEnclosures<T>(RouteGroupBuilder tracks, Duty reads)
         where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads);
@@ -46,6 +54,13 @@ internal static class ReadTransfer
                         .ToListAsync(stop)
                 )
             )
+            : Problems.NotFound();
+
+    private static async Task<Results<Ok<Addressees>, ProblemHttpResult>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken stop)
+        where T : Transfer =>
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(file => db.Set<T>().Any(each => each.Id == id && each.CaseId == file.Id), stop)
+            is { Agency.Division: var area }
+            ? TypedResults.Ok(new Addressees(await bodies.Name(Role.Police, area, stop), await bodies.Name(Role.Prosecutor, area, stop)))
             : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, FileStreamHttpResult, ProblemHttpResult>> Open<T>(

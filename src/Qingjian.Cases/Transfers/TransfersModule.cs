@@ -67,6 +67,7 @@ internal static class TransfersModule
         var crimes = app.MapGroup("/api/crime-transfers").WithTags("transfers");
         crimes.MapLife(CrimeLife.Table, ListCrimeTransfers.Register);
         ReadTransfer.Map<CrimeTransfer>(crimes, Duty.ReadTransfers);
+        ReadTransfer.MapAddressees<CrimeTransfer>(crimes);
 
         var demands = app.MapGroup("/api/transfer-demands").WithTags("transfers");
         demands.MapLife(DemandLife.Table, ListDemands.Register);
@@ -76,6 +77,7 @@ internal static class TransfersModule
         var detentions = app.MapGroup("/api/detention-transfers").WithTags("transfers");
         detentions.MapLife(DetentionLife.Table, ListDetentions.Register);
         ReadTransfer.Map<DetentionTransfer>(detentions, Duty.ReadTransfers);
+        ReadTransfer.MapAddressees<DetentionTransfer>(detentions);
 
         var referrals = app.MapGroup("/api/referrals").WithTags("transfers");
         referrals.MapLife(ReferralLife.Table, ListReferrals.Register);

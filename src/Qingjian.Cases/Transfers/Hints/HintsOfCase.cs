@@ -8,7 +8,22 @@ namespace Qingjian.Cases.Transfers.Hints;
 /// <param name="Source">The document behind the triggers.</param>
 /// <param name="Figures">What an officer entered; null while nobody did.</param>
 /// <param name="Open">Codes of the triggers that are reached, and on which nobody has decided.</param>
-internal sealed record CaseHints(string Source, IReadOnlyList<CrimeHint> Hints, CrimeFigures? Figures, HintDismissal? Dismissal, IReadOnlyList<string> Open);
+internal sealed record CaseHints(string Source, IReadOnlyList<CrimeHint> Hints, CrimeFigures? Figures, HintDismissal? Dismissal, IReadOnlyList<string> Open)
+{
+    /// <summary>What a transfer would rest on: the triggers that are reached, else those still to be found out. Null without either.</summary>
+    public CrimeCharge? Charge =>
+        Hints
+            .Where(hint => Hints.Any(any => any.Reached) ? hint.Reached : hint.Standing == HintStanding.Unknown)
+            .Select(hint => hint.Clause)
+            .Distinct()
+            .ToList()
+            is [_, ..] clauses
+            ? new("污染环境罪", $"《刑法》第三百三十八条、{Source.Split('（')[^1].TrimEnd('）')}{string.Join('、', clauses)}")
+            : null;
+}
+
+/// <param name="Name">涉嫌罪名.</param>
+internal sealed record CrimeCharge(string Name, string Basis);
 
 /// <summary>Gathers what a case knows and asks <see cref="CrimeHints"/>.</summary>
 internal sealed class HintsOfCase(MattersDb db, TransferLaw law, ISources sources)

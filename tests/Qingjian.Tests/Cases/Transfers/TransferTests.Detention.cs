@@ -226,6 +226,7 @@ public sealed partial class TransferTests
         var hints = await story.Leader.Said($"/api/cases/{story.Case}/crime-hints");
         hints.ShouldContain("铅 0.35 ÷ 限值 0.1 = 3.5倍（超标2.5倍） ≥ 3倍");
         hints.ShouldContain("\"open\":[\"metals-3\",\"evasion\"]");
+        hints.ShouldContain("第三百三十八条、法释〔2023〕7号第一条第三项、第一条第五项");
         var early = Ground("law-63-3", early: "责任人即将离开本市");
         await story.MayNot(story.Officer, "propose-detention", early, "crime-hint-open", $"{Detention}第二条");
         await story.Does(story.Officer, "dismiss-crime-hints", new { reason = "复测未检出，原样品被污染" });

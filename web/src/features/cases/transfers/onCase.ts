@@ -5,6 +5,7 @@ export default {
   begins: ['proposeCrimeTransfer', 'proposeDetention', 'proposeReferral', 'raiseDamageClue'],
   aside: ['enterCrimeFigures', 'dismissCrimeHints', 'enterDemand', 'forgoDetention', 'endByTransfer', 'resumeAfterTransfer'],
   forms: {
+    proposeCrimeTransfer: defineAsyncComponent(() => import('./ProposeCrime.vue')),
     proposeDetention: defineAsyncComponent(() => import('./ProposeDetention.vue')),
     enterCrimeFigures: defineAsyncComponent(() => import('./CrimeFigures.vue')),
   },

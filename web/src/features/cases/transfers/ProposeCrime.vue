@@ -1,0 +1,24 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { get } from '@/api/client'
+import AskForm from '@/ui/AskForm.vue'
+import { useLoad } from '@/ui/useLoad'
+import type { CaseFileView } from '../ordinary/case'
+
+/** 提请移送涉嫌犯罪, beginning with the crime and the articles that the hints point to. */
+const props = defineProps<{ file: CaseFileView }>()
+const open = defineModel<boolean>('open', { required: true })
+const emit = defineEmits<{ done: [] }>()
+const hints = useLoad(() => get(`/api/cases/${props.file.case.id}/crime-hints`), false)
+watch(open, now => {
+  if (!now) return
+  hints.data.value = undefined
+  void hints.reload()
+}, { immediate: true })
+</script>
+
+<template>
+  <AskForm v-if="hints.data.value" v-model:open="open" :path="`/api/cases/${file.case.id}/propose-crime-transfer`" title="提请移送涉嫌犯罪" verb="提请移送涉嫌犯罪"
+    :given="{ charge: hints.data.value.charge?.name ?? '', basis: hints.data.value.charge?.basis ?? '' }" :along="{ version: file.case.version }"
+    :preview="file.next.find(next => next.act === 'proposeCrimeTransfer')?.previewPath" @done="emit('done')" />
+</template>
