@@ -14,7 +14,7 @@ internal sealed class ArchiveCase(CaseOffice office, Debts debts) : ActOnCase<Ar
 
     internal sealed record Request(
         long Version,
-        [Asks("档号", Most = 60)] string Number,
+        [Asks("档号", Most = 60, Hint = "归档以后不能再增加、修改案卷材料")] string Number,
         [Asks("保管期限", Hint = "按本单位的档案保管期限表")] ArchiveTerm Term
     ) : IAsk;
 

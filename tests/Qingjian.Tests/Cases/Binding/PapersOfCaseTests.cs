@@ -304,6 +304,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
         await spared.Act(spared.Officer, "propose-closing", new { ground = "不予行政处罚或者其他无须执行的", result = "不予处罚" });
         await spared.Act(spared.Leader, "close", new { });
         await StateEveryField(spared, "DOC26 DOC41");
+        (await spared.Words("DOC41")).ShouldNotContain("已责令");
 
         var refused = await CaseStory.Begin(Host);
         await refused.ProposeFiling();
