@@ -61,6 +61,15 @@ internal sealed class CaseLaw(Rulebook book)
     public bool Provides(Violation one, string kind, DateOnly today) =>
         PenaltyKinds.Provided(kind, one.Law!.Chosen) || (kind is PenaltyKinds.Limit or PenaltyKinds.Stop && Chosen(one, today) is { LimitOrStop: true });
 
+    /// <summary>Those of some violations on which a kind of penalty falls. An article that has it only 拒不改正 or 情节严重 is not cited beside one that has it
+    /// outright, unless an order was defied.</summary>
+    public IReadOnlyList<Violation> Carrying(IReadOnlyList<Violation> some, string kind, bool defied, DateOnly today)
+    {
+        var providing = some.Where(one => Provides(one, kind, today)).ToList();
+        var outright = providing.FindAll(one => kind is PenaltyKinds.Limit or PenaltyKinds.Stop && Chosen(one, today) is { LimitOrStop: true });
+        return outright.Count == 0 || defied ? providing : outright;
+    }
+
     /// <summary>The row of the catalogue that a violation rests on; null while none is chosen, or the choice no longer fits it.</summary>
     public Cause? Chosen(Violation one, DateOnly today) =>
         one.Law?.Chosen is { } chosen
@@ -149,6 +158,20 @@ internal sealed class CaseLaw(Rulebook book)
         var at = cause.IndexOfAny(['(', '（', ':', '：']);
         return at > 0 ? cause[..at] : cause;
     }
+
+    /// <summary>A cause as titles and sentences name it. Where the catalogue lists alternatives, the party has not done them all.</summary>
+    public static string Named(string code, string cause) =>
+        (code, Short(cause)) switch
+        {
+            ("V027", _) => "违反建设项目“三同时”制度",
+            (_, var plain) when !plain.Contains('/', StringComparison.Ordinal) => plain,
+            ("V002", _) => "违反许可规定排放污染物",
+            ("V007", _) => "违反自行监测规定",
+            ("V009", _) => "违反自动监测规定",
+            ("V040", _) => "违反危险废物管理规定",
+            ("V050", _) => "违反环境应急管理规定",
+            (_, var listed) => listed.Replace('/', '或'),
+        };
 
     /// <summary>The statutory limits as the forms of a case name them: those of today, for the decision those of the day of filing.</summary>
     public IReadOnlyDictionary<string, LimitInWords> Limits(Case file, DateOnly today)

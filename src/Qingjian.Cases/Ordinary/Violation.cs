@@ -27,6 +27,9 @@ internal sealed record Violation(
     /// <summary>第二项.</summary>
     public string Ordinal() => $"第{ChineseNumber.Of(Number)}项";
 
+    /// <summary>Its cause in a few words.</summary>
+    public string Named() => CaseLaw.Named(CauseCode, CauseName);
+
     /// <summary>Its article knows no fine, so there is nothing to weigh.</summary>
     public bool Unfined() => Law?.Chosen is { FineMin: null, FineMax: null, FineBasis: "" };
 }
@@ -71,7 +74,7 @@ internal static class CaseViolations
     /// <summary>Names the case by its causes.</summary>
     public static void Retitle(this Case file)
     {
-        var causes = file.Violations().Select(each => CaseLaw.Short(each.CauseName)).Distinct().ToList();
+        var causes = file.Violations().Select(each => each.Named()).Distinct().ToList();
         file.Title = $"{file.Party.Name}{string.Join('、', causes.Take(2))}{(causes.Count > 2 ? "等" : "")}案";
     }
 

@@ -63,7 +63,7 @@ internal static class CurbPapers
     public static IReadOnlyList<Block> Referral(Case file, Curb track, MeasureGround ground, ReferForClosing.Request asked, PaperHead head) =>
         [
             Flush($"{asked.Government.Trim()}："),
-            Body($"{file.Party.Described}因{file.Joined(one => CaseLaw.Short(one.CauseName))}，被我局以{track.Number}决定书责令{track.Word}。"),
+            Body($"{file.Party.Described}因{file.Joined(one => one.Named())}，被我局以{track.Number}决定书责令{track.Word}。"),
             Body($"{Ended(asked.Reason)}属于“{ground.Text}”的情形。依据{Article(ground.Article)}的规定，现报请批准责令其停业、关闭。"),
             Ending("妥否，请批示。"),
             Contact(file),

@@ -92,7 +92,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
         (daily.Daily, daily.ActFrom, daily.ActTo) = (fine, fine.Stretches[0].From, fine.Stretches[^1].To);
         var lasting = original.Violations()[fine.Violation - 1];
         daily.Facts =
-            $"因{CaseLaw.Short(lasting.CauseName)}（{lasting.Facts.TrimEnd('。')}），于{PaperWords.Of(fine.OriginalOn)}被处罚款"
+            $"因{lasting.Named()}（{lasting.Facts.TrimEnd('。')}），于{PaperWords.Of(fine.OriginalOn)}被处罚款"
             + $"{PaperWords.Figures(new Money(fine.PerDay))}元（{fine.OriginalNumber}）。{string.Concat(fine.Stretches.Select(Refused))}";
         var candidates = causes.Candidates(daily.CauseCode, daily.ActTo, work.Today);
         daily.Law = new(Basis(lasting, candidates), candidates, "按日连续处罚沿用原处罚的案由，适用计罚期间终了时施行的法律", work.Caller.Name, work.Now);

@@ -34,7 +34,7 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
             Id = id,
             OriginalId = original.Id,
             Number = "",
-            Title = $"{original.Party.Name}{CaseLaw.Short(lasting.CauseName)}按日连续处罚案",
+            Title = $"{original.Party.Name}{lasting.Named()}按日连续处罚案",
             Division = original.Division,
             EnterpriseId = original.EnterpriseId,
             Agency = original.Agency,

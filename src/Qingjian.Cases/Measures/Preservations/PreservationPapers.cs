@@ -19,7 +19,7 @@ internal static class PreservationPapers
             .. MeasureText.Letter(
                 work.Case,
                 head,
-                $"你（单位）涉嫌{work.Case.Joined(one => CaseLaw.Short(one.CauseName))}。{Ended(track.Reason)}依据{Basis}的规定，我局于{PaperWords.Of(track.InEffectAt!.Value)}对清单所列证据先行登记保存，存放于清单所列地点。",
+                $"你（单位）涉嫌{work.Case.Joined(one => one.Named())}。{Ended(track.Reason)}依据{Basis}的规定，我局于{PaperWords.Of(track.InEffectAt!.Value)}对清单所列证据先行登记保存，存放于清单所列地点。",
                 $"保存期限为{work.Limits[Preservation.Term].LimitOnPaper}，自实施的次日起计算。在此期间，你（单位）及有关人员不得损毁、销毁或者转移证据。",
                 $"我局将在上述期限内作出处理决定；逾期未作出的，依据{Article("生态环境行政处罚办法第33条")}的规定，先行登记保存措施自动解除。"
             ),

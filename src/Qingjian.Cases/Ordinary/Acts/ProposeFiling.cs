@@ -104,7 +104,7 @@ internal sealed class ProposeFiling(MattersDb db, CaseOrigin origin, CaseLaw law
         {
             Id = id,
             Number = "",
-            Title = $"{draft.Party.Name}{CaseLaw.Short(cause.Name)}案",
+            Title = $"{draft.Party.Name}{CaseLaw.Named(cause.Code, cause.Name)}案",
             Division = thing.Division,
             EnterpriseId = thing.EnterpriseId,
             Agency = agency,

@@ -31,6 +31,34 @@ public sealed class CaseLawTests
     public void A_new_law_that_is_heavier_is_no_basis(string code, string key, int? counted, string? refused) => Choose(code, key, counted).ShouldBe(refused);
 
     [Fact]
+    public void A_stop_of_production_falls_on_an_article_that_has_it_only_for_defiance_when_no_other_has_it()
+    {
+        var (exceeded, unmonitored) = (Under("V003"), Under("V007"));
+        Laws.Carrying([exceeded, unmonitored], PenaltyKinds.Stop, false, new(2026, 9, 15)).ShouldBe([exceeded]);
+        Laws.Carrying([exceeded, unmonitored], PenaltyKinds.Stop, true, new(2026, 9, 15)).ShouldBe([exceeded, unmonitored]);
+        Laws.Carrying([unmonitored], PenaltyKinds.Stop, false, new(2026, 9, 15)).ShouldBe([unmonitored]);
+
+        static Violation Under(string code)
+        {
+            var day = new DateOnly(2026, 9, 1);
+            var all = Laws.Candidates(code, day, day);
+            return new(1, code, "", "", "", day, day, day, HarmDone.None) { Law = new(all[0], all, "", "", default) };
+        }
+    }
+
+    [Fact]
+    public void No_title_lists_the_alternatives_of_the_catalogue()
+    {
+        var titles = Law
+            .Book.Causes(new(2026, 9, 1))
+            .For(new(2026, 7, 1))
+            .Concat(Laws.Causes(new(2026, 9, 1)))
+            .Select(cause => CaseLaw.Named(cause.Code, cause.Name));
+        titles.ShouldAllBe(title => !title.Contains('/') && title.Length > 3 && title.Length < 26);
+        CaseLaw.Named("V007", Laws.Cause("V007", new(2026, 9, 1))!.Name).ShouldBe("违反自行监测规定");
+    }
+
+    [Fact]
     public void Where_the_laws_count_differently_the_note_asks_for_what_they_count_from()
     {
         OldOrLighter.Note(Candidates("V039"), new(2026, 7, 1))!.ShouldContain("请填写所需处置费用");
