@@ -68,6 +68,7 @@ internal static class MergeSources
     // What only the doubled file knows is not lost with it.
     private static void FillGaps(Enterprise doubled, Enterprise kept)
     {
+        kept.AlsoFoundBy += $" {doubled.SearchText}";
         kept.PermitNo ??= doubled.PermitNo;
         kept.Address = Or(kept.Address, doubled.Address);
         kept.LegalRepresentative = Or(kept.LegalRepresentative, doubled.LegalRepresentative);

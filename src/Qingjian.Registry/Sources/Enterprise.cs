@@ -51,6 +51,10 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept
     public Refusal? Merged() =>
         MergedInto is null ? null : Refusal.Of("source-merged", $"“{Name}”的档案已经并入另一家，不能再更改；请刷新页面，打开留下的档案。");
 
+    /// <summary>What found the files that were merged into it, each after a blank.</summary>
+    [JsonIgnore]
+    public string AlsoFoundBy { get; set; } = "";
+
     /// <summary>Name, pinyin initials and codes in lower case: what searching looks through. Follows the name by itself.</summary>
     [JsonIgnore]
     public string SearchText
@@ -59,7 +63,7 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept
         {
             if (spelt.Name != Name)
                 spelt = (Name, Pinyin.Forms(Name));
-            return $"{Name} {spelt.Forms} {CreditCode} {PermitNo}".ToLowerInvariant();
+            return $"{Name} {spelt.Forms} {CreditCode} {PermitNo}{AlsoFoundBy}".ToLowerInvariant();
         }
         private set => _ = value;
     }

@@ -51,7 +51,10 @@ public abstract class MergeTests(HostFixture host)
         host.Clock.SetBeijing(2026, 11, 20, 10);
         using var later = await host.Engineer();
         (await later.PostAsJsonAsync($"/api/sources/{story.EnterpriseId}/merge", new { intoId = kept, reason = "" }).Refused()).Status.ShouldBe(422);
+        var oldName = Uri.EscapeDataString((await later.GetAsync($"/api/sources/{story.EnterpriseId}").Done()).Text("name"));
         await later.PostAsJsonAsync($"/api/sources/{story.EnterpriseId}/merge", new { intoId = kept, reason = "营业执照为同一家" }).Done();
+        foreach (var finder in new[] { "sources", "search" })
+            (await later.GetStringAsync($"/api/{finder}?q={oldName}")).ShouldContain(kept);
 
         var file = await later.GetAsync($"/api/sources/{kept}").Done();
         file.GetProperty("outlets").EnumerateArray().Select(outlet => outlet.Text("code")).ShouldContain("DW009");
