@@ -173,7 +173,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
                 InRecord = e.Origin == "photo",
             })
             .ToList();
-        var handedIn = await Stored([.. file.Defence?.FileIds ?? [], file.Defence?.WaiverFileId], stop);
+        var handedIn = await Stored([.. file.Defence?.FileIds ?? [], file.Defence?.WaiverFileId, file.Defence?.HearingWaiverFileId], stop);
         items.AddRange(handedIn.Values.Select(each => Item(DossierPart.Notices, each, file.Party.Name)));
 
         var known = (await Stored(papers.Select(paper => paper.Service?.ProofFileId), stop)).Values.Concat(items.Select(item => item.File!));

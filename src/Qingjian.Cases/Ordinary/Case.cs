@@ -162,6 +162,10 @@ internal sealed class Case : ILiving<CaseState>, IOfEnterprise
     [JsonIgnore]
     public bool SentBack { get; set; }
 
+    /// <summary>Digests of the rules that were unconfirmed when it passed review, as <see cref="NameList"/> keeps them; null once its notice is made.</summary>
+    [JsonIgnore]
+    public string? AwaitedRules { get; set; }
+
     /// <summary>It is no row, but stands in for a penalty on the spot (<see cref="IStandIns"/>).</summary>
     [JsonIgnore]
     public bool OnTheSpot { get; init; }

@@ -255,6 +255,9 @@ internal sealed record Defence
 
     /// <summary>Signed paper of the waiver, or null where the enterprise signed it in its own account.</summary>
     public string? WaiverFileId { get; init; }
+
+    /// <summary>The same of a hearing that was waived afterwards, by itself.</summary>
+    public string? HearingWaiverFileId { get; init; }
     public string? WaiverText { get; init; }
     public bool HearingWaived { get; init; }
     public DateTimeOffset? HearingAskedAt { get; init; }

@@ -132,6 +132,9 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public async Task<Refusal?> HeldBack(Penalty? penalty) =>
         (await Tracks()).Select(track => track.BeforeDeciding(penalty)).OfType<Refusal>().FirstOrDefault();
 
+    /// <summary>Why a side track has ruled a fine out for good.</summary>
+    public async Task<Refusal?> FineBarred() => (await Tracks()).Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault();
+
     /// <summary>Tells the side track whose paper it is that it was received on a Beijing day.</summary>
     public Task<Refusal?> Served(Paper paper, DateOnly on) => office.Tracks.Served(this, paper, on);
 

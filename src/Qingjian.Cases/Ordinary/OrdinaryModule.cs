@@ -18,6 +18,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
+using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Overview;
@@ -35,6 +36,7 @@ internal static class OrdinaryModule
         services.AddScoped<IOverviewSource, CasesOverview>().AddScoped<IStageSource, FilingStage>();
         services.AddScoped<ISourceHappenings, CaseHappenings>().AddScoped<IConduct, CaseConduct>().AddScoped<CourtWindow>();
         services.AddScoped<CaseOffice>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();
+        services.AddScoped<IInboxSource, AwaitedRuleInbox>();
         services.AddScoped<Mandates>();
         services.AddSingleton<ApprovalLaw>().AddScoped<Approvals>().AddScoped<FileMaterials>();
         services.AddSingleton<IssuingPowers>().AddScoped<Successor>().AddScoped<IAfterVisit, ReturnToCase>();

@@ -13,17 +13,23 @@ internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations 
     {
         if (file.Violations().Any(one => law.Basis(one) is { Chosen.ViolatedLaw.Length: 0 }))
             return Refusal.Of("no-duty", "所选依据没有写明违反的条款，不能制作文书。请退回调查，重新选定法律依据并填写违反的条款。");
-        var digests = file.Violations().SelectMany(OwnRules).ToHashSet(StringComparer.Ordinal);
-        // A case that came from a supervision order rests on the rules of its verdicts: limits, validity.
-        if (file.OrderId is { Length: > 0 } order && await orders.Find(order, stop) is { } found)
-            digests.UnionWith(found.RuleDigests);
-        var missing = await confirmations.Missing(digests, stop);
+        var missing = await Missing(file, stop);
         return missing.Count == 0
             ? null
             : Refusal.Of(
                 "rule-unconfirmed",
                 $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}系凭记忆录入，尚未经法制人员确认，不能制作文书。请法制审核人员在“规则确认”中核对原文并确认。"
             );
+    }
+
+    /// <summary>The rules under this case that nobody has confirmed.</summary>
+    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(Case file, CancellationToken stop)
+    {
+        var digests = file.Violations().SelectMany(OwnRules).ToHashSet(StringComparer.Ordinal);
+        // A case that came from a supervision order rests on the rules of its verdicts: limits, validity.
+        if (file.OrderId is { Length: > 0 } order && await orders.Find(order, stop) is { } found)
+            digests.UnionWith(found.RuleDigests);
+        return await confirmations.Missing(digests, stop);
     }
 
     // The table of the amount (an example table is never a basis) and the catalogue of causes.

@@ -30,8 +30,11 @@ internal sealed record PartyWindow(DeadlineInstance? Statement, DeadlineInstance
     /// <summary>Why a waiver is not taken now; null when it is. Only a notice that stands can be waived.</summary>
     public static Refusal? ToWaive(Case file) =>
         file.Notice?.ReceivedOn is null ? NotServed("放弃陈述申辩")
-        : file.Defence?.Statement is not null ? Refusal.Of("already-stated", "已提交陈述申辩，不能再登记放弃。")
+        : file.Defence?.Statement is not null && (!file.Notice.HearingOffered || file.Defence.HearingWaived) ? AlreadyStated
         : null;
+
+    /// <summary>Who has stated his case has only the hearing left to waive.</summary>
+    public static Refusal AlreadyStated => Refusal.Of("already-stated", "已提交陈述申辩，不能再登记放弃。");
 
     private static Refusal NotServed(string what) =>
         Refusal.Of("case-state", $"事先告知书尚未送达，不能{what}（生态环境行政处罚办法第四十四条）。请在告知书送达后办理。");

@@ -36,6 +36,8 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
 
     internal sealed record Choice(string FactorId, string OptionId, IReadOnlyList<string> EvidenceIds);
 
+    protected override async Task<bool> Useful(CaseWork work) => await work.FineBarred() is null;
+
     protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.Case.Violations().All(one => one.Law is null) ? NoBasis : null);
 
     private static Refusal NoBasis => Refusal.Of("no-basis", "请先选定法律依据，再作裁量（生态环境行政处罚办法第四十一条）。");

@@ -9,7 +9,8 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("DOC18", "DOC18H")]
 internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust trust) : ActOnCase<Plain>(office)
 {
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Notice is null);
+    protected override async Task<bool> Useful(CaseWork work) =>
+        work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);
 
     protected override async Task<Refusal?> Not(CaseWork work)
     {
@@ -38,6 +39,7 @@ internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust tru
             [.. PriorNotice.Blocks(file, evidence, penalty, hearing, work.Limits, work.Today), .. file.Daily?.Annex() ?? []]
         );
         file.Notice = new Notice(paper.Id, penalty, hearing, why, work.Now);
+        file.AwaitedRules = null;
         // A hearing asked for under an earlier notice need not be asked for again.
         file.Defence = hearing ? file.Defence?.Open(file.Hearing) : null;
         work.Say($"制作{paper.Title} {paper.Number}，拟{CaseText.PenaltyLine(penalty)}", why);

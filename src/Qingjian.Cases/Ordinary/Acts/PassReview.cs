@@ -1,13 +1,14 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>案件审查 (DOC17, 办法30 arts 38-40): six items, by somebody who did not investigate.</summary>
 [Issues("DOC17")]
-internal sealed class PassReview(CaseOffice office) : ActOnCase<PassReview.Request>(office)
+internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCase<PassReview.Request>(office)
 {
     /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
     /// <param name="Opinion">审查结论.</param>
@@ -27,6 +28,8 @@ internal sealed class PassReview(CaseOffice office) : ActOnCase<PassReview.Reque
             return blank;
         var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(file, request.Items, request.Opinion, work.Caller.Name, work.Today));
         file.Review = new Review(request.Items, request.Opinion.Trim(), file.EvidenceVersion, paper.Id, work.Caller.PersonId, work.Caller.Name, work.Now);
+        var awaited = file.Report!.Proposed.IsNone() ? [] : await trust.Missing(file, work.Stop);
+        file.AwaitedRules = awaited.Count == 0 ? null : NameList.Of(awaited.Select(rule => rule.Digest));
         work.Say("审查通过", request.Opinion);
         return null;
     }

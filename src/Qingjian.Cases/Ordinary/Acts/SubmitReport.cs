@@ -33,8 +33,8 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         /// <summary>Unlawful gains that are to be confiscated, yuan.</summary>
         public decimal? Confiscated { get; init; }
 
-        /// <summary>Refuses monitoring data that nobody has reviewed, and a proposal without a kind that the article orders. Without it the file shows
-        /// these as missing.</summary>
+        /// <summary>Refuses monitoring data that nobody has reviewed, a proposal without a kind that the article orders, and a fine after that of a
+        /// court. Without it the file shows these.</summary>
         public bool Strict { get; init; }
     }
 
@@ -63,6 +63,8 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         var (evidence, grounds) = (await work.Evidence(), await CaseGround.Of(work));
         if (request.Strict && file.RestsOnUnreviewedData(evidence))
             return Refusal.Of("monitor-unreviewed", "自动监测数据未经审核，不得作为处罚的证据（行政处罚法第四十一条）。请先“审核监控记录”，或者排除该项证据。");
+        if (request is { Strict: true, WithFine: true } && await work.FineBarred() is { } barred)
+            return Refusal.OfField(barred.Code, "withFine", barred.Message);
         if (!ProposedFines.With(new(request.Warning, null, request.Other), request.WithFine, file, grounds).Try(out var proposed, out var why))
             return why;
         var punishes = request.Warning || request.WithFine || request.Other.Count > 0;
@@ -85,7 +87,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         var parts = proposed.Parts?.Zip(file.Violations(), (part, one) =>
             part with
             {
-                Kinds = [.. kinds.Where(kind => part.Pardon is null && law.Provides(one, kind, work.Today))],
+                Kinds = [.. kinds.Where(kind => law.Carrying(punished, kind, file.Defied(), work.Today).Any(each => each.Number == one.Number))],
             }
         );
         proposed = proposed with { OtherBasis = beyond.Count > 0 ? basis : file.Daily?.Basis, Confiscated = request.Confiscated, Parts = parts?.ToList() };

@@ -5,7 +5,8 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 
-/// <summary>放弃陈述申辩 (办法30 art 44): signed by the party in its own account, or on paper that an officer enters.</summary>
+/// <summary>放弃陈述申辩 (办法30 art 44): signed by the party in its own account, or on paper that an officer enters. Who has stated his case or waived that
+/// may still waive the hearing.</summary>
 internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOnCase<WaiveStatement.Request>(office)
 {
     /// <param name="Confirmed">The party has read what it gives up and agrees.</param>
@@ -15,26 +16,41 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
     internal sealed record Request([Called("已知悉放弃的权利及后果")] bool Confirmed, [Called("同时放弃听证")] bool Hearing, string? FileId, long Version)
         : IAsk;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(PartyWindow.ToWaive(work.Case) is null && work.Case.Defence?.WaivedAt is null);
+    protected override async Task<bool> Useful(CaseWork work) =>
+        PartyWindow.ToWaive(work.Case) is null
+        && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || (await PartyWindow.Of(work)).ToAskHearing(work.Case) is null);
 
     protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(PartyWindow.ToWaive(work.Case));
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
+        var before = file.Defence ?? new Defence();
+        var stated = before.Statement is not null;
+        if (stated && !request.Hearing)
+            return PartyWindow.AlreadyStated;
         if (!request.Confirmed)
             return Refusal.OfField("not-confirmed", "confirmed", "请确认已知悉放弃的权利及后果。");
         if (work.Caller.EnterpriseId is null && (request.FileId is null || await files.Find([request.FileId], work.Stop) is not [_]))
             return Refusal.OfField("no-waiver-paper", "fileId", "代为登记放弃陈述申辩的，须上传当事人签名的书面声明（生态环境行政处罚办法第四十四条）。");
         var hearing = request.Hearing && file.Notice!.HearingOffered;
-        file.Defence = (file.Defence ?? new Defence()) with
+        var afterwards = hearing && (stated || before.WaivedAt is not null);
+        var rights =
+            stated ? "听证"
+            : hearing || before.HearingWaived ? "陈述申辩和听证"
+            : "陈述申辩";
+        file.Defence = before with
         {
-            WaivedAt = work.Now,
-            WaivedByName = work.Caller.EnterpriseId is null ? file.Party.Name : work.Caller.Name,
-            WaiverFileId = request.FileId,
-            HearingWaived = hearing,
-            HearingAskedAt = hearing && file.Hearing is null ? null : file.Defence?.HearingAskedAt,
-            WaiverText = $"{file.Party.Name}已收到行政处罚事先告知书，知悉拟处罚的事实、理由、依据和内容，自愿放弃陈述申辩{(hearing ? "和听证" : "")}的权利。",
+            WaivedAt = stated ? null : work.Now,
+            WaivedByName =
+                stated ? null
+                : work.Caller.EnterpriseId is null ? file.Party.Name
+                : work.Caller.Name,
+            WaiverFileId = afterwards ? before.WaiverFileId : request.FileId,
+            HearingWaiverFileId = afterwards ? request.FileId : before.HearingWaiverFileId,
+            HearingWaived = hearing || before.HearingWaived,
+            HearingAskedAt = hearing && file.Hearing is null ? null : before.HearingAskedAt,
+            WaiverText = $"{file.Party.Name}已收到行政处罚事先告知书，知悉拟处罚的事实、理由、依据和内容，自愿放弃{rights}的权利。",
         };
         work.Act.Enter(
             "evidence.add",
@@ -42,15 +58,17 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
             {
                 file.Id,
                 file.Defence.WaiverText,
-                file.Defence.WaivedAt,
+                WaivedAt = work.Now,
                 by = work.Caller.PersonId,
                 file.Notice!.PaperId,
             }
         );
-        await work.Clocks.End(file.Id, "statement", work.Today, "当事人放弃", work.Stop);
+        // A statement may be added to until its time is over.
+        if (!stated)
+            await work.Clocks.End(file.Id, "statement", work.Today, "当事人放弃", work.Stop);
         if (hearing)
             await work.Clocks.End(file.Id, "hearing_request", work.Today, "当事人放弃", work.Stop);
-        work.Say(hearing ? "签署放弃陈述申辩和听证声明" : "签署放弃陈述申辩声明");
+        work.Say($"签署放弃{(afterwards ? "听证" : rights)}声明");
         return null;
     }
 }

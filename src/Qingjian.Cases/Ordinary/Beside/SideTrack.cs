@@ -48,6 +48,9 @@ internal abstract class SideTrack : ILiving, IOfEnterprise
     /// <param name="penalty">What is to be imposed; null for a decision to impose nothing.</param>
     public virtual Refusal? BeforeDeciding(Penalty? penalty) => null;
 
+    /// <summary>Why the case can never end in a fine any more; null while it can.</summary>
+    public virtual Refusal? BarsFine() => null;
+
     /// <summary>The title of a paper of its own: where the name of the kind says either-or, the one thing that this track is.</summary>
     public virtual string TitleOf(string kind) => kind;
 

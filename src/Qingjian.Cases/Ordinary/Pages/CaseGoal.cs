@@ -17,6 +17,9 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     private const string Heads = "局领导",
         Legal = "法制审核人员";
 
+    /// <summary>The reason with its article, where the case has left its usual way.</summary>
+    public string? Why { get; init; }
+
     /// <param name="file">The case.</param>
     /// <param name="evidence">Its evidence.</param>
     /// <param name="pardoned">Numbers of the violations that meet an item of pardon.</param>
@@ -46,6 +49,8 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     )
     {
         var officers = file.Investigators.Any(each => each.PersonId == reader) ? "您" : string.Join("、", file.Investigators.Select(each => each.Name));
+        if (Convicted(file, tracks) is { } ending)
+            return ending;
         var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
         return file.State switch
         {
@@ -90,6 +95,14 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         };
     }
 
+    // After a court's fine the case ends, unless the officers have proposed something else than a fine.
+    private static CaseGoal? Convicted(Case file, IReadOnlyList<SideTrack> tracks) =>
+        CaseLife.Undecided.Contains(file.State)
+        && (file.State is CaseState.Filed or CaseState.Investigating || file.Report?.Proposed.Fine is not null)
+        && tracks.Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred
+            ? new("endByTransfer", "移送后不再处罚", Heads, []) { Why = $"{barred.Message}仍须给予其他种类处罚的，在调查报告中提出。" }
+            : null;
+
     private static IEnumerable<Lack> BeforeReport(Case file, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<int> pardoned, string officers)
     {
         if (evidence.Count == 0)
@@ -124,7 +137,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         if (file.Defence?.Unanswered == true)
             yield return new("复核陈述申辩", "answerStatement", officers);
         if (CaseGuards.Window(file, window, today) is not null)
-            yield return new("申辩期届满", null, null) { On = window?.DueOn };
+            yield return new(file.Defence?.WaivedAt is null ? "申辩期届满" : "申请听证的期限届满", null, null) { On = window?.DueOn };
         if (file is { Defence.HearingAskedAt: not null, Hearing: null })
             yield return new("通知听证", "noticeHearing", officers);
         if (unserved is not null)
@@ -158,7 +171,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         select new Lack($"{track.Standing().Kind}：现在不得作出所告知的处罚", null, null) { Why = why.Message };
 
     private static Lack Fit(Refusal unfit) =>
-        unfit.Code == "no-duty" ? new("退回调查，补充违反的条款", null, "案件审查人员") : new("确认本案依据的规则", null, Legal);
+        unfit.Code == "no-duty" ? new("退回调查，补充违反的条款", null, "案件审查人员") : new("确认本案依据的规则", null, Legal) { Why = unfit.Message };
 
     // Whoever the track waits for.
     private static Lack? BeforeClosing(SideTrack track, string officers) =>

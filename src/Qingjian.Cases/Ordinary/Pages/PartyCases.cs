@@ -54,11 +54,19 @@ internal static class PartyCases
         public required IReadOnlyList<string> Court { get; init; }
     }
 
-    internal sealed record NoticeView(string Penalty, bool HearingOffered, DateOnly ReceivedOn);
+    internal sealed record NoticeView(string Penalty, bool HearingOffered, DateOnly ReceivedOn)
+    {
+        /// <summary>What falls on each of several violations, a line each.</summary>
+        public required IReadOnlyList<string> Parts { get; init; }
+    }
 
     internal sealed record HearingView(DateTimeOffset At, string Place, string ChairName, bool Recorded);
 
-    internal sealed record DecisionView(string Number, string Penalty, DateOnly On, DateOnly? ReceivedOn);
+    internal sealed record DecisionView(string Number, string Penalty, DateOnly On, DateOnly? ReceivedOn)
+    {
+        /// <summary>What falls on each of several violations, a line each.</summary>
+        public required IReadOnlyList<string> Parts { get; init; }
+    }
 
     internal sealed record RectificationView(string Content, DateOnly Due, DateOnly ServedOn, DateOnly? ReinspectedOn, string? Finding);
 
@@ -75,7 +83,7 @@ internal static class PartyCases
     );
 
     // Clocks that run for the party.
-    private static readonly string[] Own = ["statement", "hearing_request", "pay_fine", "instalment", .. DeadlineInstance.Remedies];
+    private static readonly string[] Own = ["statement", "hearing_request", "pay_fine", "instalment", "demand", .. DeadlineInstance.Remedies];
 
     public static void Map(RouteGroupBuilder mine) => mine.MapGet("/{id}", Read).Requires(Duty.StateDefence);
 
@@ -116,7 +124,7 @@ internal static class PartyCases
                     : file.AllFacts(),
                 [.. papers.Where(p => p.Service is not null).Select(p => ReadCase.View(p) with { Undone = file.UndoingOf(p.Id)?.Mark() })],
                 file.Notice is { ReceivedOn: { } received } notice && file.Revocation() is null
-                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received)
+                    ? new(CaseText.PenaltyLine(notice.Penalty), notice.HearingOffered, received) { Parts = [.. PartsOf(file, notice.Penalty)] }
                     : null,
                 file.Defence,
                 file.Hearing is { } hearing && (hearing.RecordedAt is not null || papers.Exists(p => p.Id == hearing.NoticePaperId && p.Service is not null))
@@ -124,6 +132,9 @@ internal static class PartyCases
                     : null,
                 file.Decision is { ReceivedOn: not null } decision
                     ? new(decision.Number, CaseText.PenaltyLine(decision.Penalty), decision.On, decision.ReceivedOn)
+                    {
+                        Parts = [.. PartsOf(file, decision.Penalty)],
+                    }
                     : null,
                 await debts.Of(file, today, stop),
                 file.Rectification is { ServedOn: { } served } order
@@ -143,6 +154,13 @@ internal static class PartyCases
             }
         );
     }
+
+    private static IEnumerable<string> PartsOf(Case file, Penalty penalty) =>
+        from pair in file.Violations().Zip(penalty.Parts ?? [])
+        let own = new Penalty(false, pair.Second.Fine, [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))])
+        // A change of the decision may have named the sum alone.
+        where pair.Second.Pardon is not null || (!own.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine))
+        select $"{pair.First.Ordinal()}（{pair.First.Named()}）：{CaseText.PenaltyLine(own)}";
 
     private static IEnumerable<string> OfCourt(Execution execution)
     {

@@ -143,10 +143,12 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
         : ToEnter ? "将涉嫌犯罪移送录入衔接平台"
         : null;
 
+    public override Refusal? BarsFine() =>
+        Result == CriminalResult.Fined ? Refusal.Of("fined-by-court", "人民法院已判处罚金，不再给予罚款（《行政处罚法》第三十五条）。") : null;
+
     // A warning, a stop of production or the loss of a permit need not wait (衔接办法 art 16).
     public override Refusal? BeforeDeciding(Penalty? penalty) =>
-        Result == CriminalResult.Fined && penalty?.Fine is not null
-            ? Refusal.Of("fined-by-court", "人民法院已判处罚金，不再给予罚款（《行政处罚法》第三十五条）。")
+        penalty?.Fine is not null && BarsFine() is { } fined ? fined
         : Pending() && FineAllowed is null && penalty is not { Fine: null }
             ? Refusal.Of(
                 "crime-pending",

@@ -151,6 +151,7 @@ public sealed class CollectionTests(SqliteHost host) : IClassFixture<SqliteHost>
         await story.RefusedUnder("第三十六条", story.Party, "object-to-demand", objection, "demand-not-served");
         await story.Serve(story.Officer, demand["paperId"]!.GetValue<string>(), story.Today());
         await story.RefusedUnder("第五十四条", story.Officer, "court", court, "demand-open");
+        $"{(await story.Read(story.Party))["clocks"]!.AsArray().Single(clock => $"{clock!["key"]}" == "demand")!["dueOn"]}".ShouldBe("2027-06-07");
         await story.Refused(story.Officer, "object-to-demand", new { objection.text, on = "2027-05-23" }, "objection-day");
         await story.Act(story.Party, "object-to-demand", objection);
         (await story.Steps(story.Officer, "todo")).ShouldBe(["复核催告后的申辩"]);

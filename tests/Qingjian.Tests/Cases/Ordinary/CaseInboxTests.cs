@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
@@ -27,6 +28,29 @@ public abstract class CaseInboxTests(HostFixture host)
 
     private static async Task<Dictionary<string, string?>> Next(CaseStory story, HttpClient who) =>
         (await story.Read(who))["next"]!.AsArray().ToDictionary(next => next!["act"]!.GetValue<string>(), next => next!["blocked"]?.GetValue<string>());
+
+    [Fact]
+    public async Task The_legal_desk_is_told_the_rule_for_which_a_case_waits_until_it_is_confirmed()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        var rule = (await story.Legal.GetFromJsonAsync<JsonNode>("/api/rules?state=waiting"))!["items"]![0]!;
+        var digest = $"{rule["digest"]}";
+        await story.AssessAndReport();
+        await host.InScope(async services =>
+        {
+            var row = services.GetRequiredService<MattersDb>().Set<Qingjian.Cases.Ordinary.Case>().Where(file => file.Id == story.Case);
+            var weighed = (await row.AsNoTracking().SingleAsync()).Assessment! with { TableDigest = digest, ExampleOnly = false };
+            return await row.ExecuteUpdateAsync(set => set.SetProperty(file => file.Assessment, weighed));
+        });
+        await story.Act(story.Reviewer, "review", Passed);
+        $"{(await story.Read(story.Legal))["goal"]!["lacks"]![0]!["why"]}".ShouldContain($"{rule["title"]}");
+        var line = (await story.Legal.GetFromJsonAsync<JsonNode>("/api/inbox?kind=规则确认"))!["items"]!.AsArray().Single(each => $"{each!["id"]}" == digest)!;
+        $"{line["title"]}".ShouldStartWith($"{rule["title"]}：{(await story.Read(story.Legal))["case"]!["number"]}");
+        (await story.Officer.Box("todo")).ShouldNotContain(digest);
+        (await story.Legal.PostAsJsonAsync($"/api/rules/{digest}/confirm", new { source = "公布的文本", note = "一致" })).EnsureSuccessStatusCode();
+        (await story.Legal.Box("todo")).ShouldNotContain(digest);
+    }
 
     [Fact]
     public async Task A_case_goes_from_box_to_box_until_it_is_closed()

@@ -79,6 +79,35 @@ public abstract class PartyWindowTests(HostFixture host)
         (await story.Act(story.Leader, "decide", new { }))["state"]!.GetValue<string>().ShouldBe("decided");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_hearing_can_be_waived_after_the_statement_was_made_or_waived(bool stated)
+    {
+        var story = await Noticed();
+        await story.Act(story.Party, stated ? "statement" : "waiver", stated ? Statement : Waiver(false));
+        (await story.Read(story.Party))["mayWaive"]!.GetValue<bool>().ShouldBeTrue();
+        if (stated)
+            await story.Refused(story.Party, "waiver", Waiver(false), "already-stated");
+        await story.Act(story.Party, "waiver", Waiver(true));
+
+        var mine = await story.Read(story.Party);
+        (mine["mayWaive"]!.GetValue<bool>(), mine["mayAskHearing"]!.GetValue<bool>(), mine["mayState"]!.GetValue<bool>()).ShouldBe((false, false, stated));
+        $"{mine["defence"]!["waiverText"]}".ShouldEndWith(stated ? "自愿放弃听证的权利。" : "自愿放弃陈述申辩和听证的权利。");
+        (await story.Read(story.Leader))["goal"]!["lacks"]!
+            .AsArray()
+            .Any(lack => $"{lack!["what"]}".EndsWith("届满", StringComparison.Ordinal))
+            .ShouldBe(stated);
+
+        static object Waiver(bool hearing) =>
+            new
+            {
+                confirmed = true,
+                hearing,
+                fileId = (string?)null,
+            };
+    }
+
     [Fact]
     public async Task A_hearing_asked_for_during_legal_review_is_held_and_reviewed_again()
     {

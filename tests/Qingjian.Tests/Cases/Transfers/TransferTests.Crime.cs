@@ -115,6 +115,7 @@ public sealed partial class TransferTests
         using var police = await Police();
         using var prosecutor = await Prosecutor();
         var track = await story.WithPolice(police);
+        (await story.Officer.Get($"{track}/addressees"))["police"].ShouldNotBeNull();
         (await prosecutor.Box("copied")).ShouldContain(IdOf(track));
         (await police.Box("copied")).ShouldNotContain(IdOf(track));
         await police.Does(track, "file", Text);
@@ -122,6 +123,10 @@ public sealed partial class TransferTests
         (await prosecutor.Box("copied")).ShouldNotContain(IdOf(track));
         await prosecutor.Does(track, "result", new { result = "fined", text = "罚金二十万元" });
         (await story.Leader.Box("copied")).ShouldContain(IdOf(track));
+        var file = await story.Read(story.Officer);
+        ($"{file["goal"]!["act"]}", file["goal"]!["lacks"]!.AsArray().Count).ShouldBe(("endByTransfer", 0));
+        $"{file["goal"]!["why"]}".ShouldContain("第三十五条");
+        file["next"]!.AsArray().ShouldNotContain(next => $"{next!["act"]}" == "assessFine");
         await story.Does(story.Leader, "end-by-transfer", Why);
         $"{(await story.Clock("decision"))["result"]}".ShouldBe("已移送并判决");
     }

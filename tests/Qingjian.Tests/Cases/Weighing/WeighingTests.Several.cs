@@ -80,6 +80,10 @@ public sealed partial class WeighingTests
         await story.RefusedBy(story.Leader, "decide", Fines(null, 19999, null), "fine-under", "第二项违法行为");
         await story.DecideAndClose(190000, Fines(null, 40000, null));
 
+        (await story.Read(story.Party))["decision"]!["parts"]!
+            .AsArray()
+            .Select(part => part.Word().Split('：')[1])
+            .ShouldBe(["罚款150000元", "罚款40000元", "不予行政处罚"]);
         var decision = await story.TextOf("DOC25");
         decision.ShouldContain("（二）未按规定开展自行监测。该行为的时间：2026年9月1日至2026年9月9日");
         decision.ShouldMatch("第一项行为违反了.*应处罚款150000元.*第二项行为违反了.*应处罚款40000元.*第三项行为违反了.*对该项行为不予行政处罚");

@@ -77,8 +77,9 @@ const votes = (agrees: boolean) => c.value.discussion?.votes.filter(vote => vote
         <template v-else-if="c.defence.waivedAt">{{ c.defence.waiverText }}</template>
         <template v-else>未陈述申辩</template>
         <span v-if="c.defence.hearingAskedAt" class="hint">；已申请听证</span>
+        <span v-if="c.defence.statement && c.defence.hearingWaived" class="hint">；已放弃听证</span>
         <span v-if="c.defence.agents.length" class="hint">，代理人 {{ plainText(c.defence.agents.map(one => one.name).join('、')) }}</span>
-        <FileLinks :ids="[...c.defence.fileIds, ...c.defence.waiverFileId ? [c.defence.waiverFileId] : []]" />
+        <FileLinks :ids="[...c.defence.fileIds, c.defence.waiverFileId ?? [], c.defence.hearingWaiverFileId ?? []].flat()" />
         <ul v-if="c.defence.findings.length">
           <li v-for="one in c.defence.findings" :key="one.argument">
             {{ one.accepted ? '采纳' : '不采纳' }}：{{ plainText(one.argument) }}（{{ plainText(one.reason) }}）

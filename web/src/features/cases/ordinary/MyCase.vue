@@ -12,7 +12,7 @@ import PartyAccount from '../collection/PartyAccount.vue'
 import ActDrawer from './ActDrawer.vue'
 import ClockTable from './ClockTable.vue'
 import PaperTable from './PaperTable.vue'
-import { caseStates, lapsed, yuan } from './case'
+import { caseStates, lapsed, onlyHearingLeft, yuan } from './case'
 import { area, check, choice, confirm, files, form, given, optional, text, type ActForm } from './fields'
 
 /** A case as the party sees it: papers served, what may be answered and until when. */
@@ -35,6 +35,11 @@ const forms: Record<string, () => { word: string, form: ActForm }> = {
     form: form({ hearing: check('一并放弃听证的权利'), confirmed: confirm('已收到并知悉告知书的内容，自愿放弃陈述申辩的权利'), fileId: given(null) },
       body => call('POST', `${base}/waiver`, body), '放弃后办案机关可以不再等待期满即作出决定。'),
   }),
+  waiveHearing: () => ({
+    word: '放弃听证',
+    form: form({ hearing: given(true), confirmed: confirm('已收到并知悉告知书的内容，自愿放弃听证的权利'), fileId: given(null) },
+      body => call('POST', `${base}/waiver`, body), '放弃后不能再申请听证。'),
+  }),
   recuse: () => ({
     word: '申请回避',
     form: form({ name: choice('申请回避的人员', Object.fromEntries((load.data.value?.mayRecuse ?? []).map(name => [name, name]))), reason: area('理由') },
@@ -54,11 +59,13 @@ const forms: Record<string, () => { word: string, form: ActForm }> = {
 }
 const acts = computed<FileAct[]>(() => [
   ...(load.data.value?.mayState ? [{ key: 'state', word: load.data.value.defence?.statement ? '补充陈述申辩' : '陈述申辩', primary: true }] : []),
-  ...(load.data.value?.mayAskHearing ? [{ key: 'ask', word: '申请听证' }] : []), ...(load.data.value?.mayWaive ? [{ key: 'waive', word: '放弃陈述申辩' }] : []),
+  ...(load.data.value?.mayAskHearing ? [{ key: 'ask', word: '申请听证' }] : []),
+  ...(load.data.value?.mayWaive ? [onlyHearingLeft(load.data.value.defence) ? { key: 'waiveHearing', word: '放弃听证' } : { key: 'waive', word: '放弃陈述申辩' }] : []),
   ...(load.data.value?.mayNameAgent ? [{ key: 'agent', word: '委托听证代理人' }] : []),
   ...(load.data.value?.mayRecuse.length ? [{ key: 'recuse', word: '申请回避' }] : []),
 ])
 const window_ = computed(() => load.data.value?.clocks.filter(clock => clock.key === 'statement' && !clock.doneOn && !lapsed(clock))[0])
+const demand = computed(() => (load.data.value?.debt?.total ? load.data.value.clocks.find(clock => clock.key === 'demand' && !clock.doneOn) : undefined))
 const toneOf = (word: string) => Object.values(caseStates).find(state => state.word === word)?.tone ?? 'accent'
 function start(key: string) {
   const asked = forms[key]?.()
@@ -87,7 +94,10 @@ function start(key: string) {
             </div>
             <div v-if="file.notice && !file.decision">
               <dt>拟处罚</dt>
-              <dd>{{ file.notice.penalty }}（{{ file.notice.receivedOn }} 收到告知书{{ file.notice.hearingOffered ? '，可以要求听证' : '' }}）</dd>
+              <dd>
+                {{ file.notice.penalty }}（{{ file.notice.receivedOn }} 收到告知书{{ file.mayAskHearing ? '，可以要求听证' : '' }}）
+                <p v-for="part in file.notice.parts" :key="part">{{ part }}</p>
+              </dd>
             </div>
             <div v-if="file.defence?.statement || file.defence?.waivedAt">
               <dt>我的意见</dt>
@@ -108,8 +118,22 @@ function start(key: string) {
             <div v-else-if="file.defence?.hearingAskedAt">
               <dt>听证</dt><dd>{{ dayText(file.defence.hearingAskedAt) }}已申请；办案机关将在听证{{ file.hearingNotice }}前通知时间、地点</dd>
             </div>
-            <div v-if="file.decision"><dt>决定</dt><dd><b>{{ file.decision.number }}</b> {{ file.decision.penalty }}（{{ file.decision.on }} 作出）</dd></div>
-            <div v-if="file.debt?.total"><dt>缴款</dt><dd>{{ file.debt.dueOn ? `${file.debt.dueOn} 前缴纳` : '期限待定' }}；尚欠 {{ yuan(file.debt.total) }}</dd></div>
+            <div v-else-if="file.defence?.statement && file.defence.hearingWaived"><dt>听证</dt><dd>已放弃</dd></div>
+            <div v-if="file.decision">
+              <dt>决定</dt>
+              <dd>
+                <b>{{ file.decision.number }}</b> {{ file.decision.penalty }}（{{ file.decision.on }} 作出）
+                <p v-for="part in file.decision.parts" :key="part">{{ part }}</p>
+              </dd>
+            </div>
+            <div v-if="file.debt?.total">
+              <dt>缴款</dt>
+              <dd>
+                {{ file.debt.dueOn ? `${file.debt.dueOn} 前缴纳` : '期限待定'
+                }}{{ file.debt.expected < file.debt.principal ? `本期罚款 ${yuan(file.debt.expected)}；共` : '；' }}尚欠 {{ yuan(file.debt.total) }}
+              </dd>
+            </div>
+            <div v-if="demand"><dt>催告</dt><dd>最迟 {{ demand.dueOn ?? demand.notBefore }} 履行；逾期的，办案机关可以申请法院强制执行</dd></div>
             <div v-if="file.court.length"><dt>法院</dt><dd><p v-for="said in file.court" :key="said">{{ plainText(said) }}</p></dd></div>
             <div v-if="file.papers.some(paper => ['DOC30', 'DOC34', 'DOC35'].includes(paper.code))">
               <dt>措施</dt><dd><RouterLink :to="`/my-cases/${file.id}/measures`">查封扣押和限产停产：申请解除、备案整改情况</RouterLink></dd>

@@ -51,6 +51,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
         </ul>
       </template>
       <p v-else-if="hindrance" class="count">{{ hindrance }}</p>
+      <p v-else-if="waits.why">{{ waits.why }}</p>
       <p v-else class="ready">条件已齐</p>
     </div>
     <div v-if="steps.later.length" class="goal">

@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { numberText, today } from '@/ui/words'
 import { ownAsks } from './beside'
-import { findingWords, harms, penaltyText, type CaseFileView, type Choices, type PaperRow } from './case'
+import { findingWords, harms, onlyHearingLeft, penaltyText, type CaseFileView, type Choices, type PaperRow } from './case'
 import {
   among, area, body as serviceBody, check, choice, choices, confirm, date, file, files, findings, form, given, items, money, optional, people, person,
   radio, text, time, votes, type ActForm, type Field,
@@ -165,7 +165,10 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
     issueNotice: () => form({}, body => send('POST', `${at}/notice`, body), '按审查通过的调查报告制作事先告知书，达到听证门槛的一并告知听证权利；请随后登记送达。'),
     recordStatement: () => form({ text: area('当事人陈述申辩的内容'), fileIds: files('当事人提交的材料') }, body => send('POST', `${at}/statement`, body)),
     waiveStatement: () =>
-      form({ fileId: file('当事人签名的放弃声明'), hearing: check('一并放弃听证'), confirmed: confirm('声明由当事人本人或者受委托人签名') }, body => send('POST', `${at}/waiver`, body)),
+      form({
+        fileId: file('当事人签名的放弃声明'), hearing: onlyHearingLeft(it.defence) ? given(true) : check('一并放弃听证'),
+        confirmed: confirm('声明由当事人本人或者受委托人签名'),
+      }, body => send('POST', `${at}/waiver`, body)),
     requestHearing: () => form(reason('当事人申请听证的理由'), body => send('POST', `${at}/hearing-request`, body)),
     noticeHearing: () =>
       form(

@@ -59,3 +59,6 @@ export const whyOf = (clock: Clock): Why => ({
   lines: clock.working.map(text => ({ text })),
   notes: clock.provisional ? ['用到尚未发布的工作日历，日期为暂定，不印在文书上。'] : [],
 })
+
+/** The party has stated its case or waived that, so a waiver can only be of the hearing. */
+export const onlyHearingLeft = (defence?: { statement?: string | null, waivedAt?: string | null } | null) => !!(defence?.statement || defence?.waivedAt)

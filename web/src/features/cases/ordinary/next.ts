@@ -1,7 +1,7 @@
 import type { NextAct } from '@/ui/next'
 import { dayText } from '@/ui/words'
 import { beginning, prompted, rare } from './beside'
-import type { CaseFileView, Choices, PaperRow } from './case'
+import { onlyHearingLeft, type CaseFileView, type Choices, type PaperRow } from './case'
 import { formOf } from './acts'
 import { ofOneViolation, several, titled } from './violations'
 
@@ -25,6 +25,7 @@ const forOthers = (act: string, file: CaseFileView) => !!file.goal?.lacks.some(l
 
 /** Of several violations only the next that lacks the act is offered here; the others have their buttons in the list of violations. */
 function offered(next: NextAct, file: CaseFileView): Offer[] {
+  if (next.act === 'waiveStatement' && onlyHearingLeft(file.case.defence)) return [{ ...next, key: next.act, word: '放弃听证' }]
   if (!ofOneViolation.has(next.act) || !several(file)) return [{ ...next, key: next.act }]
   const violation = file.goal?.lacks.find(lack => lack.act === next.act)?.violation
   const early = next.act === 'assessFine' && violation && !file.violations[violation - 1]?.law
@@ -76,7 +77,7 @@ export function stepsOf(file: CaseFileView): Steps {
 }
 
 const isAside = (offer: Offer, file: CaseFileView) =>
-  aside.has(offer.act) || tooEarly(offer.act, file) || forOthers(offer.act, file)
+  aside.has(offer.act) || (file.goal?.act === 'endByTransfer' && !offer.paper) || tooEarly(offer.act, file) || forOthers(offer.act, file)
   || (['extendDecision', 'refuseExtension'].includes(offer.act) && file.case.extension?.answer !== null)
 
 /** Side tracks that wait for somebody: the reader's own first, then the nearest end. */
@@ -93,6 +94,7 @@ export function thenOf({ lacks: [lack], by, word }: NonNullable<CaseFileView['go
 export function hintOf({ act, paper, violation }: Offer, file: CaseFileView, choices: Choices): string {
   const it = file.case
   if (violation) return file.violations[violation - 1]?.causeName ?? ''
+  if (act === file.goal?.act && file.goal.why) return file.goal.why
   if (act === 'answerStatement' && it.defence?.statedAt) return `申辩 ${dayText(it.defence.statedAt)}收到，待逐条答复`
   if (act === 'recordReinspection' && it.rectification) {
     return `责令改正${it.rectification.servedOn ? ` ${dayText(it.rectification.servedOn)}送达` : '尚未送达'}，到场看是否改正`

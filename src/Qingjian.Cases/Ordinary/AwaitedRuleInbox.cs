@@ -1,0 +1,58 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>Tells the legal desk each unconfirmed rule for which the notice of a case waits. No turn of the case: confirming a rule is no act on it.</summary>
+internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirmations) : IInboxSource
+{
+    private const string Kind = "规则确认";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules))
+            return InboxSlice.Empty;
+        var cases = await db.Set<Case>()
+            .Where(file => file.AwaitedRules != null && CaseLife.Undecided.Contains(file.State))
+            .OrderBy(file => file.ActedAt)
+            .Select(file => new
+            {
+                file.Number,
+                file.Title,
+                file.AwaitedRules,
+                file.ActedAt,
+                file.WorkDueOn,
+            })
+            .ToListAsync(stop);
+        if (cases.Count == 0)
+            return InboxSlice.Empty;
+        var waiting = cases
+            .SelectMany(file => NameList.In(file.AwaitedRules!), (file, digest) => (file, digest))
+            .ToLookup(each => each.digest, each => each.file);
+        var lines = (
+            from rule in await confirmations.Missing([.. waiting.Select(same => same.Key)], stop)
+            let files = waiting[rule.Digest].ToList()
+            let due = files.Min(file => file.WorkDueOn)
+            orderby due
+            select new InboxItem(
+                Kind,
+                rule.Digest,
+                $"{rule.Title}：{files[0].Number}{(files.Count > 1 ? $"等{files.Count}件案件" : "")}等它确认后才能告知",
+                "核对原文并确认",
+                files[0].Title,
+                files[0].ActedAt,
+                due is { } day ? BeijingTime.EndOf(day) : null,
+                "待法制确认",
+                $"/rules/{rule.Digest}"
+            )
+        ).ToList();
+        return new([.. lines.Take(most)], lines.Count);
+    }
+}
