@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
-using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
@@ -142,13 +141,14 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
                 publicInterest = false,
             }
         );
+        var items = (await reviewer.GetFromJsonAsync<JsonNode>($"/api/cases/{Id}/choices"))!["reviewItems"].Deserialize<string[]>()!;
         await Act(
             reviewer,
             "review",
             new
             {
                 opinion = "同意",
-                items = ReviewOpinion.ReviewItems.Select(name => new
+                items = items.Select(name => new
                 {
                     name,
                     passed = true,

@@ -10,7 +10,7 @@ import { plainText } from './words'
 type Tick = Schemas['ReviewItem']
 
 /** The items of a review or approval, each beside the material of the file that it is about. Nothing is ticked by itself. */
-const props = defineProps<{ /** Where the act is sent, e.g. `/api/seizures/7/approve`. */ path: string }>()
+const props = defineProps<{ /** The address of the thing and the name of the act, e.g. `/api/seizures/7/approve`. */ path: string }>()
 const ticks = defineModel<Tick[]>({ required: true })
 const load = useLoad(() => {
   const [id = '', act = ''] = props.path.split('/').slice(-2)

@@ -251,7 +251,9 @@ async function report() {
 
 /** Ticks each item and writes the conclusion. */
 async function examine(page, label, conclusion) {
-  for (const one of await page.locator('.items .el-checkbox:visible').all()) await one.click()
+  const passed = page.locator('.ticks .el-radio:visible', { hasText: '符合要求' })
+  await passed.first().waitFor()
+  for (const one of await passed.all()) await one.click()
   await fill(page, label, conclusion)
 }
 

@@ -1,5 +1,5 @@
+using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -15,8 +15,12 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
     /// <param name="Items">The seven items, each passed or not, with a note.</param>
     /// <param name="Opinion">审核结论.</param>
     /// <param name="Version">Version of the case shown.</param>
-    /// <param name="Strict">Refuses a reviewer of whose qualification the register says nothing. Without it the file shows that as missing.</param>
-    internal sealed record Request(IReadOnlyList<ReviewItem> Items, string Opinion, long Version, bool Strict = false) : IAsk;
+    /// <param name="Strict">Refuses a reviewer of whose qualification the register says nothing. Without it the file shows that as missing.
+    /// Holds the items as strictly as <see cref="PassReview.Request.Strict"/>.</param>
+    internal sealed record Request(IReadOnlyList<ReviewItem> Items, string Opinion, long Version, bool Strict = false) : ITicked
+    {
+        bool ITicked.Lenient() => !Strict;
+    }
 
     protected override CaseRoleKind? Role(Case file) => CaseRoleKind.LegalReviewer;
 
@@ -29,9 +33,7 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var file = work.Case;
-        if (PassReview.Items(request.Items, ReviewOpinion.LegalItems) is { } wrong)
-            return wrong;
+        var (file, items) = (work.Case, work.Approval!.Items);
         if (CaseGuards.Blank(request.Opinion, "opinion", "审核结论") is { } blank)
             return blank;
         var qualification = await people.Person(work.Caller.PersonId, work.Stop) is { LegalStanding: { } standing } card
@@ -39,11 +41,8 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
             : null;
         if (qualification is null && request.Strict)
             return Refusal.Of("legal-unregistered", $"{Rule}，您的资格还没有登记。请管理员在人员档案中登记“法制审核资格”后再审核。");
-        var paper = await work.Issue("DOC23", _ => ReviewOpinion.Legal(file, request.Items, request.Opinion, work.Caller.Name, qualification, work.Today));
-        file.LegalReview = new Review(request.Items, request.Opinion.Trim(), file.EvidenceVersion, paper.Id, work.Caller.PersonId, work.Caller.Name, work.Now)
-        {
-            Qualification = qualification,
-        };
+        var paper = await work.Issue("DOC23", _ => ReviewOpinion.Legal(file, items, request.Opinion, work.Caller.Name, qualification, work.Today));
+        file.LegalReview = Review.Of(work, request.Opinion, paper.Id) with { Qualification = qualification };
         work.Say("法制审核通过", request.Opinion);
         return null;
     }

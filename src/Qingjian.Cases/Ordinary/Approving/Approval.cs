@@ -8,7 +8,11 @@ namespace Qingjian.Cases.Ordinary.Approving;
 /// <param name="Article">As papers cite it.</param>
 /// <param name="Passed">Whether it held.</param>
 /// <param name="Note">What the reviewer wrote; never empty where it did not hold.</param>
-internal sealed record TickedItem(string Name, string Text, string Article, bool Passed, string Note);
+internal sealed record TickedItem(string Name, string Text, string Article, bool Passed, string Note)
+{
+    /// <summary>As papers print it, e.g. 符合要求。已核对铭牌.</summary>
+    public string Finding() => $"{(Passed ? "符合要求" : "不符合要求")}{(Note.Length > 0 ? $"。{Note}" : "")}";
+}
 
 /// <summary>The ticks of one review, approval or refusal. Written with its act and never changed.</summary>
 internal sealed class Approval : IScoped

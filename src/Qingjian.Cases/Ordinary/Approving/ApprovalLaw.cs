@@ -18,6 +18,9 @@ internal sealed record ApprovalItem(string Name, string Text, string Article, IR
 /// <param name="Paper">Code of the form of approval that prints the ticks; null where there is none.</param>
 internal sealed record ApprovalStep(IReadOnlyList<string> Acts, IReadOnlyList<string> Refusals, IReadOnlyList<ApprovalItem> Items, string? Paper = null)
 {
+    /// <summary>What to do instead when an item does not hold; a sentence without its full stop.</summary>
+    public string Otherwise { get; init; } = "请作出不同意的决定，或者待补正后再办理";
+
     public bool Has(string act) => Acts.Contains(act) || Refusals.Contains(act);
 }
 
@@ -30,6 +33,9 @@ internal sealed class ApprovalLaw(IOptions<HouseOptions> house)
 
     /// <summary>The step of an act; without items where the law of that day has none for it.</summary>
     public ApprovalStep Of(string act, DateOnly day) => On(day).FirstOrDefault(step => step.Has(act)) ?? new([], [], []);
+
+    /// <summary>The names of its items.</summary>
+    public IReadOnlyList<string> Names(string act, DateOnly day) => [.. Of(act, day).Items.Select(item => item.Name)];
 
     private sealed record Body(IReadOnlyList<ApprovalStep> Steps);
 }

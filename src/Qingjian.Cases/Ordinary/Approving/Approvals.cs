@@ -17,7 +17,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     {
         var step = law.Of(work.Act.Kind, work.Today);
         var approves = step.Acts.Contains(work.Act.Kind) && !ask.Refuses();
-        if (!Held(step.Items, ask.Items ?? [], approves).Try(out var items, out var why))
+        if (!Held(step, ask.Items ?? [], approves, ask.Lenient()).Try(out var items, out var why))
             return why;
         var approval = new Approval
         {
@@ -46,22 +46,23 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         return [.. steps.Select(step => own.FindLast(each => step.Has(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
     }
 
-    private static Outcome<List<TickedItem>> Held(IReadOnlyList<ApprovalItem> wanted, IReadOnlyList<ReviewItem?> given, bool approves)
+    private static Outcome<List<TickedItem>> Held(ApprovalStep step, IReadOnlyList<ReviewItem?> given, bool approves, bool lenient)
     {
-        if (wanted.Count(item => given.Any(each => each?.Name == item.Name)) < given.Count)
+        if (!lenient && step.Items.Count(item => given.Any(each => each?.Name == item.Name)) < given.Count)
             return Refusal.OfField("review-unknown", "items", "所填的审核事项与现行的不符，或者有重复。请重新打开表单，逐项核对。");
+        var ticks = given.OfType<ReviewItem>().ToList();
         var ticked = new List<TickedItem>();
-        foreach (var item in wanted)
+        foreach (var item in step.Items.UnionBy(ticks.Select(own => new ApprovalItem(own.Name, "", "", [])), item => item.Name))
         {
-            var (tick, article) = (given.FirstOrDefault(each => each!.Name == item.Name), CaseText.Article(item.Article));
-            var (named, note) = ($"“{item.Name}”一项", tick?.Note.Trim() ?? "");
+            var (tick, article) = (ticks.Where(each => each.Name == item.Name).MinBy(each => each.Passed), CaseText.Article(item.Article));
+            var (named, under, note) = ($"“{item.Name}”一项", article.Length > 0 ? $"（{article}）" : "", tick?.Note.Trim() ?? "");
             if (approves && tick is null)
-                return Refusal.OfField("review-item", "items", $"{named}还没有核对（{article}）。请对照材料逐项勾选。");
+                return Refusal.OfField("review-item", "items", $"{named}还没有核对{under}。请对照材料逐项勾选。");
             if (approves && tick is { Passed: false })
-                return Refusal.OfField("review-failed", "items", $"{named}不符合要求（{article}），不能同意。请作出不同意的决定，或者待补正后再办理。");
+                return Refusal.OfField("review-failed", "items", $"{named}不符合要求{under}，不能同意。{step.Otherwise}。");
             if (tick is { Passed: false } && note.Length == 0)
-                return Refusal.OfField("review-note", "items", $"{named}不符合要求（{article}），请写明哪里不符合。");
-            if (note.Length > MostWords)
+                return Refusal.OfField("review-note", "items", $"{named}不符合要求{under}，请写明哪里不符合。");
+            if (!lenient && note.Length > MostWords)
                 return Refusal.OfField("review-note", "items", $"{named}的说明不超过{MostWords}个字，请写得简短些。");
             if (tick is not null)
                 ticked.Add(new(item.Name, item.Text, article, tick.Passed, note));
@@ -76,10 +77,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
                 [16, 33, 31, 20],
                 [
                     ["事项", "内容", "依据", "结论"],
-                    .. approval.Items.Select(
-                        IReadOnlyList<string> (item) =>
-                            [item.Name, item.Text, item.Article, $"{(item.Passed ? "符合要求" : "不符合要求")}{(item.Note.Length > 0 ? $"。{item.Note}" : "")}"]
-                    ),
+                    .. approval.Items.Select(IReadOnlyList<string> (item) => [item.Name, item.Text, item.Article, item.Finding()]),
                 ],
                 4
             ),

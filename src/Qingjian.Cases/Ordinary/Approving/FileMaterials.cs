@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
@@ -11,7 +12,7 @@ using static Qingjian.Vocabulary.BeijingTime;
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>Finds in a case, and in the side track that is acted on, what stands beside an item.</summary>
-internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts)
+internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts, ElementLaw elements)
 {
     public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case file, SideTrack? track, CancellationToken stop) =>
         [.. await OfCase(material, file, track?.Id ?? file.Id, stop), .. track?.Shows(material) ?? []];
@@ -22,12 +23,15 @@ internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts
             FileMaterial.Party => Said(("当事人", file.Party.Described), ("地点", file.Joined(one => one.Place)), ("执法机关", file.Agency.Name)),
             FileMaterial.Facts => Said(("违法事实", file.AllFacts())),
             FileMaterial.Evidence => await Evidence(file, stop),
+            FileMaterial.Gaps => await Gaps(file, stop),
+            FileMaterial.Limitation => CourseMaterials.Limitation(file),
+            FileMaterial.Penalty => CourseMaterials.Penalty(file),
             FileMaterial.Officers => await Officers(file, stop),
             FileMaterial.Basis => Said(
                 ("案由", file.Joined(one => one.CauseName)),
                 ("处罚依据", CaseText.Basis(file.Violations()) is { Length: > 0 } basis ? basis : "尚未选定")
             ),
-            FileMaterial.Procedure => Procedure(file),
+            FileMaterial.Procedure => CourseMaterials.Procedure(file),
             FileMaterial.Decision => file.Decision is { } decision
                 ? [new(decision.Number, decision.PaperId, Text: $"{InChinese(decision.On)}作出：{Imposed(decision)}")]
                 : Said(("处罚决定", "尚未作出")),
@@ -46,26 +50,19 @@ internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts
 
     private static string Imposed(Decision decision) => decision.NoPenalty ? "不予行政处罚" : CaseText.PenaltyLine(decision.Penalty);
 
-    private static IEnumerable<ItemMaterial> Procedure(Case file)
-    {
-        yield return new("立案", Text: file.FiledOn is { } filed ? $"{InChinese(filed)}，{file.Number}" : "尚未立案");
-        if (file.Notice is { } notice)
-            yield return new("事先告知书", notice.PaperId, Text: notice.ReceivedOn is { } served ? $"{InChinese(served)}送达" : "尚未送达");
-        if (file.Defence?.Statement is { } statement)
-            yield return new("陈述申辩", Text: statement);
-        if (file.Hearing is { } hearing)
-            yield return new("听证", Text: PaperWords.Of(hearing.At));
-        if (file.Discussion is { } talk)
-            yield return new("集体讨论", talk.PaperId, Text: $"{InChinese(talk.On)}：{talk.Conclusion}");
-    }
+    private Task<List<CaseEvidence>> Pieces(Case file, CancellationToken stop) =>
+        db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).OrderBy(each => each.Ordinal).ToListAsync(stop);
 
-    private async Task<IEnumerable<ItemMaterial>> Evidence(Case file, CancellationToken stop)
+    // A penalty on the spot has its record instead.
+    private async Task<IEnumerable<ItemMaterial>> Evidence(Case file, CancellationToken stop) =>
+        file.OnTheSpot ? await Papers(file.Id, stop)
+        : await Pieces(file, stop) is { Count: > 0 } found ? found.Select(ItemMaterial.Of)
+        : Said(("证据", "案卷中还没有证据"));
+
+    private async Task<IEnumerable<ItemMaterial>> Gaps(Case file, CancellationToken stop)
     {
-        var pieces = db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).OrderBy(each => each.Ordinal);
-        // A penalty on the spot has its record instead.
-        return file.OnTheSpot ? await Papers(file.Id, stop)
-            : await pieces.ToListAsync(stop) is { Count: > 0 } found ? found.Select(ItemMaterial.Of)
-            : Said(("证据", "案卷中还没有证据"));
+        var gaps = (await elements.Proven(file, await Pieces(file, stop), db, stop)).Where(proof => proof.EvidenceIds.Count == 0);
+        return Said(("没有证据的要件", string.Join('、', gaps.Select(gap => gap.Element.Name))));
     }
 
     private async Task<IEnumerable<ItemMaterial>> Officers(Case file, CancellationToken stop)

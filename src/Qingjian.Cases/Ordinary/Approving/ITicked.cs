@@ -14,6 +14,9 @@ internal interface ITicked : IAsk
 
     /// <summary>The request says no, where one act takes either answer.</summary>
     bool Refuses() => false;
+
+    /// <summary>As a released route takes them: items of the sender's own besides those of the law, one item twice, notes of any length.</summary>
+    bool Lenient() => false;
 }
 
 /// <summary>An act that takes the ticks and an opinion.</summary>

@@ -10,13 +10,22 @@ internal enum FileMaterial
     Facts,
     Evidence,
 
+    /// <summary>The elements of the violation that no evidence proves.</summary>
+    Gaps,
+
+    /// <summary>When each violation ended and was found.</summary>
+    Limitation,
+
+    /// <summary>For each violation its articles, range and fine; then what the report proposes.</summary>
+    Penalty,
+
     /// <summary>With their certificates.</summary>
     Officers,
 
     /// <summary>The cause and the articles of the case.</summary>
     Basis,
 
-    /// <summary>Filing, notice, statement, hearing, discussion.</summary>
+    /// <summary>Filing, orders to rectify, report, notice, statement, hearing, discussion.</summary>
     Procedure,
     Decision,
 

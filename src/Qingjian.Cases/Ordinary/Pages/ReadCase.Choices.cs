@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Acts;
-using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Judgement;
 using Qingjian.Platform.Edge;
 using Qingjian.Vocabulary;
@@ -50,6 +50,7 @@ internal static partial class ReadCase
         int? violation,
         MattersDb db,
         CaseLaw law,
+        ApprovalLaw approvals,
         IWeighing weighing,
         CancellationToken stop
     )
@@ -87,8 +88,8 @@ internal static partial class ReadCase
                     }),
                 ],
                 Ordinary.PenaltyKinds.All,
-                ReviewOpinion.ReviewItems,
-                ReviewOpinion.LegalItems,
+                approvals.Names("case.pass-review", today),
+                approvals.Names("case.pass-legal-review", today),
                 ProposeClosing.Grounds,
                 law.Limits(file, today)
             )

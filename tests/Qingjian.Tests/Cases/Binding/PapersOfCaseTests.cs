@@ -362,7 +362,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
         (await story.Officer.GetAsync($"/api/inspections/{id}/sheets/3")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
     }
 
-    private static object Review => new { items = CaseStory.ReviewItems([.. ReviewOpinion.ReviewItems]), opinion = $"同意。{Inner}" };
+    private static object Review => new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = $"同意。{Inner}" };
 
     private PaperKind KindOf(string code) =>
         Host.Services.CreateScope().ServiceProvider.GetRequiredService<IPaperCatalogue>().PapersOn(new(2026, 10, 1)).Single(kind => kind.Code == code);
@@ -453,7 +453,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
             }
         );
         await story.Act(story.Officer, "legal-review/submit", new { });
-        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems([.. ReviewOpinion.LegalItems]), opinion = $"通过。{Inner}" });
+        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = $"通过。{Inner}" });
         await story.Discuss(29);
         story.Day(10, 30);
         await story.Serve(story.Officer, (string)(await story.Act(story.Leader, "decide", new { }))["paperId"]!, new(2026, 10, 30));

@@ -93,11 +93,9 @@ public sealed partial class MeasureTests
         fine["total"]!.GetValue<decimal>().ShouldBe(3_800_000);
 
         await story.Act(story.Officer, "submit-report", Reported());
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        (await story.Beside("pass-review", "程序")).Split('\n').Count(line => line.EndsWith("复查", StringComparison.Ordinal)).ShouldBe(2);
+        (await story.Beside("pass-review", "法律适用与裁量")).ShouldContain("按日连续处罚的依据");
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         await story.Serve(story.Officer, (await story.Act(story.Officer, "notice", new { })).Text("paperId"), story.Today());
         (await story.Words("DOC18H")).ShouldContain("计罚明细");
         await story.Refused(story.Leader, "decide", new { }, "window-open");

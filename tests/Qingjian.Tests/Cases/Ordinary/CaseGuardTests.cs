@@ -56,12 +56,7 @@ public abstract class CaseGuardTests(HostFixture host)
         await story.ToInvestigation();
         await story.AssessAndReport();
         using var officerAsReviewer = await host.As(Role.CaseReviewer, "611000", name: "秦雪峰", personId: story.OfficerId);
-        await story.Refused(
-            officerAsReviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" },
-            "same-person"
-        );
+        await story.Refused(officerAsReviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" }, "same-person");
         await story.ReviewAndNotify();
         await story.Discuss();
         story.Day(10, 23);

@@ -17,7 +17,7 @@ namespace Qingjian.Tests.Cases.Ordinary;
 [Drives(typeof(CloseCase), typeof(DemandPayment), typeof(ProposeClosing), typeof(RecordPayment), typeof(ReturnToInvestigation))]
 public abstract class CaseInboxTests(HostFixture host)
 {
-    private static readonly object Passed = new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" };
+    private static readonly object Passed = new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" };
 
     private static async Task<JsonNode?> Line(CaseStory story, HttpClient who, string box = "todo") =>
         (await who.GetFromJsonAsync<JsonNode>($"/api/inbox?box={box}&kind=案件&size=200"))!["items"]!

@@ -123,11 +123,7 @@ public abstract class CasePageTests(HostFixture host)
         await story.ToInvestigation();
         await story.AssessAndReport();
         story.Day(10, 12);
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
 
         async Task<HttpResponseMessage> Preview(HttpClient who, string act, object body) =>
             await who.PostAsJsonAsync($"/api/cases/{story.Case}/preview/{act}", body);

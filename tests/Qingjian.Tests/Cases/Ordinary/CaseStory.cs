@@ -420,6 +420,12 @@ internal sealed class CaseStory
         );
     }
 
+    /// <summary>The items of 案件审查 by art 39, as programs of the first release name them.</summary>
+    public static readonly string[] Art39 = ["管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"];
+
+    /// <summary>The same of 法制审核 by art 50.</summary>
+    public static readonly string[] Art50 = ["主体和权限", "执法人员资格", "程序", "事实和证据", "法律适用与裁量", "文书", "涉嫌犯罪移送"];
+
     public static object ReviewItems(params string[] names) =>
         names
             .Select(name => new
@@ -430,10 +436,18 @@ internal sealed class CaseStory
             })
             .ToArray();
 
+    /// <summary>The material beside an item of an act, a line for each piece.</summary>
+    public async Task<string> Beside(string act, string item)
+    {
+        var sheet = (await Leader.GetFromJsonAsync<JsonNode>($"/api/approvals/{Case}/{act}"))!;
+        var materials = sheet["items"]!.AsArray().Single(each => $"{each!["name"]}" == item)!["materials"]!.AsArray();
+        return string.Join('\n', materials.Select(each => $"{each!["name"]} {each["text"]}"));
+    }
+
     public async Task ReviewAndNotify(int month = 10, int day = 13)
     {
         Day(10, 12);
-        await Act(Reviewer, "review", new { items = ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" });
+        await Act(Reviewer, "review", new { items = ReviewItems(Art39), opinion = "同意" });
         Day(month, day);
         var notice = await Act(Officer, "notice", new { });
         await Serve(Officer, notice["paperId"]!.GetValue<string>(), new(2026, month, day));

@@ -23,9 +23,8 @@ namespace Qingjian.Tests.Cases.Ordinary;
 )]
 public abstract class PartyWindowTests(HostFixture host)
 {
-    private static readonly string[] LegalItems = ["主体和权限", "执法人员资格", "程序", "事实和证据", "法律适用与裁量", "文书", "涉嫌犯罪移送"];
     private static readonly object Statement = new { text = "已整改", fileIds = Array.Empty<string>() };
-    private static readonly object Passed = new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" };
+    private static readonly object Passed = new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" };
     private static readonly object Answer = new
     {
         findings = new[]
@@ -54,7 +53,7 @@ public abstract class PartyWindowTests(HostFixture host)
         (await story.Read(who))["next"]!.AsArray().Where(n => n!["blocked"] is null).Select(n => n!["act"]!.GetValue<string>());
 
     private static Task<JsonNode> LegalReview(CaseStory story) =>
-        story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems(LegalItems), opinion = "同意" });
+        story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "同意" });
 
     [Theory]
     [InlineData(true)]

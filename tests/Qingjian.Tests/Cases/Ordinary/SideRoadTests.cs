@@ -170,15 +170,7 @@ public abstract class SideRoadTests(HostFixture host)
             }
         );
         await waived.Act(waived.Officer, "legal-review/submit", new { });
-        await waived.Act(
-            waived.Legal,
-            "legal-review",
-            new
-            {
-                items = CaseStory.ReviewItems("主体和权限", "执法人员资格", "程序", "事实和证据", "法律适用与裁量", "文书", "涉嫌犯罪移送"),
-                opinion = "同意",
-            }
-        );
+        await waived.Act(waived.Legal, "legal-review", new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "同意" });
 
         var stated = await CaseStory.Begin(host);
         await stated.ToInvestigation();
@@ -263,11 +255,7 @@ public abstract class SideRoadTests(HostFixture host)
         await story.ToInvestigation();
         await story.AssessAndReport();
         story.Day(10, 12);
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         await story.Act(
             story.Leader,
             "decide-no-penalty",

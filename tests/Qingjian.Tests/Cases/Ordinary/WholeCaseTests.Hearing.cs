@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
@@ -162,7 +161,7 @@ public sealed partial class WholeCaseTests
         (await story.Words("DOC22")).ShouldContain("数据是否有效");
         await story.RefusedUnder("第四十九条", story.Leader, "decide", new { }, "legal-review-needed");
         await story.Act(story.Officer, "legal-review/submit", new { });
-        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems([.. ReviewOpinion.LegalItems]), opinion = "通过" });
+        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "通过" });
         await story.Act(story.Officer, "discussion/submit", new { });
         var votes = new[] { story.LeaderId, story.DeputyId }.Select(personId => new { personId, agrees = true });
         await story.Act(
@@ -326,7 +325,7 @@ public sealed partial class WholeCaseTests
         await story.Act(story.Officer, "legal-review/submit", new { });
         foreach (var (reader, forOthers) in new[] { (chairs, true), (story.Legal, false) })
             (await story.Read(reader))["goal"]!["lacks"]!.AsArray().Count(lack => (bool)lack!["forOthers"]!).ShouldBe(forOthers ? 1 : 0);
-        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems([.. ReviewOpinion.LegalItems]), opinion = "通过" });
+        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "通过" });
         await story.Act(story.Officer, "discussion/submit", new { });
         await story.RefusedUnder("听证（2026年11月3日）", story.Leader, "discussion", Meeting(story, "11-02"), "discussion-early");
         await story.RefusedUnder("早于法制审核（2026年11月5日）", story.Leader, "discussion", Meeting(story, "11-04"), "discussion-early");
@@ -390,7 +389,7 @@ public sealed partial class WholeCaseTests
         {
             await story.Act(who, act, new { reason = "核实设备故障" });
             await story.AssessAndReport();
-            await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems([.. ReviewOpinion.ReviewItems]), opinion = "同意" });
+            await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
             await story.Act(story.Officer, "notice", new { });
         }
     }
@@ -481,7 +480,7 @@ public sealed partial class WholeCaseTests
         static object Review(bool strict) =>
             new
             {
-                items = CaseStory.ReviewItems([.. ReviewOpinion.LegalItems]),
+                items = CaseStory.ReviewItems(CaseStory.Art50),
                 opinion = "通过",
                 strict,
             };

@@ -1,4 +1,3 @@
-using Qingjian.Cases.Ordinary.Papers;
 using Xunit;
 
 namespace Qingjian.Tests.Cases.Ordinary;
@@ -28,7 +27,7 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("第三十九条", story.Officer, "notice", new { }, "not-reviewed");
         await story.RefusedUnder("第三十九条", story.Officer, "discussion/submit", new { }, "not-reviewed");
         await story.ReviewAndNotify();
-        var review = new { items = CaseStory.ReviewItems([.. ReviewOpinion.LegalItems]), opinion = "通过" };
+        var review = new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "通过" };
         await Early("须先提请法制审核（生态环境行政处罚办法第四十九条）。", story.Legal, "legal-review", review);
         await story.Discuss();
         await Early("须先作出决定（生态环境行政处罚办法第五十三条），再送达决定书（生态环境行政处罚办法第五十八条）。", story.Officer, "demand", new { });

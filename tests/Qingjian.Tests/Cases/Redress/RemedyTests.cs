@@ -57,11 +57,7 @@ public sealed class RemedyTests(SqliteHost host) : IClassFixture<SqliteHost>
     private static async Task HeardAgain(CaseStory story, decimal fine)
     {
         await story.AssessAndReport(fine);
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         await story.Serve(story.Officer, (await story.Act(story.Officer, "notice", new { }))["paperId"]!.GetValue<string>(), story.Today());
         story.On($"{story.Today().AddDays(14):O}");
     }

@@ -147,11 +147,7 @@ internal static class TransferStory
                 publicInterest = false,
             }
         );
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         var notice = await story.Act(story.Officer, "notice", new { });
         await story.Serve(story.Officer, notice["paperId"]!.GetValue<string>(), story.Today());
     }

@@ -169,11 +169,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         await story.Act(story.Officer, "submit-report", ReportOf(false));
         (await story.TextOf("DOC16")).ShouldMatch("及时改正，符合[^。]*情形。建议不予行政处罚。");
         story.Day(10, 12);
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         (await Counted("first-offence", "?to=2026-10-12")).ShouldBe(0);
         (await story.Read(story.Leader))["goal"]!["act"].Word().ShouldBe("decideNoPenalty");
         (await story.Leader.Get("/api/inbox?size=100"))["items"].With("id", story.Case)["step"].Word().ShouldBe("作出不予处罚决定");
@@ -330,11 +326,7 @@ internal static class OwnData
         await OldDecisions(story, lead);
 
         await story.Act(story.Officer, "submit-report", ReportOf(false));
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         await story.Act(story.Leader, "decide-no-penalty", new { basis = "违法事实不能成立", education = "已告知" });
         var unlisted = (await story.Leader.Get("/api/case-grounds/counts?division=611002&to=2026-12-31")).With("id", "unlisted");
         unlisted["enterprises"].Amount().ShouldBe(1);

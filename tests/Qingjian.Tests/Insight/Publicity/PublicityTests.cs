@@ -150,11 +150,7 @@ public abstract class PublicityTests(HostFixture host)
         await story.ToInvestigation();
         await story.AssessAndReport();
         story.Day(10, 12);
-        await story.Act(
-            story.Reviewer,
-            "review",
-            new { items = CaseStory.ReviewItems("管辖", "事实", "证据", "程序", "时效", "法律适用与裁量"), opinion = "同意" }
-        );
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         var paper = (await story.Act(story.Officer, "notice", new { }))["paperId"]!.GetValue<string>();
         var post = $"/api/case-publicity/{story.Case}/papers/{paper}";
         (await story.Officer.PostAsJsonAsync(post, new { reason = " " }).Refusal("not-for-service")).ShouldContain("《民事诉讼法》第九十五条");

@@ -10,6 +10,7 @@ import FormPage from '@/ui/FormPage.vue'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import PaperSheet from '@/ui/PaperSheet.vue'
 import { sayDone, sayProblem } from '@/ui/say'
+import TickList from '@/ui/TickList.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import type { ActForm, Field } from './fields'
@@ -25,7 +26,8 @@ const values = ref<Values>({})
 const files = ref<Record<string, StoredFile[]>>({})
 const people = shallowRef<Schemas['ListPeopleRow'][]>([])
 const fields = computed(() => Object.entries(props.form?.fields ?? {}).map(([key, field]) => ({ key, ...field })))
-const shown = computed(() => fields.value.filter(field => field.kind !== 'given' && field.when?.(values.value) !== false))
+const ticks = computed(() => fields.value.find(field => field.kind === 'ticks'))
+const shown = computed(() => fields.value.filter(field => field.kind !== 'given' && field.kind !== 'ticks' && field.when?.(values.value) !== false))
 
 watch(fields, async now => {
   values.value = Object.fromEntries(now.map(({ key, start }) => [key, start]))
@@ -46,7 +48,6 @@ function entered(key: string, kind: Field<unknown>['kind']) {
 
 /** What a table of a form still lacks; undefined when it is whole. */
 function lackOf(kind: Field<unknown>['kind'], value: unknown): string | undefined {
-  if (kind === 'items' && (value as Schemas['ReviewItem'][]).some(item => !item.passed)) return '请逐项核对并勾选；有不符合要求的，请退回补充调查'
   if (kind === 'findings' && (value as Schemas['ArgumentFinding'][]).some(one => !one.argument.trim() || !one.reason.trim())) return '每条意见都要写明内容和理由'
   return kind === 'votes' && (value as Schemas['DiscussCaseVoteGiven'][]).some(vote => !vote.personId) ? '请选择参加人' : undefined
 }
@@ -85,12 +86,13 @@ function addFinding() { rowsOf<Schemas['ArgumentFinding']>('findings').push({ ar
 </script>
 
 <template>
-  <FormDrawer v-slot="{ close }" v-model="open" :title="title" :width="preview ? 1280 : 640">
-    <div :class="{ beside: preview }">
+  <FormDrawer v-slot="{ close }" v-model="open" :title="title" :width="preview ? (ticks ? 1380 : 1280) : 640">
+    <div :class="{ beside: preview, wide: ticks }">
       <FormPage v-if="form" v-model="values" name="" :save="save" :check="check" :verb="title" :next="form.next" @cancel="close">
         <dl v-if="form.about" class="about">
           <template v-for="[label, said] in form.about" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(said) }}</dd></template>
         </dl>
+        <TickList v-if="ticks?.path" v-model="values[ticks.key] as Schemas['ReviewItem'][]" :path="ticks.path" />
         <FormField v-for="field in shown" :key="field.key" v-slot="{ id }" :field="field.key" :label="field.kind === 'check' ? '' : field.label"
           :required="mustBe(field)" :hint="field.hint">
           <el-input v-if="field.kind === 'text'" :id="id" v-model="values[field.key] as string" maxlength="200" />
@@ -114,15 +116,6 @@ function addFinding() { rowsOf<Schemas['ArgumentFinding']>('findings').push({ ar
             :multiple="field.kind === 'people'" placeholder="选择人员">
             <el-option v-for="one in people" :key="one.id" :value="one.id" :label="`${one.name}（${one.organisation} ${one.jobTitle}）`" />
           </el-select>
-          <table v-else-if="field.kind === 'items'" class="items">
-            <tbody><tr v-for="item in rowsOf<Schemas['ReviewItem']>(field.key)" :key="item.name">
-              <th scope="row">{{ item.name }}<small v-if="field.options?.[item.name]">{{ plainText(field.options[item.name]!) }}</small></th>
-              <td>
-                <el-checkbox v-model="item.passed" :aria-label="`${item.name}符合要求`">符合要求</el-checkbox>
-                <el-input v-model="item.note" size="small" :aria-label="`${item.name}说明`" placeholder="说明" />
-              </td>
-            </tr></tbody>
-          </table>
           <div v-else-if="field.kind === 'votes'" class="rows">
             <div v-for="(vote, at) in rowsOf<Schemas['DiscussCaseVoteGiven']>(field.key)" :key="at" class="row">
               <el-select v-model="vote.personId" filterable placeholder="参加人" :aria-label="`第${at + 1}名参加人`">
@@ -156,16 +149,11 @@ function addFinding() { rowsOf<Schemas['ArgumentFinding']>('findings').push({ ar
 .about { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 6px var(--gap-4); margin: 0; padding: var(--gap-3); background: var(--page);
   border-radius: var(--radius); }
 .about dt { color: var(--ink-2); } .about dd { margin: 0; overflow-wrap: anywhere; }
-.items { width: 100%; border-collapse: collapse; }
 .beside { display: grid; grid-template-columns: minmax(320px, 420px) minmax(0, 1fr); gap: var(--gap-6); align-items: start; }
+.beside.wide { grid-template-columns: repeat(2, minmax(0, 1fr)); }
 .preview { min-width: 0; } .preview .hint { margin-bottom: var(--gap-2); }
 .not-yet { padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius); color: var(--ink-2); }
-.items tr { border-bottom: 1px solid var(--line); }
-.items th { text-align: left; font-weight: 600; padding: 6px 8px 6px 0; }
-.items small { display: -webkit-box; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 3; color: var(--ink-2); font-size: 12px;
-  font-weight: 400; }
-.items td { width: 128px; padding: 4px 0; }
-@media (max-width: 900px) { .beside { grid-template-columns: minmax(0, 1fr); } }
+@media (max-width: 900px) { .beside, .beside.wide { grid-template-columns: minmax(0, 1fr); } }
 .rows { display: flex; flex-direction: column; align-items: flex-start; gap: var(--gap-2); width: 100%; }
 .row { display: grid; grid-template-columns: 1fr auto 1fr; gap: var(--gap-2); width: 100%; align-items: center; }
 .finding { display: flex; flex-direction: column; gap: 4px; width: 100%; padding-bottom: var(--gap-2); border-bottom: 1px solid var(--line); }

@@ -5,10 +5,9 @@ import { numberText, today } from '@/ui/words'
 import { ownAsks } from './beside'
 import { findingWords, harms, onlyHearingLeft, penaltyText, type CaseFileView, type Choices, type PaperRow } from './case'
 import {
-  among, area, body as serviceBody, check, choice, choices, confirm, date, file, files, findings, form, given, items, money, optional, people, person,
-  radio, text, time, votes, type ActForm, type Field,
+  among, area, body as serviceBody, check, choice, choices, confirm, date, file, files, findings, form, given, money, optional, people, person,
+  radio, text, ticks, time, votes, type ActForm, type Field,
 } from './fields'
-import { materialsOf } from './materials'
 import { rangeText } from './range'
 import { ordinalOf, violationOf, weighedSum, type Violation } from './violations'
 
@@ -152,8 +151,8 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
       ),
     passReview: () =>
       form(
-        { items: items('审查六项', offered.reviewItems, materialsOf(view)), opinion: area('审查结论') },
-        body => send('POST', `${at}/review`, body),
+        { items: ticks(`${at}/pass-review`), opinion: area('审查结论') },
+        body => send('POST', `${at}/review`, { ...body, strict: true }),
         '制作案件审查意见表。',
       ),
     returnToInvestigation: () =>
@@ -190,7 +189,7 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
     submitToLegalReview: () => form({}, body => send('POST', `${at}/legal-review/submit`, body), '提交法制审核人员。'),
     passLegalReview: () =>
       form(
-        { items: items('审核七项', offered.legalItems, materialsOf(view)), opinion: area('审核结论') },
+        { items: ticks(`${at}/pass-legal-review`), opinion: area('审核结论') },
         body => send('POST', `${at}/legal-review`, { ...body, strict: true }),
         '制作法制审核意见书。',
       ),

@@ -2,7 +2,7 @@ import type { Schemas } from '@/api/served'
 
 /** A field of an act's form. `T` is what it gives to the server. */
 export interface Field<T> {
-  kind: 'text' | 'body' | 'area' | 'date' | 'time' | 'money' | 'check' | 'choice' | 'choices' | 'files' | 'file' | 'items' | 'findings' | 'person' | 'votes'
+  kind: 'text' | 'body' | 'area' | 'date' | 'time' | 'money' | 'check' | 'choice' | 'choices' | 'files' | 'file' | 'ticks' | 'findings' | 'person' | 'votes'
     | 'people' | 'radio' | 'given'
   label: string
   hint?: string
@@ -12,6 +12,8 @@ export interface Field<T> {
   empty?: T
   /** What can be chosen, by the word that is sent. */
   options?: Readonly<Record<string, string>>
+  /** Of ticks: as `TickList` takes it. */
+  path?: string
   /** It is asked only while this holds of what is entered; else it is left out. */
   when?: (values: Readonly<Record<string, unknown>>) => boolean
 }
@@ -46,10 +48,8 @@ export const files = (label: string): Field<string[]> => ({ kind: 'files', label
 export const person = (label: string): Field<string> => ({ kind: 'person', label })
 /** Several of them, or none. */
 export const people = (label: string): Field<string[]> => ({ kind: 'people', label, start: [], empty: [] })
-/** Items to be looked at one by one; nothing is ticked by itself. `materials` says what each rests on. */
-export const items = (label: string, names: readonly string[], materials: Readonly<Record<string, string>>): Field<Schemas['ReviewItem'][]> => ({
-  kind: 'items', label, options: materials, start: names.map(name => ({ name, passed: false, note: '' })),
-})
+/** The items that the law has for an act on a case. The server says which of them stands in the way. */
+export const ticks = (path: string): Field<Schemas['ReviewItem'][]> => ({ kind: 'ticks', label: '', path, start: [], empty: [] })
 export const findings = (label: string): Field<Schemas['ArgumentFinding'][]> => ({
   kind: 'findings', label, start: [{ argument: '', accepted: false, reason: '' }],
 })

@@ -32,7 +32,3 @@ export const ordinalOf = (number: number) => `第${'一二三四五六七八九�
 
 /** 裁量（第二项）; the word alone where the case has one violation. */
 export const titled = (word: string, file: CaseFileView, number = 1) => (several(file) ? `${word}（${ordinalOf(number)}）` : word)
-
-/** Something of each violation in one text, each under its ordinal where there are several. */
-export const ofEach = (file: CaseFileView, said: (one: Violation) => string) =>
-  file.violations.map(one => (several(file) ? `${ordinalOf(one.number)}：${said(one)}` : said(one))).join(' ')

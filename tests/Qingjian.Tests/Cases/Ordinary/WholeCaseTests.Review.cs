@@ -1,0 +1,49 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Cases.Ordinary;
+
+// The file is reviewed, by people who may review it.
+public sealed partial class WholeCaseTests
+{
+    [Fact]
+    public async Task A_reviewer_ticks_the_items_of_art_39_beside_their_material()
+    {
+        var story = await Investigating();
+        await story.AssessAndReport();
+        (await story.Beside("pass-review", "程序")).ShouldContain("没有责令改正");
+        (await story.Beside("pass-review", "时效")).ShouldContain("2026年9月8日");
+        (await story.Beside("pass-review", "法律适用与裁量")).ShouldContain("法定100000元至1000000元");
+        (await story.Beside("pass-review", "法律适用与裁量")).ShouldContain("处理建议 罚款390000元");
+        var choices = (await story.Reviewer.GetFromJsonAsync<JsonNode>($"/api/cases/{story.Case}/choices"))!;
+        choices["reviewItems"]!.AsArray().GetValues<string>().ShouldBe(CaseStory.Art39);
+        choices["legalItems"]!.AsArray().GetValues<string>().ShouldBe(CaseStory.Art50);
+
+        await story.RefusedUnder("第三十九条第六项", story.Reviewer, "review", Review(CaseStory.Art39[..5]), "review-item");
+        await story.RefusedUnder("请退回补充调查", story.Reviewer, "review", Review(CaseStory.Art39, failed: "证据"), "review-failed");
+
+        // A released program may send items of its own, in any order.
+        string[] more = ["本局加审", .. Enumerable.Reverse(CaseStory.Art39)];
+        await story.Refused(story.Reviewer, "review", Review(more, strict: true), "review-unknown");
+        await story.Refused(story.Reviewer, "review", Review(more, failed: "本局加审"), "review-failed");
+        await story.Act(story.Reviewer, "review", Review(more));
+        (await story.Words("DOC17")).ShouldContain("本局加审");
+        var kept = (await story.Officer.GetFromJsonAsync<JsonArray>($"/api/approvals/{story.Case}"))!.ShouldHaveSingleItem()!;
+        kept["items"]!.AsArray().Select(item => $"{item!["name"]}").ShouldBe([.. CaseStory.Art39, "本局加审"]);
+
+        static object Review(string[] names, string? failed = null, bool strict = false) =>
+            new
+            {
+                items = names.Select(name => new
+                {
+                    name,
+                    passed = name != failed,
+                    note = strict ? "" : new string('长', 201),
+                }),
+                opinion = "同意",
+                strict,
+            };
+    }
+}
