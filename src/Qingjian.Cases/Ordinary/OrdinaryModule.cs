@@ -39,6 +39,7 @@ internal static class OrdinaryModule
         services.AddScoped<IInboxSource, AwaitedRuleInbox>();
         services.AddScoped<Mandates>();
         services.AddSingleton<ApprovalLaw>().AddScoped<Approvals>().AddScoped<FileMaterials>();
+        services.AddSingleton<Heads>().AddScoped<HeadsMeeting>();
         services.AddSingleton<IssuingPowers>().AddScoped<Successor>().AddScoped<IAfterVisit, ReturnToCase>();
         services
             .AddRecurring<WatchClocks>(TimeSpan.FromHours(1))

@@ -114,6 +114,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
             or "draw-ratios"
             or "visit-caps"
             or "issuing-powers"
+            or "heads"
             or "measures"
             or "summary-procedure"
             or "approval-items"

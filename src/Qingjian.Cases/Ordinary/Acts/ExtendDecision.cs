@@ -1,13 +1,12 @@
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>延长办案期限 (办法30 art 57): the head grants it once, the heads together a second time.</summary>
-internal sealed class ExtendDecision(CaseOffice office, IOfficers people) : ActOnCase<ExtendDecision.Request>(office)
+internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : ActOnCase<ExtendDecision.Request>(office)
 {
     /// <param name="Reason">理由.</param>
     /// <param name="Version">Version of the case shown.</param>
@@ -49,14 +48,14 @@ internal sealed class ExtendDecision(CaseOffice office, IOfficers people) : ActO
                     "votes",
                     $"第二次延长办案期限须经负责人集体讨论（{next.Source}），请填写集体讨论的时间、地点、参加人及表决、结论。"
                 );
-            if (DiscussCase.Before(on, [("第一次延期", clock.Extensions[0].On)]) is { } early)
+            if (HeadsMeeting.Before(on, [("第一次延期", clock.Extensions[0].On)]) is { } early)
                 return early;
             var held = new DiscussCase.Request(on, request.Place ?? "", votes, request.RecorderName ?? "", request.Conclusion ?? "", request.Version)
             {
                 Strict = request.Strict,
             };
             var proposed = $"办案期限（现为{was}）再延长{next.LimitOnPaper}。理由：{reason}";
-            if (!(await DiscussCase.Held(work, held, people, proposed)).Try(out var discussion, out var why))
+            if (!(await meeting.Held(work, held, proposed)).Try(out var discussion, out var why))
                 return why;
             if (!discussion.Agreed)
                 return Refusal.OfField("extension-voted-down", "votes", "集体讨论没有过半数同意，不能延长；请登记“不同意延期”。");

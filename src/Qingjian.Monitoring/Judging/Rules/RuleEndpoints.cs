@@ -248,6 +248,8 @@ internal static class RuleEndpoints
             "draw-ratios" => "双随机抽查",
             "visit-caps" => "涉企检查频次",
             "issuing-powers" => "执法主体",
+            "heads" => "集体讨论",
+            "approval-items" => "审核事项",
             "measures" => "配套措施",
             "recording-rules" => "音像记录",
             "track-rules" => "执法轨迹",

@@ -168,6 +168,7 @@ public class WorkedExamplesTests
                 or "field-work"
                 or "visit-caps"
                 or "issuing-powers"
+                or "heads"
                 or "measures"
                 or "summary-procedure"
                 or "approval-items"
