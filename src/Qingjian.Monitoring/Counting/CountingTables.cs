@@ -11,6 +11,7 @@ internal static class CountingTables
     public static void Map(ModelBuilder model)
     {
         model.Entity<DayTransmission>();
+        model.Entity<Silence>();
         model.Entity<DayAmount>();
         model.Entity<DayMean>();
         model.Entity<FlowBasis>();

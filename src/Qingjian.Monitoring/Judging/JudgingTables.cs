@@ -16,7 +16,6 @@ internal static class JudgingTables
     {
         model.Entity<JudgementState>().HasKey(s => s.Key);
         model.Entity<VerdictRecord>();
-        model.Entity<Silence>();
         model.Entity<Mark>(mark =>
         {
             mark.Property(m => m.Factors).AsJson();

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
-using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Released;

@@ -2,6 +2,7 @@ using System.Linq.Expressions;
 using System.Text;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -54,6 +55,29 @@ internal sealed class VerdictRecord : IScoped, IOfEnterprise
     /// <summary>On one hour or day. A verdict on what many of them come to has a colon in its factor; it counts none anew.</summary>
     public static readonly Expression<Func<VerdictRecord, bool>> IsSingle = v => !EF.Functions.Like(v.Factor, "%:%");
 
+    /// <summary>The fact that tells of it.</summary>
+    /// <param name="trigger">Word of the supervision rule that answers it.</param>
+    public VerdictReached Reached(string trigger) =>
+        new(
+            Id,
+            OutletId,
+            EnterpriseId!,
+            Division,
+            Factor,
+            FactorName,
+            Period == LimitPeriod.Day ? "day" : "hour",
+            StartAt,
+            trigger,
+            Sentence,
+            Value,
+            Unit,
+            Limit,
+            LimitName,
+            Multiple,
+            Colour ?? (SpanVerdict.Reasons.Contains(Reason) ? "orange" : "blue"),
+            Trust.Word()
+        );
+
     /// <summary>A verdict as it is kept.</summary>
     /// <param name="verdict">The verdict.</param>
     /// <param name="digest">Its digest.</param>
@@ -101,27 +125,4 @@ internal sealed class VerdictRecord : IScoped, IOfEnterprise
             JudgedAt = now,
             AwaitsReview = ReviewNeeded.By(verdict),
         };
-}
-
-/// <summary>A number that judging remembers: the last change read, the last day closed.</summary>
-internal sealed class JudgementState
-{
-    public const string Cursor = "cursor";
-    public const string ClosedDay = "closed-day";
-
-    public required string Key { get; init; }
-    public long Value { get; set; }
-}
-
-/// <summary>A stretch of time in which a logger said nothing, long enough for an order.</summary>
-internal sealed class Silence : IScoped, IOfEnterprise
-{
-    public required string Id { get; init; }
-    public required string MonitorId { get; init; }
-    public required string Mn { get; init; }
-    public string? EnterpriseId { get; init; }
-    public required string Division { get; init; }
-    public required string OutletId { get; init; }
-    public DateTimeOffset Since { get; init; }
-    public DateTimeOffset? EndedAt { get; set; }
 }

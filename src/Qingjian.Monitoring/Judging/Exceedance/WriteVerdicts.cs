@@ -165,25 +165,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     {
         if (record is not null && book.SupervisionOn(BeijingTime.DayOf(db.Now))?.TriggerOf(verdict) is { } trigger)
         {
-            var reached = new VerdictReached(
-                record.Id,
-                record.OutletId,
-                record.EnterpriseId!,
-                record.Division,
-                record.Factor,
-                record.FactorName,
-                verdict.Period == LimitPeriod.Day ? "day" : "hour",
-                at,
-                trigger,
-                record.Sentence,
-                record.Value,
-                record.Unit,
-                record.Limit,
-                record.LimitName,
-                record.Multiple,
-                record.Colour ?? "blue",
-                record.Trust.Word()
-            );
+            var reached = record.Reached(trigger);
             if (record.Factor == MarkVerdict.Unmarked)
                 act.Tell(new GapFound(reached, known?.Id), db.Now + ConfirmGap.Wait);
             else

@@ -96,27 +96,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             db.Verdicts.Add(record);
             digests.Add(record.Digest);
             if (supervision?.TriggerOf(each.Verdict) is { } trigger)
-                act.Tell(
-                    new VerdictReached(
-                        record.Id,
-                        record.OutletId,
-                        record.EnterpriseId!,
-                        record.Division,
-                        record.Factor,
-                        record.FactorName,
-                        "day",
-                        at,
-                        trigger,
-                        record.Sentence,
-                        record.Value,
-                        record.Unit,
-                        record.Limit,
-                        record.LimitName,
-                        null,
-                        record.Colour ?? "orange",
-                        record.Trust.Word()
-                    )
-                );
+                act.Tell(record.Reached(trigger));
         }
         foreach (var before in known.Values)
         {

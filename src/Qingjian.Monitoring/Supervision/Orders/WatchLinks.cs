@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Hosting;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
