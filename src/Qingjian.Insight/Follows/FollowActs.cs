@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Insight.Sources;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Secrets;
@@ -57,7 +58,7 @@ internal static class FollowActs
             return fault.ToProblem();
         if (PublicMail.Read(request.Address) is not { } address)
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。").ToProblem();
-        await using var scope = PublicSources.System(scopes);
+        await using var scope = scopes.AsHouse();
         var ask = scope.ServiceProvider;
         if (house.Value.Address.Length == 0 || !await ask.GetRequiredService<PublicMail>().IsThere(stop))
             return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。").ToProblem();
@@ -88,13 +89,13 @@ internal static class FollowActs
 
     private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = PublicSources.System(scopes);
+        await using var scope = scopes.AsHouse();
         return await Find(scope, code, stop) is { } follow ? TypedResults.Ok(new Seen(follow.Name, follow.ConfirmedAt is not null)) : Unknown();
     }
 
     private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = PublicSources.System(scopes);
+        await using var scope = scopes.AsHouse();
         if (await Find(scope, code, stop) is not { } follow)
             return Unknown();
         var (db, box) = (scope.ServiceProvider.GetRequiredService<InsightDb>(), scope.ServiceProvider.GetRequiredService<SecretBox>());
@@ -114,7 +115,7 @@ internal static class FollowActs
 
     private static async Task<Results<NoContent, ProblemHttpResult>> End(string code, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = PublicSources.System(scopes);
+        await using var scope = scopes.AsHouse();
         // Who ends it twice has ended it.
         if (await Find(scope, code, stop) is { } follow)
         {

@@ -4,9 +4,9 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Insight.Sources;
 using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -54,7 +54,7 @@ internal static class PublicPowers
 
     private static async Task<Ok<Charter>> Read(IServiceScopeFactory scopes, Rulebook book, IDivisions divisions, TimeProvider clock, CancellationToken stop)
     {
-        await using var house = PublicSources.System(scopes);
+        await using var house = scopes.AsHouse();
         var today = BeijingTime.DayOf(clock.GetUtcNow());
         var agencies = await house.ServiceProvider.GetRequiredService<IOfficers>().Agencies(stop);
         var plans = await house.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, stop);
@@ -91,7 +91,7 @@ internal static class PublicPowers
         CancellationToken stop
     )
     {
-        await using var house = PublicSources.System(scopes);
+        await using var house = scopes.AsHouse();
         var roll = await house.ServiceProvider.GetRequiredService<IOfficerRoll>().On(BeijingTime.DayOf(clock.GetUtcNow()), stop);
         List<Officer> found = [.. roll.Where(each => query.Says(each.Name, each.CertificateNumber, each.OrganisationName))];
         return TypedResults.Ok(found.ToPage(query, null, each => new Holder(each.Name, each.OrganisationName, each.CertificateNumber, each.CertificateTo)));

@@ -111,7 +111,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         var now = clock.GetUtcNow();
         if (pages.TryGetValue(id, out var kept) && now - kept.At < Fresh)
             return kept;
-        await using var scope = System(scopes);
+        await using var scope = scopes.AsHouse();
         var ask = scope.ServiceProvider;
         if (await ask.GetRequiredService<ISources>().Enterprise(id, stop) is not { } source)
             return null;
@@ -142,20 +142,12 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
                 : [];
     }
 
-    /// <summary>The public has no area; the house looks for it and lets out these fields alone.</summary>
-    public static AsyncServiceScope System(IServiceScopeFactory scopes)
-    {
-        var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-        return scope;
-    }
-
     private async Task<IReadOnlyDictionary<string, Row>> All(CancellationToken stop)
     {
         var now = clock.GetUtcNow();
         if (now - names.At < Fresh)
             return names.ById;
-        await using var scope = System(scopes);
+        await using var scope = scopes.AsHouse();
         var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().Standing(stop);
         var known = (await scope.ServiceProvider.GetRequiredService<ISources>().Enterprises([.. standing.Keys], stop)).Values.OrderBy(
             each => each.Name,

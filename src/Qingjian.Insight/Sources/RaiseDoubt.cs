@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
@@ -67,7 +68,7 @@ internal static class RaiseDoubt
             return fault.ToProblem();
         if (await sources.Find(request.EnterpriseId, stop) is not { } page)
             return Problems.NotFound();
-        await using var scope = PublicSources.System(scopes);
+        await using var scope = scopes.AsHouse();
         var ask = scope.ServiceProvider;
         var db = ask.GetRequiredService<InsightDb>();
         if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, stop) >= MostOpen)
@@ -108,7 +109,7 @@ internal static class RaiseDoubt
 
     private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = PublicSources.System(scopes);
+        await using var scope = scopes.AsHouse();
         var typed = CodeText.Normalise(code, out _);
         return await scope.ServiceProvider.GetRequiredService<InsightDb>().Doubts.AsNoTracking().SingleOrDefaultAsync(d => d.Code == typed, stop) is { } d
             ? TypedResults.Ok(new Seen(d.EnterpriseName, d.Figure, d.Text, d.RaisedAt, d.DueAt, d.State, d.Answer, d.AnsweredAt, d.AnsweredBy))

@@ -98,17 +98,9 @@ internal static class SendComplaint
         complaints.MapPost("/{code}/rate", Rate).Open();
     }
 
-    // The public has no area; the house looks for it and lets out these fields alone.
-    private static AsyncServiceScope AsHouse(IServiceScopeFactory scopes)
-    {
-        var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-        return scope;
-    }
-
     private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken stop)
     {
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         var bureaux = await scope.ServiceProvider.GetRequiredService<IOfficers>().Bureaux(stop);
         var region = bureaux
             .Select(each => each.Division)
@@ -132,7 +124,7 @@ internal static class SendComplaint
         CancellationToken stop
     )
     {
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = CountyOf(division, longitude, latitude, divisions);
         if (code is null || await receive.DeskOf(code, stop) is not { } desk)
@@ -166,7 +158,7 @@ internal static class SendComplaint
             return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。").ToProblem();
         if (!string.IsNullOrEmpty(request.Website))
             return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。").ToProblem();
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = CountyOf(request.Division, request.Longitude, request.Latitude, divisions);
         if (code is null || await receive.DeskOf(code, stop) is null)
@@ -201,7 +193,7 @@ internal static class SendComplaint
 
     private static async Task<Results<Ok<Followed>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         var house = scope.ServiceProvider;
         if (await Find(house, code, stop) is not { } found)
             return Problems.NotFound();
@@ -238,7 +230,7 @@ internal static class SendComplaint
 
     private static async Task<Results<Ok<int>, ProblemHttpResult>> Add(string code, IFormFile file, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         var house = scope.ServiceProvider;
         if (await Find(house, code, stop) is not { } found)
             return Problems.NotFound();
@@ -268,7 +260,7 @@ internal static class SendComplaint
         CancellationToken stop
     )
     {
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         if (await Find(scope.ServiceProvider, code, stop) is not { } found)
             return Problems.NotFound();
         return await scope.ServiceProvider.GetRequiredService<Desk<Complaint>>().Take<RateReply, RateReply.Request>(found, request, stop) is { } refused

@@ -31,8 +31,7 @@ public static class DutyModule
     /// <param name="stop">Cancels.</param>
     public static async Task SeedDutyRoster(this IServiceProvider services, string division, CancellationToken stop)
     {
-        await using var scope = services.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = services.AsHouse();
         await scope.ServiceProvider.GetRequiredService<DemoRoster>().Run(division, stop);
     }
 

@@ -79,8 +79,7 @@ internal sealed class Dispatcher(
 
     private async Task<int> TellNow(CancellationToken stop)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
         // New facts, then one that failed before: however many fail, and however slowly, the others do not wait for them.

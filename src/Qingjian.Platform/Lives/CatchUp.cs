@@ -24,8 +24,7 @@ internal static class CatchUp
 
     public static async Task Run(IServiceProvider services, CancellationToken stop)
     {
-        await using var scope = services.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = services.AsHouse();
         foreach (var kind in services.GetServices<TurnsOf>())
             await kind.Write(scope.ServiceProvider, stop);
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();

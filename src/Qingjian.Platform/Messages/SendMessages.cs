@@ -62,8 +62,7 @@ internal sealed class SendMessages(
         await one.WaitAsync(stop);
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+            await using var scope = scopes.AsHouse();
             var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
             var now = clock.GetUtcNow();
             var due = db.Messages.AsNoTracking().Where(message => message.NextAt != null && message.NextAt <= now);
@@ -115,8 +114,7 @@ internal sealed class SendMessages(
 
     private async Task Send(MessageChannel channel, string id, CancellationToken stop)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
         // Another program on the same house may be at it: whoever moves the robot's next moment and the message's lease first has it.

@@ -39,8 +39,7 @@ internal sealed class RecurringJob<T>(IServiceScopeFactory scopes, ILogger<Recur
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         try
         {
             await scope.ServiceProvider.GetRequiredService<T>().Run(cancellationToken);

@@ -33,8 +33,7 @@ internal sealed class SeedCity(
 
     public static async Task Run(IServiceProvider services, string file, CancellationToken stop)
     {
-        await using var scope = services.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = services.AsHouse();
         if (await ActivatorUtilities.CreateInstance<SeedCity>(scope.ServiceProvider).Seed(file, stop) is { } city)
             await ActivatorUtilities.CreateInstance<SeedRecords>(scope.ServiceProvider).Seed(city, stop);
     }

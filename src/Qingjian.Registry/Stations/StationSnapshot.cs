@@ -54,8 +54,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
         await turn.WaitAsync(stop);
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+            await using var scope = scopes.AsHouse();
             var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
             var now = await Stamp(db, stop);
             if (!always && now == stamp)

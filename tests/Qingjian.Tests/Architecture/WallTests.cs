@@ -87,6 +87,13 @@ public sealed class WallTests
     }
 
     [Fact]
+    public void A_scope_for_the_house_itself_is_made_in_one_place()
+    {
+        var made = SourceFiles("src").Where(f => Code(f).Contains("<CallerContext>().Current = Caller.System;", StringComparison.Ordinal));
+        made.Select(Path.GetFileName).ShouldBe(["HouseScope.cs"], "scopes.AsHouse() does it");
+    }
+
+    [Fact]
     public void No_module_names_another_modules_tables()
     {
         var strangers = new List<string>();

@@ -12,8 +12,7 @@ internal static class RecallYears
 {
     public static async Task Recall(IServiceProvider services, CancellationToken stop)
     {
-        await using var scope = services.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = services.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var law = services.GetRequiredService<ILawInForce>();
 

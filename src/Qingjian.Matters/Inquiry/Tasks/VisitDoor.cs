@@ -62,13 +62,6 @@ internal static class VisitDoor
         return TypedResults.File(PublicSite.Picture(address), "image/png");
     }
 
-    private static AsyncServiceScope AsHouse(IServiceScopeFactory scopes)
-    {
-        var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-        return scope;
-    }
-
     private static Task<FieldTask?> Find(IServiceProvider house, string code, CancellationToken stop)
     {
         var typed = CodeText.Normalise(code, out _);
@@ -77,7 +70,7 @@ internal static class VisitDoor
 
     private static async Task<Results<Ok<Door>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
     {
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         var house = scope.ServiceProvider;
         if (await Find(house, code, stop) is not { } task)
             return Problems.NotFound();
@@ -107,7 +100,7 @@ internal static class VisitDoor
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        await using var scope = AsHouse(scopes);
+        await using var scope = scopes.AsHouse();
         if (await Find(scope.ServiceProvider, code, stop) is not { } task)
             return Problems.NotFound();
         return await scope.ServiceProvider.GetRequiredService<Desk<FieldTask>>().Take<RateVisit, RateVisit.Request>(task, request, stop) is { } refused

@@ -30,8 +30,7 @@ internal sealed class HouseKeys(IServiceScopeFactory scopes, SecretBox box)
     {
         if (read is { } known)
             return known;
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var row = await db.Set<FieldKey>().SingleOrDefaultAsync(stop) ?? await Make(db, stop);
         return read = new(Read(row.Opening), Read(row.Signing));

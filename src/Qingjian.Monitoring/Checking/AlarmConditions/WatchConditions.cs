@@ -29,8 +29,7 @@ internal sealed class WatchConditions(
     public override async Task<bool> Step(CancellationToken stop)
     {
         using var mine = await turn.Take(stop);
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == Cursor, stop);
         var changes = Readings.Changes(known?.Value ?? 0, ChangesAtOnce);

@@ -32,8 +32,7 @@ internal sealed class JudgeArrivals(
 
     private async Task<bool> Next(CancellationToken stop)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
         var changes = Readings.Changes(states.GetValueOrDefault(JudgementState.Cursor), ChangesAtOnce);

@@ -57,7 +57,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
         var now = clock.GetUtcNow();
         if (now - names.At > Fresh)
         {
-            await using var scope = System(scopes);
+            await using var scope = scopes.AsHouse();
             var (sources, book, divisions) = (
                 scope.ServiceProvider.GetRequiredService<ISources>(),
                 scope.ServiceProvider.GetRequiredService<Rulebook>(),
@@ -91,7 +91,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     private async Task<PublicPlant?> Look(string id, DateTimeOffset now, CancellationToken stop)
     {
-        await using var scope = System(scopes);
+        await using var scope = scopes.AsHouse();
         var watch = scope.ServiceProvider.GetRequiredService<WatchPlant>();
         var day = BeijingTime.DayOf(now);
         if (await watch.Of(id, day, stop) is not { } today)
@@ -129,13 +129,5 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
                     )),
             ]
         );
-    }
-
-    // The public has no area; the house looks for it and lets out these fields alone.
-    private static AsyncServiceScope System(IServiceScopeFactory scopes)
-    {
-        var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-        return scope;
     }
 }

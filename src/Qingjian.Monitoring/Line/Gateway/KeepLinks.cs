@@ -95,8 +95,7 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, LinkBoard links, Ti
 
     private AsyncServiceScope Scope(out GatewayDb db)
     {
-        var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        var scope = scopes.AsHouse();
         db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
         return scope;
     }

@@ -22,7 +22,7 @@ public sealed class CheckHouse
     /// <summary>Reads everything once; takes about as long as reading the stored files does.</summary>
     public async Task<HouseReport> Run(CancellationToken stop)
     {
-        await using var asking = Scope();
+        await using var asking = scopes.AsHouse();
         var check = new RowCheck(asking.ServiceProvider.GetRequiredService<PlatformDb>());
         var keys = Keys();
         var disk = await Task.Run(() => OnDisk(keys), stop);
@@ -32,7 +32,7 @@ public sealed class CheckHouse
             if (!AllSigned(await File.ReadAllBytesAsync(file, stop), keys) && Shown(file) is var place && check.Faults.All(fault => fault.Place != place))
                 check.Add(new HouseFault(place, null, "检查点的签名不成立"));
 
-        await using var reading = Scope();
+        await using var reading = scopes.AsHouse();
         await new KeptEntries(reading.ServiceProvider.GetRequiredService<PlatformDb>(), house.Folder, disk.Checkpoint?.Size ?? 0, keys).Check(check, stop);
         foreach (var kept in reading.ServiceProvider.GetServices<IKeptEvidence>())
             await kept.Check(check, stop);
@@ -121,11 +121,4 @@ public sealed class CheckHouse
         file.StartsWith(house.Folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
             ? Path.GetRelativePath(store.Folder, file)
             : Path.GetFullPath(file);
-
-    private AsyncServiceScope Scope()
-    {
-        var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-        return scope;
-    }
 }

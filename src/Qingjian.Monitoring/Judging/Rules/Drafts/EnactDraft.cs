@@ -22,8 +22,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law) : ActOn<RuleD
     /// <summary>Gives what was put in force to the law; once at start, after the migrations.</summary>
     public static async Task Recall(IServiceProvider services, CancellationToken stop)
     {
-        await using var scope = services.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = services.AsHouse();
         var enacted = await scope
             .ServiceProvider.GetRequiredService<MonitoringDb>()
             .Set<RuleDraft>()

@@ -47,8 +47,7 @@ internal sealed class LoadAddresses(IServiceScopeFactory scopes, KnownAddresses 
 {
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         await addresses.Load(scope.ServiceProvider.GetRequiredService<GatewayDb>(), cancellationToken);
     }
 

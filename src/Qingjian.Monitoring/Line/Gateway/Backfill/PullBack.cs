@@ -231,8 +231,7 @@ internal sealed class PullBack(
 
     private async Task<IReadOnlyList<AskedBefore>> Before(Station station, int command, DateTime since, CancellationToken stop)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var from = BeijingTime.InstantOf(since);
         var rows = await scope
             .ServiceProvider.GetRequiredService<GatewayDb>()

@@ -36,8 +36,7 @@ internal sealed class StopsOfSources(IServiceScopeFactory scopes)
     /// <summary>Reads what is stopped since a moment.</summary>
     public async Task<Stopped> Read(DateTimeOffset since, CancellationToken stop)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var sources = scope.ServiceProvider.GetRequiredService<ISources>();
         var outlets = await sources.MonitoredOutlets(stop);
         var working = (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], stop))

@@ -147,8 +147,7 @@ internal sealed class SetClocks(
 
     private async Task<ILookup<(string, string), DateTimeOffset>> ToldSince(DateTimeOffset since, CancellationToken stop)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var rows = await scope
             .ServiceProvider.GetRequiredService<GatewayDb>()
             .Conversations.AsNoTracking()

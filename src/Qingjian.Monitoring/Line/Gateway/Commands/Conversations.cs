@@ -124,8 +124,7 @@ internal sealed class Conversations(
             links.Find(talk.Record.Mn)?.ClockSet();
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+            await using var scope = scopes.AsHouse();
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Update(talk.Record);
             await db.Commit(
@@ -187,8 +186,7 @@ internal sealed class Conversations(
     /// <summary>Conversations an earlier run left open are closed as interrupted.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
         var open = await db.Conversations.Where(row => row.EndedAt == null).ToListAsync(cancellationToken);
         foreach (var row in open)

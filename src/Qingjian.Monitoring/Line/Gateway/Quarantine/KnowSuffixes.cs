@@ -10,8 +10,7 @@ internal sealed class KnowSuffixes(IServiceScopeFactory scopes, ProtocolRules ru
 {
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        await using var scope = scopes.AsHouse();
         rules.Know(await scope.ServiceProvider.GetRequiredService<GatewayDb>().MakersSuffixes.Select(row => row.Id).ToListAsync(cancellationToken));
     }
 

@@ -1,0 +1,18 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Qingjian.Platform.Access;
+
+/// <summary>Work that the house does in its own name: in the background, or for the public, which has no area.</summary>
+public static class HouseScope
+{
+    /// <summary>A scope whose caller is <see cref="Caller.System"/>. It finds the rows of every area: let out only what the asker may know.</summary>
+    public static AsyncServiceScope AsHouse(this IServiceScopeFactory scopes)
+    {
+        var scope = scopes.CreateAsyncScope();
+        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        return scope;
+    }
+
+    /// <summary>The same from the services of the program.</summary>
+    public static AsyncServiceScope AsHouse(this IServiceProvider services) => services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+}
