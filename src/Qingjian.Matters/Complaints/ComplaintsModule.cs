@@ -34,7 +34,9 @@ internal static class ComplaintsModule
         ProposeReward.Map(complaints);
         complaints.MapLife(ComplaintLife.Table, ListComplaints.Register);
         app.MapGroup("/api/rewards").WithTags("complaints").MapLife(RewardLife.Table, ListRewards.Register);
-        SendComplaint.Map(app.MapGroup("/api/public/complaints").WithTags("public"));
+        var open = app.MapGroup("/api/public/complaints").WithTags("public");
+        SendComplaint.Map(open);
+        FollowComplaint.Map(open);
     }
 
     public static void Map(ModelBuilder model)

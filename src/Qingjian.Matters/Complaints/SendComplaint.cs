@@ -1,29 +1,21 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>投诉举报 by anybody, without sign-in, and what became of it by the code he gets.</summary>
+/// <summary>投诉举报 by anybody, without sign-in. With the code that he gets he goes on in <see cref="FollowComplaint"/>.</summary>
 internal static class SendComplaint
 {
     /// <summary>Complaints from one address in an hour: a family or an office, not a program.</summary>
-    private const int MostAnHour = 20;
-
-    /// <summary>Pictures and films of one complaint.</summary>
-    private const int MostFiles = 9;
+    public const int MostAnHour = 20;
 
     /// <param name="Division">County; found by the place on the map when it is not given.</param>
     /// <param name="Longitude">Degrees; those of a telephone and of the map agree with CGCS2000.</param>
@@ -55,47 +47,11 @@ internal static class SendComplaint
 
     internal sealed record County(string Code, string Name);
 
-    /// <param name="Seen">Officers have been there.</param>
-    /// <param name="ReviewBy">Last day to ask for 复查, after that for 复核.</param>
-    /// <param name="Reward">What the informant may fetch; null for nothing.</param>
-    internal sealed record Followed(
-        string Number,
-        Nuisance Kind,
-        string Place,
-        ComplaintState State,
-        string Desk,
-        DateTimeOffset ReceivedAt,
-        DateTimeOffset AcceptBy,
-        DateTimeOffset? AcceptedAt,
-        bool Seen,
-        DateTimeOffset? CloseBy,
-        string? ExtendedFor,
-        string? ForwardedTo,
-        string? Reply,
-        DateTimeOffset? RepliedAt,
-        DateOnly? ReviewBy,
-        IReadOnlyList<Appeal> Appeals,
-        Satisfaction? Satisfaction,
-        int Files,
-        RewardNotice? Reward
-    );
-
-    /// <param name="PayCode">Whoever brings it is paid, without a name.</param>
-    internal sealed record RewardNotice(Money Amount, RewardState State, string? PayCode, DateOnly ClaimBy);
-
     public static void Map(RouteGroupBuilder complaints)
     {
         complaints.MapGet("/ground", Places).Open();
         complaints.MapGet("/destination", Where).Open();
         complaints.MapPost("/", Send).Open().AtMost(MostAnHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。");
-        complaints.MapGet("/{code}", Look).Open().AtMost(300, "查询得太频繁，请过一会儿再查。");
-        complaints
-            .MapPost("/{code}/files", Add)
-            .Open()
-            .DisableAntiforgery()
-            .AtMost(MostAnHour * MostFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
-            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most + (1 << 20)));
-        complaints.MapPost("/{code}/rate", Rate).Open();
     }
 
     private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken stop)
@@ -183,88 +139,5 @@ internal static class SendComplaint
             stop
         );
         return TypedResults.Ok(new Sent(made.Code, made.Number));
-    }
-
-    private static Task<Complaint?> Find(IServiceProvider house, string code, CancellationToken stop)
-    {
-        var typed = CodeText.Normalise(code, out _);
-        return house.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, stop);
-    }
-
-    private static async Task<Results<Ok<Followed>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
-    {
-        await using var scope = scopes.AsHouse();
-        var house = scope.ServiceProvider;
-        if (await Find(house, code, stop) is not { } found)
-            return Problems.NotFound();
-        var db = house.GetRequiredService<MattersDb>();
-        var receive = house.GetRequiredService<ReceiveComplaint>();
-        var clue = found.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) : null;
-        var reward = await db.Set<Reward>()
-            .AsNoTracking()
-            .SingleOrDefaultAsync(each => each.ComplaintId == found.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), stop);
-        return TypedResults.Ok(
-            new Followed(
-                found.Number,
-                found.Kind,
-                found.Place,
-                found.State,
-                (await receive.DeskOf(found.Division, stop))?.Name ?? "",
-                found.ReceivedAt,
-                found.AcceptBy,
-                found.AcceptedAt,
-                clue?.FindingsAt is not null,
-                found.CloseBy,
-                found.ExtendedFor,
-                found.ForwardedTo,
-                found.Reply,
-                found.RepliedAt,
-                receive.AppealBy(found),
-                found.Appeals,
-                found.Satisfaction,
-                found.FileIds.Count,
-                reward is null ? null : new(reward.Amount, reward.State, reward.State == RewardState.Approved ? reward.PayCode : null, reward.ClaimBy!.Value)
-            )
-        );
-    }
-
-    private static async Task<Results<Ok<int>, ProblemHttpResult>> Add(string code, IFormFile file, IServiceScopeFactory scopes, CancellationToken stop)
-    {
-        await using var scope = scopes.AsHouse();
-        var house = scope.ServiceProvider;
-        if (await Find(house, code, stop) is not { } found)
-            return Problems.NotFound();
-        if (found.FileIds.Count >= MostFiles)
-            return Refusal.Of("complaint-files", $"一件投诉最多附{MostFiles}个文件。").ToProblem();
-        if (!file.ContentType.StartsWith("image/", StringComparison.Ordinal) && !file.ContentType.StartsWith("video/", StringComparison.Ordinal))
-            return Refusal.Of("complaint-file-kind", "只能附照片或者录像。").ToProblem();
-        await using var content = file.OpenReadStream();
-        if (
-            !(await house.GetRequiredService<FileStore>().Save(content, file.FileName, found.Division, null, FileKinds.Most, stop)).Try(
-                out var kept,
-                out var why
-            )
-        )
-            return why.ToProblem();
-        if (kept.Type.Split('/')[0] is not ("image" or "video"))
-            return Refusal.Of("complaint-file-kind", "只能附照片或者录像。").ToProblem();
-        if (await house.GetRequiredService<Desk<Complaint>>().Take<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id), stop) is { } refused)
-            return refused.ToProblem();
-        return TypedResults.Ok(found.FileIds.Count);
-    }
-
-    private static async Task<Results<NoContent, ProblemHttpResult>> Rate(
-        string code,
-        RateReply.Request request,
-        IServiceScopeFactory scopes,
-        CancellationToken stop
-    )
-    {
-        await using var scope = scopes.AsHouse();
-        if (await Find(scope.ServiceProvider, code, stop) is not { } found)
-            return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Desk<Complaint>>().Take<RateReply, RateReply.Request>(found, request, stop) is { } refused
-            ? refused.ToProblem()
-            : TypedResults.NoContent();
     }
 }

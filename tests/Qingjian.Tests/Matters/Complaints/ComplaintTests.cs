@@ -18,6 +18,7 @@ namespace Qingjian.Tests.Matters.Complaints;
 /// <summary>信访举报 from a stranger's telephone to the reply, his opinion of it and the reward.</summary>
 [Drives(
     typeof(SendComplaint),
+    typeof(FollowComplaint),
     typeof(RegisterComplaint),
     typeof(AcceptComplaint),
     typeof(DeclineComplaint),

@@ -3,9 +3,9 @@ import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { call, get, Problem } from '@/api/client'
 import type { Answer } from '@/api/served'
-import { words } from '@/api/words'
+import { attachments, words } from '@/api/words'
 import { useLoad } from '@/ui/useLoad'
-import { dayText, plainText } from '@/ui/words'
+import { dayText, plainText, sizeText } from '@/ui/words'
 
 /** 投诉举报 in three steps, without a name: what and where, what happened, where it goes. Pictures follow once the complaint has its code. */
 const RegionMap = defineAsyncComponent(() => import('@/ui/RegionMap.vue'))
@@ -64,12 +64,11 @@ async function next() {
   fault.value = missing()
   if (!fault.value) go(step.value + 1)
 }
-const most = 100 << 20
 function choose(event: Event) {
   const chosen = [...(event.target as HTMLInputElement).files ?? []]
-  const large = chosen.find(file => file.size > most)
-  fault.value = large ? `“${large.name}”超过 100 MB，请截取关键的一段再选。` : ''
-  const all = [...files.value, ...chosen.filter(file => file.size <= most)]
+  const large = chosen.find(file => file.size > attachments.most)
+  fault.value = large ? `“${large.name}”超过 ${sizeText(attachments.most)}，请截取关键的一段再选。` : ''
+  const all = [...files.value, ...chosen.filter(file => file.size <= attachments.most)]
   files.value = all.slice(0, 9)
   if (all.length > 9) fault.value = `最多 9 个文件，后 ${all.length - 9} 个没有选上。`
 }
