@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
+import { askedOf, bodyOf, isNothing } from '@/features/cases/ordinary/fields'
 import { plainText } from '@/ui/words'
 import { online } from '../link/link'
 import { Hindrance, say, useBusy } from '../ui/say'
@@ -12,18 +13,16 @@ const props = defineProps<{ offer: Offer, about: string, version: number, back: 
 const emit = defineEmits<{ done: [] }>()
 const { busy, run } = useBusy()
 
-const fields = Object.entries(props.offer.form!.fields).map(([key, field]) => ({ key, ...field }))
-const shown = fields.filter(field => field.kind !== 'given')
-const values = ref(Object.fromEntries(fields.map(({ key, start }) => [key, start as string | number | undefined])))
+const values = ref(Object.fromEntries(Object.entries(props.offer.form!.fields).map(([key, { start }]) => [key, start as string | number | undefined])))
+const shown = computed(() => askedOf(props.offer.form, values.value))
 const papers = shallowRef<Sheet[]>()
 const reading = computed(() => !!props.offer.preview && !papers.value)
 
-const body = () => Object.fromEntries(fields.map(({ key, label, empty }) => {
-  const value = values.value[key]
-  if (String(value ?? '').trim()) return [key, value]
-  if (empty === undefined) throw new Hindrance(`请填写${label}。`)
-  return [key, empty]
-}))
+function body() {
+  const blank = shown.value.find(({ key, empty }) => empty === undefined && isNothing(values.value[key]))
+  if (blank) throw new Hindrance(`请填写${blank.label}。`)
+  return bodyOf(props.offer.form, values.value)
+}
 
 const read = () => run(async () => {
   papers.value = await props.offer.preview!.send(body(), props.version) as Sheet[]

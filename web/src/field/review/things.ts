@@ -1,7 +1,7 @@
 import { call, get, take } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { formOf } from '@/features/cases/ordinary/acts'
+import { drafting, formOf } from '@/features/cases/ordinary/acts'
 import { penaltyText } from '@/features/cases/ordinary/case'
 import { area, form, optional, type ActForm } from '@/features/cases/ordinary/fields'
 import { shareText, titled } from '@/features/cases/ordinary/violations'
@@ -91,7 +91,6 @@ async function clue(id: string): Promise<Thing> {
 async function penalty(id: string): Promise<Thing> {
   const [file, choices] = await Promise.all([get(`/api/cases/${id}`), get(`/api/cases/${id}/choices`)])
   const it = file.case
-  const drafting = (act: string) => ((_: 'POST', __: string, body: unknown) => call('POST', `/api/cases/${id}/preview/${act}`, body)) as typeof call
   return {
     title: it.title, head: `${it.number || '未编号'} · ${file.stateWord}`, version: it.version, steps: file.steps,
     facts: [
@@ -109,7 +108,7 @@ async function penalty(id: string): Promise<Thing> {
       { word: `线索 ${it.clueNumber}`, to: `/review/clues/${it.clueId}` },
       ...file.evidence.flatMap(({ evidence: { name, fileId } }) => (fileId ? [{ word: `证据 ${name}`, href: `/api/files/${fileId}` }] : [])),
     ],
-    offers: file.next.map(next => offerOf(next, formOf(next.act, file, choices), formOf(next.act, file, choices, drafting(next.act)))),
+    offers: file.next.map(next => offerOf(next, formOf(next.act, file, choices), formOf(next.act, file, choices, drafting(id, next.act)))),
   }
 }
 

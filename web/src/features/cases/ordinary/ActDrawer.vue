@@ -13,7 +13,7 @@ import { sayDone, sayProblem } from '@/ui/say'
 import TickList from '@/ui/TickList.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
-import type { ActForm, Field } from './fields'
+import { askedOf, bodyOf, isNothing, type ActForm, type Field } from './fields'
 
 /** The form of one act, in a drawer beside the file; beside it the papers that the act would issue, as they stand with what is entered. */
 const props = defineProps<{ title: string, version: number, form?: ActForm, /** Answers the papers instead of doing it. */ preview?: ActForm }>()
@@ -27,7 +27,7 @@ const files = ref<Record<string, StoredFile[]>>({})
 const people = shallowRef<Schemas['ListPeopleRow'][]>([])
 const fields = computed(() => Object.entries(props.form?.fields ?? {}).map(([key, field]) => ({ key, ...field })))
 const ticks = computed(() => fields.value.find(field => field.kind === 'ticks'))
-const shown = computed(() => fields.value.filter(field => field.kind !== 'given' && field.kind !== 'ticks' && field.when?.(values.value) !== false))
+const shown = computed(() => askedOf(props.form, values.value).filter(field => field.kind !== 'ticks'))
 
 watch(fields, async now => {
   values.value = Object.fromEntries(now.map(({ key, start }) => [key, start]))
@@ -38,7 +38,6 @@ watch(fields, async now => {
 }, { immediate: true })
 
 const rowsOf = <T>(key: string) => values.value[key] as T[]
-const isNothing = (value: unknown) => value === undefined || value === null || value === '' || value === false || (Array.isArray(value) && value.length === 0)
 const mustBe = (field: Field<unknown>) => field.empty === undefined
 
 function entered(key: string, kind: Field<unknown>['kind']) {
@@ -59,10 +58,7 @@ const check = () => Object.fromEntries(shown.value.flatMap(field => {
   return fault ? [[field.key, [fault]]] : []
 }))
 
-const body = () => Object.fromEntries(fields.value.map(({ key, kind, empty, when }) => {
-  const value = when?.(values.value) === false ? undefined : entered(key, kind)
-  return [key, isNothing(value) ? empty : value]
-}))
+const body = () => bodyOf(props.form, Object.fromEntries(fields.value.map(({ key, kind }) => [key, entered(key, kind)])))
 
 const whole = computed(() => Object.keys(check()).length === 0)
 const papers = useLoad(async () => (open.value && whole.value ? await props.preview?.send(body(), props.version) : undefined) as Sheet[] | undefined, false)

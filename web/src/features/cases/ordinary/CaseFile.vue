@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, provide, ref, shallowRef, watch, type Component } from 'vue'
 import { useRouter } from 'vue-router'
-import { call, get, pathOf, post, take as send } from '@/api/client'
+import { get, pathOf, post, take as send, type call } from '@/api/client'
 import { usePage } from '@/frame/usePage'
 import { fieldsOf } from '@/ui/asked'
 import AskForm from '@/ui/AskForm.vue'
@@ -26,7 +26,7 @@ import ProofList from './ProofList.vue'
 import TrackList from './TrackList.vue'
 import ViolationList from './ViolationList.vue'
 import VisitList from './VisitList.vue'
-import { formOf, paperForm, tellResultForm } from './acts'
+import { drafting, formOf, paperForm, tellResultForm } from './acts'
 import { cards, leads, ownForms, showPart } from './beside'
 import type { CaseFileView } from './case'
 import { area, form as formWith, type ActForm } from './fields'
@@ -89,9 +89,6 @@ function show(word: string, next: ActForm | undefined, papers?: ActForm) {
   drawer.value = next !== undefined
 }
 
-/** Sends the body of an act to where its papers are shown instead of issued. */
-const drafting = (name: string) => ((_: 'POST', __: string, body: unknown) => call('POST', `/api/cases/${id}/preview/${name}`, body)) as typeof call
-
 function take(offer: Offer) {
   const file = load.data.value
   if (!file || !choices.data.value) return
@@ -105,7 +102,7 @@ function take(offer: Offer) {
   else if (ownForms.has(offer.act)) [own.value, ownOpen.value] = [ownForms.get(offer.act), true]
   else if (offer.act === 'chooseBasis') [own.value, ownOpen.value] = [BasisDrawer, true]
   else if (!plain()) ask(offer)
-  else show(offer.word, plain(), offer.previews ? plain(drafting(offer.act)) : undefined)
+  else show(offer.word, plain(), offer.previews ? plain(drafting(id, offer.act)) : undefined)
 }
 
 function ask(offer: Offer) {

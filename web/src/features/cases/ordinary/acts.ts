@@ -281,6 +281,10 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
   return forms[act]?.() ?? ownAsks.get(act)?.(view)
 }
 
+/** For `formOf`: sends the body of an act to where its papers are shown instead of issued. */
+export const drafting = (caseId: string, act: string) =>
+  ((_: 'POST', __: string, body: unknown) => call('POST', `/api/cases/${caseId}/preview/${act}`, body)) as typeof call
+
 /** The form of an act on a paper of the case. */
 export function paperForm(act: string, caseId: string, paper: PaperRow, papers: readonly PaperRow[]): ActForm | undefined {
   const at = `/api/cases/${caseId}/papers/${paper.id}` as const

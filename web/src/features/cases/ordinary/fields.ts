@@ -69,6 +69,19 @@ export interface ActForm {
   about?: readonly (readonly [label: string, text: string])[]
 }
 
+type Values = Readonly<Record<string, unknown>>
+
+export const isNothing = (value: unknown) =>
+  value === undefined || value === null || value === false || (typeof value === 'string' && !value.trim()) || (Array.isArray(value) && value.length === 0)
+
+/** The fields that a person is asked, with what is entered so far. */
+export const askedOf = (act: ActForm | undefined, values: Values) =>
+  Object.entries(act?.fields ?? {}).filter(([, field]) => field.kind !== 'given' && field.when?.(values) !== false).map(([key, field]) => ({ key, ...field }))
+
+/** What is sent: a field that is not asked or left blank gives its `empty`. */
+export const bodyOf = (act: ActForm | undefined, values: Values) => Object.fromEntries(Object.entries(act?.fields ?? {}).map(([key, { empty, when }]) =>
+  [key, when?.(values) === false || isNothing(values[key]) ? empty : values[key]]))
+
 /** The names of the fields are those of the body; `send` holds them against the interface document. */
 export const form = <Body extends object>(
   fields: { [K in keyof Body]: Field<Body[K]> },
