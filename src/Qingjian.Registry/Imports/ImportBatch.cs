@@ -22,6 +22,13 @@ internal sealed class ImportBatch : IScoped, IVersioned
     public DateTimeOffset? TakenAt { get; set; }
     public int Taken { get; set; }
     public long Version { get; set; }
+
+    /// <summary>A batch is found only by whoever uploaded it.</summary>
+    public static Task<ImportBatch?> Mine(string id, RegistryDb db, CancellationToken stop)
+    {
+        var person = db.Caller.PersonId;
+        return db.Imports.AsNoTracking().SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person, stop);
+    }
 }
 
 /// <summary>Some rows of a batch that are still to be taken, in the columns of the template. A long list never lies in memory whole.</summary>

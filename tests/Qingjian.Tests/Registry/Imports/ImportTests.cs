@@ -9,7 +9,7 @@ using static Qingjian.Tests.Registry.Imports.Lists;
 
 namespace Qingjian.Tests.Registry.Imports;
 
-[Drives(typeof(ImportColumns))]
+[Drives(typeof(ImportColumns), typeof(UploadImport))]
 public abstract class ImportTests(HostFixture host)
 {
     [Fact]

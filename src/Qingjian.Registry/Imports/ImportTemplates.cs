@@ -1,0 +1,60 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Registry.Imports;
+
+/// <summary>The template of a kind: empty, or with the faulty rows of a batch.</summary>
+internal static class ImportTemplates
+{
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Empty(string kind, ImportKinds kinds, CancellationToken stop)
+    {
+        if (kinds.Allowed(kind) is not { } allowed)
+            return Problems.NotFound();
+        if (!allowed.Try(out var found, out var no))
+            return no.ToProblem(403);
+        var file = TemporaryFile.Open();
+        SheetTemplate.Write(file, found.Name, await found.Columns(stop));
+        file.Position = 0;
+        return TypedResults.File(file, XlsxBook.MediaType, $"{found.Name}导入模板.xlsx");
+    }
+
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> WithFaulty(
+        string id,
+        ImportKinds kinds,
+        RegistryDb db,
+        CheckImport check,
+        CancellationToken stop
+    )
+    {
+        if (await ImportBatch.Mine(id, db, stop) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+            return Problems.NotFound();
+        var columns = await kind.Columns(stop);
+        var rows = new List<CheckedRow>();
+        await foreach (var row in check.Rows(batch, kind, columns, stop))
+            if (!row.IsGood)
+                rows.Add(row);
+        var file = TemporaryFile.Open();
+        // The faults stand in a last column of the template itself: mended, the same file goes up again.
+        SheetTemplate.Write(
+            file,
+            kind.Name,
+            [.. columns, new TemplateColumn(Headings.Faults, "此列只供查看，上传时不读。", Width: 60)],
+            rows.Select(
+                IReadOnlyList<SheetCell> (row) =>
+                    [
+                        .. row.Row.Cells.Select((cell, at) => new SheetCell(cell, row.Faults.Any(f => f.Column == at) ? CellLook.Wrong : CellLook.Plain)),
+                        new SheetCell(
+                            string.Join(" ", row.Faults.Select(f => f.Column < 0 ? f.Message : $"【{columns[f.Column].Title}】{f.Message}")),
+                            CellLook.Note
+                        ),
+                    ]
+            )
+        );
+        file.Position = 0;
+        return TypedResults.File(file, XlsxBook.MediaType, $"{kind.Name}-待更正{rows.Count}行.xlsx");
+    }
+}

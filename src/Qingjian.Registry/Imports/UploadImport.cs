@@ -1,0 +1,95 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract.Imports;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.Imports;
+
+/// <summary>Reads an uploaded table into the columns of its template, keeps the rows as a batch, and answers how they check.</summary>
+internal static class UploadImport
+{
+    /// <param name="kind">Key of an <see cref="IImportKind"/>.</param>
+    /// <param name="file">The table.</param>
+    /// <param name="head">Row of the headings, from 1; found by itself when missing.</param>
+    /// <param name="mapping">Columns as a person chose them: [{"at":1,"column":"企业名称"}].</param>
+    /// <param name="given">Values for all rows, for columns the list lacks: {"行业代码":"3011"}.</param>
+    /// <param name="changes">Rows about what is stored already change it.</param>
+    public static async Task<Results<Ok<ImportEndpoints.View>, ProblemHttpResult>> Handle(
+        string kind,
+        IFormFile file,
+        [FromForm] int? head,
+        [FromForm] string? mapping,
+        [FromForm] string? given,
+        [FromForm] bool? changes,
+        ImportKinds kinds,
+        RegistryDb db,
+        CheckImport check,
+        CancellationToken stop
+    )
+    {
+        if (kinds.Allowed(kind) is not { } allowed)
+            return Problems.NotFound();
+        if (!allowed.Try(out var found, out var why))
+            return why.ToProblem(403);
+        if (!(await Rows(found, file, head, mapping, given, db, stop)).Try(out var read, out why))
+            return why.ToProblem();
+        var batch = new ImportBatch
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.Division.PadRight(6, '0'),
+            PersonId = db.Caller.PersonId,
+            Kind = kind,
+            FileName = Path.GetFileName(file.FileName) is { Length: <= 200 } name ? name : "导入文件",
+            Changes = changes ?? false,
+            At = db.Now,
+        };
+        db.Imports.Add(batch);
+        db.ImportParts.AddRange(
+            read.Table.Rows.Chunk(ImportPart.Most)
+                .Select(
+                    (rows, number) =>
+                        new ImportPart
+                        {
+                            ImportId = batch.Id,
+                            Number = number,
+                            Count = rows.Length,
+                            Rows = rows,
+                        }
+                )
+        );
+        await db.Commit(new Act("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{read.Table.Rows.Count}行"), stop);
+        db.ChangeTracker.Clear();
+        return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, stop), read.Strange, read.Table.Left));
+    }
+
+    // The file itself is let go when this returns: only its rows stay in memory.
+    private static async Task<Outcome<(ImportTable Table, IReadOnlyList<string> Strange)>> Rows(
+        IImportKind kind,
+        IFormFile file,
+        int? head,
+        string? mapping,
+        string? given,
+        RegistryDb db,
+        CancellationToken stop
+    )
+    {
+        if (!(await ImportColumns.Tables(file, stop)).Try(out var tables, out var why) || !ImportColumns.Given(given).Try(out var common, out why))
+            return why;
+        var (columns, remembered) = (await kind.Columns(stop), await HeadingMemory.Of(db, kind.Key, stop));
+        var sheets = ImportSheets.Choose(tables, columns, remembered, head);
+        var headings = sheets is null ? [] : Headings.Of(sheets.Head, columns, remembered);
+        if (sheets is not null && !string.IsNullOrWhiteSpace(mapping))
+        {
+            if (!ImportColumns.Choices(mapping).Try(out var choices, out why) || !Headings.Chosen(sheets.Head, columns, choices).Try(out headings, out why))
+                return why;
+        }
+        if (!ImportTable.Read(sheets, headings, columns, common).Try(out var read, out why))
+            return why;
+        if (!string.IsNullOrWhiteSpace(mapping))
+            await HeadingMemory.Keep(db, kind.Key, headings, stop);
+        return (read, (IReadOnlyList<string>)[.. headings.Where(h => h.Column is null).Select(h => h.Place)]);
+    }
+}
