@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import { useRouter } from 'vue-router'
+import { call } from '@/api/client'
+import { asProblem, type Problem } from '@/api/problem'
+import { upload } from '@/api/upload'
+import CodeLink from './CodeLink.vue'
+import { tellUploads } from './uploads'
+import { plainText } from './words'
+
+/** A workbook becomes a draft and its page opens, or every fault of it is listed by its place. */
+const props = defineProps<{
+  title: string
+  /** Page of the list that the draft joins. */
+  list: '/discretion-tables' | '/checklists'
+  accept: string
+  /** Heading of `parts`. */
+  about: string
+  /** What stands where in the workbook. */
+  parts: readonly (readonly string[])[]
+}>()
+const router = useRouter()
+const input = ref<HTMLInputElement>()
+const busy = ref(false)
+tellUploads(computed(() => ({ going: Number(busy.value), failed: 0 })))
+const refused = shallowRef<{ name: string, problem: Problem }>()
+
+async function send() {
+  const file = input.value?.files?.[0]
+  if (!file) return
+  [busy.value, refused.value] = [true, undefined]
+  try {
+    const { id } = await call('POST', `/api${props.list}`, { fileId: (await upload(file, file.name)).id })
+    await router.push(`${props.list}/${id}`)
+  }
+  catch (thrown) { refused.value = { name: file.name, problem: asProblem(thrown) } }
+  finally {
+    busy.value = false
+    // The mended file has the same name, and must count as a new choice.
+    if (input.value) input.value.value = ''
+  }
+}
+</script>
+
+<template>
+  <div class="card import">
+    <h1>{{ title }}</h1>
+    <p><slot /></p>
+    <p>
+      <input ref="input" type="file" class="only-read" :accept="accept" tabindex="-1" aria-hidden="true" @change="send">
+      <slot name="buttons" />
+      <el-button type="primary" :loading="busy" @click="input?.click()">选择表格并导入</el-button>
+    </p>
+    <section v-if="refused" class="faults" role="alert">
+      <p><b>{{ plainText(refused.name) }}：{{ refused.problem.message }}</b> <CodeLink :code="refused.problem.code" /></p>
+      <dl>
+        <template v-for="(faults, place) in refused.problem.errors" :key="place">
+          <dt>{{ plainText(place) }}</dt><dd><p v-for="one in faults" :key="one">{{ plainText(one) }}</p></dd>
+        </template>
+      </dl>
+    </section>
+    <h2>{{ about }}</h2>
+    <dl><template v-for="[name, what] in parts" :key="name"><dt>{{ name }}</dt><dd>{{ what }}</dd></template></dl>
+  </div>
+</template>
+
+<style scoped>
+.import { display: flex; flex-direction: column; gap: var(--gap-3); }
+.faults { padding: var(--gap-3); border-left: 3px solid var(--overdue); }
+.faults b { color: var(--overdue-text); }
+dl { display: grid; grid-template-columns: minmax(120px, 320px) 1fr; margin: 0; }
+dt, dd { margin: 0; padding: 7px var(--gap-3) 7px 0; border-bottom: 1px solid var(--line); overflow-wrap: anywhere; }
+dt { color: var(--ink-2); }
+</style>
