@@ -9,11 +9,10 @@ public static class IdentityNumber
     /// <summary>Whether a text has the shape of a citizen's number and a wrong check sign. Numbers of other papers, such as passports, are never wrong
     /// here.</summary>
     /// <param name="text">Normalised by <see cref="CodeText"/>.</param>
-    public static bool IsMistyped(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        if (text.Length != 18 || !text[..17].All(char.IsAsciiDigit) || !(char.IsAsciiDigit(text[17]) || text[17] == 'X'))
-            return false;
-        return Signs[Weights.Select((weight, at) => weight * (text[at] - '0')).Sum() % 11] != text[17];
-    }
+    public static bool IsMistyped(string text) => HasShape(text) && !IsRight(text);
+
+    /// <summary>Whether a text is a citizen's number with the right check sign.</summary>
+    public static bool IsRight(string text) => HasShape(text) && Signs[Weights.Select((weight, at) => weight * (text[at] - '0')).Sum() % 11] == text[17];
+
+    private static bool HasShape(string text) => text.Length == 18 && text[..17].All(char.IsAsciiDigit) && (char.IsAsciiDigit(text[17]) || text[17] == 'X');
 }

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.EvidenceLog;
 
@@ -46,7 +47,7 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
             row.Salt.Length == 0 ? (row.ObjectType == "file" ? "存入系统" : $"收入{kind}")
             : said.GetValueOrDefault("format") == Handout.CurrentFormat ? $"导出{kind}的证据包"
             : $"{kind}：{said.GetValueOrDefault("title") ?? trace?.Title ?? "办理"}";
-        return new CustodyStep(row.LogIndex!.Value, row.At.ToOffset(TimeSpan.FromHours(8)), who, what, file, OfAll: row.Salt.Length > 0);
+        return new CustodyStep(row.LogIndex!.Value, row.At.ToOffset(BeijingTime.Offset), who, what, file, OfAll: row.Salt.Length > 0);
     }
 
     // A damaged record goes into the bundle as it is, where the verifier names it.

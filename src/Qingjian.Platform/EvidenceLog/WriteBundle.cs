@@ -92,7 +92,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
         return new BundleDescription(
             request.Title ?? $"{words.Of(request.About.Type)} {request.About.Id}",
             Custody.Who(db.Caller.Name, db.Caller.PostTitle),
-            db.Now.ToOffset(TimeSpan.FromHours(8)),
+            db.Now.ToOffset(BeijingTime.Offset),
             [
                 .. firsts
                     .Where(static each => each.Row.Salt.Length == 0)

@@ -64,13 +64,7 @@ internal static partial class PersonalNumbers
     // Codes of firms begin with 9; some hold digits alone.
     private static bool IsCreditCode(string number) => number[0] == '9' && CreditCode.Read(number).Try(out _, out _);
 
-    // GB 11643: the last character is worked out of the others.
-    private static bool IsIdentity(string number)
-    {
-        var signs = number.Where(char.IsAsciiLetterOrDigit).ToArray();
-        var sum = signs.Take(17).Select((sign, at) => (sign - '0') * ((1 << (17 - at)) % 11)).Sum();
-        return "10X98765432"[sum % 11] == char.ToUpperInvariant(signs[17]);
-    }
+    private static bool IsIdentity(string number) => IdentityNumber.IsRight(string.Concat(number.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant());
 
     private const string Day =
         @"(?:(?:(?:18|19|20)\d{2}|\d{2}|[一二三四五六七八九〇○零]{2,4})(?:年(?:[\d一二三四五六七八九十]{1,3}月(?:[\d一二三四五六七八九十]{1,3}日?)?)?|[./-]\d{1,2}(?:[./-]\d{1,2})?))";

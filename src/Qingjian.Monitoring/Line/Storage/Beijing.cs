@@ -1,9 +1,11 @@
+using Qingjian.Vocabulary;
+
 namespace Qingjian.Monitoring.Line.Storage;
 
 /// <summary>Beijing time (UTC+8, no daylight saving) as the packets write it, and instants.</summary>
 internal static class Beijing
 {
-    public static TimeSpan Offset { get; } = TimeSpan.FromHours(8);
+    public static TimeSpan Offset => BeijingTime.Offset;
 
     public static DateTimeOffset FromLocalSeconds(long seconds) => new(DateTimeOffset.FromUnixTimeSeconds(seconds).DateTime, Offset);
 

@@ -8,6 +8,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -237,7 +238,7 @@ internal static class AccountEndpoints
             Until = request.Until,
         };
 
-    private static DateOnly Today(TimeProvider clock) => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
+    private static DateOnly Today(TimeProvider clock) => BeijingTime.DayOf(clock.GetUtcNow());
 
     private static PostView View(Post p) => new(p.Id, p.Title, p.Role, p.OrganisationName, p.DivisionName, p.Since, p.Until);
 }

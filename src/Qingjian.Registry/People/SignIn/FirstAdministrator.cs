@@ -54,7 +54,7 @@ internal static class FirstAdministrator
                         OrganisationName = "本单位",
                         Division = "000000",
                         DivisionName = "全部",
-                        Since = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime),
+                        Since = BeijingTime.DayOf(clock.GetUtcNow()),
                     },
                     stop
                 )

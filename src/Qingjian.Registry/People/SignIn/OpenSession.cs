@@ -55,7 +55,7 @@ internal static class OpenSession
                 await audit.Refused(new Act("session.open", "account", account.Id, "登录失败"), locked ? "locked" : "disabled", stop);
             return Wrong();
         }
-        var today = DateOnly.FromDateTime(now.ToOffset(TimeSpan.FromHours(8)).DateTime);
+        var today = BeijingTime.DayOf(now);
         var posts = (
             await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).OrderBy(p => p.Since).ThenBy(p => p.Title).ToListAsync(stop)
         ).FindAll(p => p.HeldOn(today));

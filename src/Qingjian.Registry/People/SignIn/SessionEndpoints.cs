@@ -7,6 +7,7 @@ using Microsoft.Extensions.Options;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -58,7 +59,7 @@ internal static class SessionEndpoints
     {
         var me = caller.Current;
         var account = await db.Accounts.AsNoTracking().FirstAsync(a => a.PersonId == me.PersonId, stop);
-        var today = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
+        var today = BeijingTime.DayOf(clock.GetUtcNow());
         var posts = (await db.Posts.AsNoTracking().Where(p => p.PersonId == me.PersonId).OrderBy(p => p.Since).ThenBy(p => p.Title).ToListAsync(stop)).FindAll(
             p => p.HeldOn(today)
         );
@@ -101,7 +102,7 @@ internal static class SessionEndpoints
     )
     {
         var me = caller.Current;
-        var today = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
+        var today = BeijingTime.DayOf(clock.GetUtcNow());
         var post = await db.Posts.AsNoTracking().FirstOrDefaultAsync(p => p.Id == request.PostId && p.PersonId == me.PersonId, stop);
         if (post is null || !post.HeldOn(today))
             return Problems.NotFound();
