@@ -24,12 +24,6 @@ public static class BeijingTime
     /// <summary>The last millisecond of a Beijing day: when something due on that day is due.</summary>
     public static DateTimeOffset EndOf(DateOnly day) => StartOf(day.AddDays(1)).AddMilliseconds(-1);
 
-    /// <summary>Unix milliseconds UTC of a Beijing clock time.</summary>
-    public static long UnixOf(DateTime clock) => InstantOf(clock).ToUnixTimeMilliseconds();
-
-    /// <summary>The Beijing clock time of Unix milliseconds UTC.</summary>
-    public static DateTime ClockOfUnix(long milliseconds) => ClockOf(DateTimeOffset.FromUnixTimeMilliseconds(milliseconds));
-
     /// <summary>For example <c>2026年7月1日</c>.</summary>
     public static string InChinese(DateOnly day) => string.Create(CultureInfo.InvariantCulture, $"{day.Year}年{day.Month}月{day.Day}日");
 

@@ -11,26 +11,6 @@ public static class Conversion
         return concentration * (air - reference) / (air - oxygen);
     }
 
-    /// <summary>(26) concentration at a standard's excess-air coefficient, with (27) alpha = 21 / (21 - O2).</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The oxygen is that of air or more.</exception>
-    public static decimal ByExcessAir(decimal concentration, decimal oxygen, decimal standardAlpha)
-    {
-        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(oxygen, 21m);
-        return concentration * (21m / (21m - oxygen)) / standardAlpha;
-    }
-
-    /// <summary>(19) dry concentration from a wet one; moisture as a fraction of 1.</summary>
-    public static decimal Dry(decimal wet, decimal moisture) => wet / (1m - moisture);
-
-    /// <summary>(20) mg/m3 from µmol/mol (ppm) for a gas of molar mass <paramref name="molarMass"/>.</summary>
-    public static decimal FromPpm(decimal ppm, decimal molarMass) => molarMass / 22.4m * ppm;
-
-    /// <summary>(21) nitrogen oxides as NO2, all in mg/m3.</summary>
-    public static decimal NitrogenOxides(decimal nitricOxide, decimal nitrogenDioxide) => nitricOxide * 46m / 30m + nitrogenDioxide;
-
-    /// <summary>(30) wet flow at actual state in m3/h from duct area (m2) and velocity (m/s).</summary>
-    public static decimal WetFlow(decimal area, decimal velocity) => 3600m * area * velocity;
-
     /// <summary>(31) dry flow at standard state in m3/h; temperature in °C, pressures in Pa, moisture as a fraction of 1.</summary>
     public static decimal DryStandardFlow(decimal wetFlow, decimal celsius, decimal atmospheric, decimal gauge, decimal moisture) =>
         wetFlow * 273m / (273m + celsius) * (atmospheric + gauge) / 101325m * (1m - moisture);

@@ -28,8 +28,6 @@ internal sealed class HoldValues(OutletDuties duties, LimitSet limits, bool days
             .OrderBy(code => !held.ContainsKey(code))
             .Where(code => held.ContainsKey(code) || Beside.Contains(code));
 
-    public bool HasLimits => held.Count > 0;
-
     /// <summary>The number that is compared: converted where there is one and the limit does not ask for the measured one.</summary>
     public decimal? NumberOf(FactorReading reading) =>
         held.GetValueOrDefault(reading.Code) is { Measured: true } ? reading.Value : reading.Converted ?? reading.Value;

@@ -14,10 +14,6 @@ public class ConversionTests
     {
         Conversion.Round(Conversion.ByReferenceOxygen(35.1m, 9.8m, 11m), 4).ShouldBe(31.3393m);
         Conversion.Round(Conversion.ByReferenceOxygen(21.35m, 7.2m, 6m), 4).ShouldBe(23.2065m);
-        Conversion.Round(Conversion.Dry(30m, 0.112m), 4).ShouldBe(33.7838m);
-        Conversion.Round(Conversion.FromPpm(20m, 64m), 4).ShouldBe(57.1429m);
-        Conversion.Round(Conversion.NitrogenOxides(20m, 3m), 4).ShouldBe(33.6667m);
-        Conversion.WetFlow(6.5m, 12.4m).ShouldBe(290160.0m);
         var dry = Conversion.DryStandardFlow(290160.0m, 52.3m, 100800m, -152m, 0.112m);
         Conversion.Round(dry, 1).ShouldBe(214791.8m);
         Conversion.Round(Conversion.HourAmount(35.1m, dry), 4).ShouldBe(7.5392m);

@@ -12,7 +12,7 @@ public class FlowStateTests
     [Fact]
     public void Actual_flow_becomes_dry_standard_by_formula_31_and_the_amount_follows()
     {
-        var volume = DryStandard.Of(Conversion.WetFlow(6.5m, 12.4m), FlowState.Actual, Gas)!.Value;
+        var volume = DryStandard.Of(290160m, FlowState.Actual, Gas)!.Value;
         Math.Round(volume, 1).ShouldBe(214791.8m);
         Math.Round(Conversion.HourAmount(35.1m, volume), 4).ShouldBe(7.5392m);
     }

@@ -6,7 +6,6 @@ import { numberText, today } from '@/ui/words'
 export const caseStates = words.CaseState
 
 export type CaseFileView = Schemas['ReadCaseCaseFile']
-export type CaseBody = Schemas['Case']
 export type Choices = Schemas['ReadCaseChoices']
 export type Evidence = Schemas['ReadCaseEvidenceView']
 export type PaperRow = Schemas['ReadCasePaperView']

@@ -1,7 +1,6 @@
 import type { Schemas } from '@/api/served'
 import { weekdayOf } from '@/ui/words'
 
-export type CalendarYear = Schemas['ReadCalendarYearView']
 export type CalendarFile = Schemas['ReadCalendarYearFile']
 export type CalendarDay = Schemas['ReadCalendarDayView']
 export type LoadedYear = Schemas['LoadCalendarYearLoaded']

@@ -11,8 +11,6 @@ export type Scope = Schemas['AlarmScope']
 
 export type ConditionRow = Schemas['ListConditionsRow']
 
-export type ConditionFileView = Schemas['ReadConditionFile']
-
 export type StandingRow = Schemas['ListStandingsRow']
 
 export type StepKind = Schemas['AlarmEventKind']

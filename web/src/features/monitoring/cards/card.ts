@@ -6,8 +6,6 @@ export type CardRow = Schemas['ListCardsRow']
 
 export type CardDay = Schemas['CardDay']
 
-export type CardFileView = Schemas['ListCardsFile']
-
 export type CardRun = Schemas['CardRun']
 
 export const colours = words.CardColour

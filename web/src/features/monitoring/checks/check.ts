@@ -4,7 +4,6 @@ import type { StateWord } from '@/ui/tone'
 
 export type CheckRow = Schemas['ListCatalogueRow']
 export type FindingRow = Schemas['ListFindingsRow']
-export type FindingFileView = Schemas['ReadFindingFindingFile']
 export type SelfAnswer = Schemas['CheckOneselfAnswer']
 export type Severity = CheckRow['severity']
 export type Group = CheckRow['group']

@@ -5,7 +5,6 @@ import type { StateWord } from '@/ui/tone'
 
 export type DraftRow = Schemas['ListDraftsRow']
 export type Trial = Schemas['ListDraftsTrial']
-export type DraftFileView = Schemas['ListDraftsFile']
 
 export type Difference = Schemas['ListDifferencesRow']
 

@@ -1,7 +1,6 @@
 import type { Schemas } from '@/api/served'
 import { dateText, minuteText, today } from '@/ui/words'
 
-export type Latest = Schemas['ListLatestAnswer']
 export type LatestRow = Schemas['LatestRow']
 export type LatestValue = Schemas['LatestValue']
 export type LatestState = Schemas['LatestState']

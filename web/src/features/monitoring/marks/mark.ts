@@ -3,13 +3,10 @@ import { words } from '@/api/words'
 import { tabsOf, type StateTab } from '@/ui/list/columns'
 
 export type Desk = Schemas['ShowDeskDesk']
-export type DeskKind = Schemas['ShowDeskKind']
 export type OutletChoice = Schemas['ShowDeskOutletChoice']
 export type MarkView = Schemas['MarkView']
 export type MarkRow = Schemas['ListMarksRow']
-export type MarkFileView = Schemas['ReadMarkMarkFile']
 export type MarkState = Schemas['MarkState']
-export type IndustryWord = Schemas['ListMarksIndustryWord']
 
 export const markStates = words.MarkState
 

@@ -36,12 +36,6 @@ export type ControlResult = Schemas['ControlResult']
 
 export type ControlRow = Schemas['ListControlsRow']
 
-export type ControlDay = Schemas['ReadControlDayView']
-
-export type ControlTarget = Schemas['ReadControlTargetView']
-
-export type ControlFileView = Schemas['ReadControlFile']
-
 export type Curve = Schemas['ReadControlCurve']
 
 export const controlKinds = { peakShift: '错峰生产', heavyPollution: '重污染天气应急', majorEvent: '重大活动保障', cardCorrection: '黄红牌整改' } as const

@@ -4,13 +4,7 @@ import { spanText } from '@/ui/words'
 
 export type LinkRow = Schemas['ListLinksLinkRow']
 
-export type Noticed = Schemas['LookAtLinkNoticed']
-
 export type LinkFileView = Schemas['LookAtLinkLinkFile']
-
-export type ClockTold = Schemas['LookAtLinkClockTold']
-
-export type GatewayView = Schemas['GatewayStatusView']
 
 export const linkWords: Record<LinkRow['state'], StateWord> = {
   online: { word: '在线', tone: 'good' },

@@ -21,6 +21,4 @@ export type OrderAnswerView = Schemas['ReadOrderAnswerView']
 
 export type OrderFileView = Schemas['ReadOrderOrderFile']
 
-export type OrderWords = Schemas['ListOrdersWords']
-
 export const isWaiting = (state: OrderState) => state === 'issued' || state === 'sentBack'

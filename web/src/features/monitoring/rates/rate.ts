@@ -2,11 +2,8 @@ import type { Schemas } from '@/api/served'
 import type { Tone } from '@/ui/tone'
 
 export type RateRow = Schemas['RateRow']
-export type Summary = Schemas['ListRatesSummary']
 export type GapRow = Schemas['ListGapsGapRow']
 export type Calendar = Schemas['GapCalendarCalendar']
-export type HourView = Schemas['GapCalendarHourView']
-export type CoverageView = Schemas['ShowCoverageCoverage']
 export type DueState = Schemas['DueState']
 export type Level = 'county' | 'city' | 'enterprise' | 'outlet'
 

@@ -9,8 +9,6 @@ export type SamplerRow = Schemas['ListSamplersRow']
 
 export type SampleView = Schemas['ReadSamplerSampleView']
 
-export type SamplerFileView = Schemas['ReadSamplerFile']
-
 export const sampleStates = words.SampleState
 
 export const taskStates: Record<TaskState, StateWord> = {

@@ -4,8 +4,6 @@ import type { StateWord } from '@/ui/tone'
 
 export type RuleRow = Schemas['RuleEndpointsRuleRow']
 
-export type RuleFileView = Schemas['RuleEndpointsRuleFile']
-
 export const ruleStates: Record<RuleRow['state'], StateWord> = {
   waiting: { word: '待确认', tone: 'bad' },
   confirmed: { word: '已确认', tone: 'good' },

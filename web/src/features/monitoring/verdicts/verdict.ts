@@ -89,8 +89,6 @@ export const trusts: Record<Trust, StateWord> = {
 
 export type VerdictRow = Schemas['ListVerdictsRow']
 
-export type VerdictFileView = Schemas['ReadVerdictVerdictFile']
-
 export type RejudgeAnswer = Schemas['RejudgeAnswer']
 
 export type ReviewSheet = Schemas['ReviewHoursSheet']
