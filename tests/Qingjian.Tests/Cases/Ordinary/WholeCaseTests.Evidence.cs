@@ -208,4 +208,27 @@ public sealed partial class WholeCaseTests
         (await story.Words("DOC16")).ShouldContain("审核了监控设备和记录（审核文件：验收意见）：符合要求");
         (await Lacking(story)).ShouldNotContain(sentence => sentence.Contains("第四十一条"));
     }
+
+    [Fact]
+    public async Task The_result_of_a_report_is_not_told_before_the_report_is_there_nor_in_the_future()
+    {
+        var story = await Investigating();
+        var fileId = await MattersScene.Upload(story.Officer, "监测报告.png", 14);
+        await story.Refused(story.Officer, "evidence", ToldOn("2026-09-11"), "told-day");
+        await story.Refused(story.Officer, "evidence", ToldOn("2026-12-01"), "told-day");
+        await story.Act(story.Officer, "evidence", ToldOn("2026-09-12"));
+
+        object ToldOn(string resultToldOn) =>
+            new
+            {
+                kind = "appraisal",
+                name = "报告",
+                fileId,
+                takenOn = "2026-09-12",
+                provider = "监测站",
+                proves = "超标",
+                monitoringReport = true,
+                resultToldOn,
+            };
+    }
 }

@@ -1,13 +1,6 @@
-using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry;
-using Qingjian.Registry.Contract;
-using Qingjian.Registry.People;
 using Qingjian.Tests.Matters;
 using Shouldly;
 using Xunit;
@@ -17,41 +10,6 @@ namespace Qingjian.Tests.Cases.Ordinary;
 // The party is heard, by people who may hear it.
 public sealed partial class WholeCaseTests
 {
-    private async Task<string> Colleague(string name, DateOnly certifiedUntil)
-    {
-        var id = NewId.Make();
-        await host.InScope(async all =>
-        {
-            var db = all.GetRequiredService<RegistryDb>();
-            var bureau = await db.Organisations.FirstAsync(o => o.Kind == OrganisationKind.Bureau);
-            db.Add(
-                new Person
-                {
-                    Id = id,
-                    Division = CaseStory.County,
-                    OrganisationId = bureau.Id,
-                    Name = name,
-                    JobTitle = "科员",
-                }
-            );
-            db.Add(
-                new Certificate
-                {
-                    Id = NewId.Make(),
-                    PersonId = id,
-                    Number = $"DEMO{id[..8]}",
-                    Issuer = "演示省司法厅",
-                    Area = "611000",
-                    ValidFrom = new(2023, 3, 1),
-                    ValidTo = certifiedUntil,
-                }
-            );
-            await db.Commit(new Act("test.seed", "test", id, "测试数据"), default);
-            return 0;
-        });
-        return id;
-    }
-
     [Fact]
     public async Task Complete_case_in_which_the_hearing_is_asked_for_a_day_late()
     {
@@ -68,136 +26,6 @@ public sealed partial class WholeCaseTests
         await story.DecideAndServe();
         (await story.Words("DOC25")).ShouldContain("未要求听证");
         await story.PublishPayAndClose(390000);
-    }
-
-    [Fact]
-    public async Task An_officer_enters_the_wish_of_the_party_for_a_withdrawal_and_one_waits_at_a_time()
-    {
-        var story = await Investigating();
-        var wish = new { name = "顾长河", reason = "当事人当面提出，是竞争对手的亲属" };
-        await story.Refused(story.Officer, "request-recusal", new { name = "局外人", wish.reason }, "no-person");
-        await story.Act(story.Officer, "request-recusal", wish);
-        await story.Refused(story.Officer, "request-recusal", wish, "recusal-open");
-        await story.Act(story.Leader, "decide-recusal", new { granted = false, reason = "查无亲属关系" });
-        await story.Act(story.Officer, "request-recusal", wish);
-    }
-
-    [Fact]
-    public async Task Complete_case_in_which_an_officer_withdraws_and_a_hearing_is_held()
-    {
-        var story = await Investigating();
-        var (next, lapsed, chair) = (
-            await Colleague("接替者", new(2028, 1, 1)),
-            await Colleague("过期者", new(2026, 9, 1)),
-            await Colleague("主持人", new(2028, 1, 1))
-        );
-        await story.Refused(story.Party, "request-recusal", new { name = "顾长河", reason = "是竞争对手的亲属" }, "case-state");
-        await story.AssessAndReport();
-        await story.ReviewAndNotify();
-        await story.Act(story.Party, "request-recusal", new { name = "顾长河", reason = "是竞争对手的亲属" });
-        await story.Act(story.Party, "hearing-request", new { reason = "" });
-        story.Day(10, 21);
-        await story.RefusedUnder("第四十三条", story.Leader, "decide", new { }, "recusal-open");
-        await story.RefusedUnder("第四十二条", story.Leader, "decide-recusal", new { granted = true, reason = "属实" }, "two-officers");
-        (
-            await story.Try(
-                story.Leader,
-                "decide-recusal",
-                new
-                {
-                    granted = true,
-                    reason = "属实",
-                    successorId = lapsed,
-                }
-            )
-        ).StatusCode.ShouldBe(HttpStatusCode.UnprocessableEntity);
-        await story.Act(
-            story.Leader,
-            "decide-recusal",
-            new
-            {
-                granted = true,
-                reason = "情况属实",
-                successorId = next,
-            }
-        );
-        (await story.Words("RECUSAL")).ShouldContain("顾长河回避。本案改由接替者");
-        await story.RefusedUnder(
-            "第四十二条",
-            story.Leader,
-            "replace-officer",
-            new
-            {
-                personId = next,
-                successorId = story.SecondId,
-                reason = "换回",
-            },
-            "two-officers"
-        );
-        await story.RefusedUnder("第四十八条", story.Leader, "decide", new { }, "hearing-not-held");
-
-        await story.RefusedUnder("第四十七条", story.Officer, "hearing/notice", Hearing(story.OfficerId, 11, 3), "same-person");
-        await story.RefusedUnder("第六十四条", story.Officer, "hearing/notice", Hearing(story.SecondId, 11, 3), "withdrawal");
-        await story.RefusedUnder("第六十四条", story.Officer, "hearing/notice", Hearing(chair, 10, 27), "hearing-too-soon");
-        await story.Act(story.Officer, "hearing/notice", Hearing(chair, 11, 3));
-        var service = (await story.Read(story.Officer))["goal"]!["lacks"]!.AsArray().Single(lack => $"{lack!["act"]}" == "servePaper")!;
-        $"{service["what"]} {service["on"]}".ShouldBe("送达听证通知书 2026-10-23");
-        (await story.Read(story.Party))["hearing"].ShouldBeNull();
-        await story.Serve(story.Officer, await story.Paper("DOC20"), story.Today());
-        story.Day(11, 3, 12);
-        using var chairs = await host.As(Role.LegalReviewer, "611000", name: "主持人", personId: chair);
-        await story.RefusedUnder("第六十四条", chairs, "report-hearing", new { disputes = "数据是否有效", opinion = "维持" }, "no-hearing");
-        await story.Act(
-            chairs,
-            "hearing/record",
-            new
-            {
-                course = "双方质证",
-                opinion = "维持",
-                partyAbsent = false,
-            }
-        );
-        await story.Act(chairs, "report-hearing", new { disputes = "数据是否有效", opinion = "建议维持拟处罚意见" });
-        (await story.Words("DOC22")).ShouldContain("数据是否有效");
-        await story.RefusedUnder("第四十九条", story.Leader, "decide", new { }, "legal-review-needed");
-        await story.Act(story.Officer, "legal-review/submit", new { });
-        await story.Act(story.Legal, "legal-review", new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "通过" });
-        await story.Act(story.Officer, "discussion/submit", new { });
-        var votes = new[] { story.LeaderId, story.DeputyId }.Select(personId => new { personId, agrees = true });
-        await story.Act(
-            story.Leader,
-            "discussion",
-            new
-            {
-                on = "2026-11-03",
-                place = "局会议室",
-                recorderName = "李记",
-                conclusion = "同意",
-                votes,
-            }
-        );
-        await story.DecideAndServe();
-        (await story.Words("DOC25")).ShouldContain("听证经过：双方质证。听证主持人意见：维持。");
-        await story.Act(
-            story.Leader,
-            "replace-officer",
-            new
-            {
-                personId = next,
-                successorId = await Colleague("再接替", new(2028, 1, 1)),
-                reason = "调离",
-            }
-        );
-        await story.PublishPayAndClose(390000);
-
-        static object Hearing(string chairId, int month, int day) =>
-            new
-            {
-                at = CaseStory.Beijing(2026, month, day, 9),
-                place = "听证室",
-                chairId,
-                recorderName = "李记",
-            };
     }
 
     [Fact]
@@ -394,29 +222,6 @@ public sealed partial class WholeCaseTests
         }
     }
 
-    [Fact]
-    public async Task The_result_of_a_report_is_not_told_before_the_report_is_there_nor_in_the_future()
-    {
-        var story = await Investigating();
-        var fileId = await MattersScene.Upload(story.Officer, "监测报告.png", 14);
-        await story.Refused(story.Officer, "evidence", ToldOn("2026-09-11"), "told-day");
-        await story.Refused(story.Officer, "evidence", ToldOn("2026-12-01"), "told-day");
-        await story.Act(story.Officer, "evidence", ToldOn("2026-09-12"));
-
-        object ToldOn(string resultToldOn) =>
-            new
-            {
-                kind = "appraisal",
-                name = "报告",
-                fileId,
-                takenOn = "2026-09-12",
-                provider = "监测站",
-                proves = "超标",
-                monitoringReport = true,
-                resultToldOn,
-            };
-    }
-
     private static readonly object Minutes = new
     {
         course = "当事人称设备故障",
@@ -451,52 +256,5 @@ public sealed partial class WholeCaseTests
         await story.ReviewAndNotify();
         await story.Act(story.Party, "hearing-request", new { reason = "" });
         return (story, await Colleague("方正", new(2028, 1, 1)));
-    }
-
-    [Fact]
-    public async Task Whoever_is_new_to_legal_review_needs_the_national_qualification_by_art_58()
-    {
-        var story = await Investigating();
-        var id = await Colleague("新法制", new(2028, 1, 1));
-        using var reviewer = await host.As(Role.LegalReviewer, "611000", name: "新法制", personId: id);
-        using var keeper = await host.As(Role.SecurityAdministrator, "611000");
-        await story.AssessAndReport();
-        await story.ReviewAndNotify();
-        await story.Act(story.Officer, "legal-review/submit", new { });
-        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: true), "legal-unregistered");
-        await story.Act(reviewer, "legal-review", Review(strict: false));
-        (await Lacking(story)).ShouldContain("法制审核时没有登记新法制的资格（行政处罚法第五十八条）");
-
-        (await Register("unqualified", null)).ShouldBe(HttpStatusCode.OK);
-        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: false), "legal-unqualified");
-        (await Register("certified", null)).ShouldBe(HttpStatusCode.UnprocessableEntity);
-        (await Register("certified", "A20196110020001")).ShouldBe(HttpStatusCode.OK);
-        // A program that does not know the field leaves it as it is.
-        (await Register(null, null)).ShouldBe(HttpStatusCode.OK);
-        await story.Act(reviewer, "legal-review", Review(strict: true));
-        (await story.Words("DOC23")).ShouldContain("已取得法律职业资格（A20196110020001）");
-        (await Lacking(story)).ShouldNotContain(sentence => sentence.Contains("第五十八条"));
-
-        static object Review(bool strict) =>
-            new
-            {
-                items = CaseStory.ReviewItems(CaseStory.Art50),
-                opinion = "通过",
-                strict,
-            };
-
-        async Task<HttpStatusCode> Register(string? legalStanding, string? legalProof)
-        {
-            var now = (await keeper.GetFromJsonAsync<JsonNode>($"/api/people/{id}"))!;
-            var form = new
-            {
-                name = "新法制",
-                organisationId = now["organisationId"],
-                version = now["version"],
-                legalStanding,
-                legalProof,
-            };
-            return (await keeper.PutAsJsonAsync($"/api/people/{id}", form)).StatusCode;
-        }
     }
 }

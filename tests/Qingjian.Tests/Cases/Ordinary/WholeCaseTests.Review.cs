@@ -1,5 +1,7 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Qingjian.Platform.Access;
 using Shouldly;
 using Xunit;
 
@@ -45,5 +47,52 @@ public sealed partial class WholeCaseTests
                 opinion = "同意",
                 strict,
             };
+    }
+
+    [Fact]
+    public async Task Whoever_is_new_to_legal_review_needs_the_national_qualification_by_art_58()
+    {
+        var story = await Investigating();
+        var id = await Colleague("新法制", new(2028, 1, 1));
+        using var reviewer = await host.As(Role.LegalReviewer, "611000", name: "新法制", personId: id);
+        using var keeper = await host.As(Role.SecurityAdministrator, "611000");
+        await story.AssessAndReport();
+        await story.ReviewAndNotify();
+        await story.Act(story.Officer, "legal-review/submit", new { });
+        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: true), "legal-unregistered");
+        await story.Act(reviewer, "legal-review", Review(strict: false));
+        (await Lacking(story)).ShouldContain("法制审核时没有登记新法制的资格（行政处罚法第五十八条）");
+
+        (await Register("unqualified", null)).ShouldBe(HttpStatusCode.OK);
+        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: false), "legal-unqualified");
+        (await Register("certified", null)).ShouldBe(HttpStatusCode.UnprocessableEntity);
+        (await Register("certified", "A20196110020001")).ShouldBe(HttpStatusCode.OK);
+        // A program that does not know the field leaves it as it is.
+        (await Register(null, null)).ShouldBe(HttpStatusCode.OK);
+        await story.Act(reviewer, "legal-review", Review(strict: true));
+        (await story.Words("DOC23")).ShouldContain("已取得法律职业资格（A20196110020001）");
+        (await Lacking(story)).ShouldNotContain(sentence => sentence.Contains("第五十八条"));
+
+        static object Review(bool strict) =>
+            new
+            {
+                items = CaseStory.ReviewItems(CaseStory.Art50),
+                opinion = "通过",
+                strict,
+            };
+
+        async Task<HttpStatusCode> Register(string? legalStanding, string? legalProof)
+        {
+            var now = (await keeper.GetFromJsonAsync<JsonNode>($"/api/people/{id}"))!;
+            var form = new
+            {
+                name = "新法制",
+                organisationId = now["organisationId"],
+                version = now["version"],
+                legalStanding,
+                legalProof,
+            };
+            return (await keeper.PutAsJsonAsync($"/api/people/{id}", form)).StatusCode;
+        }
     }
 }

@@ -1,6 +1,12 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry;
+using Qingjian.Registry.Contract;
+using Qingjian.Registry.People;
 using Qingjian.Tests.Fixtures;
 using Xunit;
 
@@ -74,4 +80,39 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
                 .SelectMany(check => check!["findings"]!.AsArray())
                 .Select(finding => (string)finding!["sentence"]!),
         ];
+
+    private async Task<string> Colleague(string name, DateOnly certifiedUntil)
+    {
+        var id = NewId.Make();
+        await host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<RegistryDb>();
+            var bureau = await db.Organisations.FirstAsync(o => o.Kind == OrganisationKind.Bureau);
+            db.Add(
+                new Person
+                {
+                    Id = id,
+                    Division = CaseStory.County,
+                    OrganisationId = bureau.Id,
+                    Name = name,
+                    JobTitle = "科员",
+                }
+            );
+            db.Add(
+                new Certificate
+                {
+                    Id = NewId.Make(),
+                    PersonId = id,
+                    Number = $"DEMO{id[..8]}",
+                    Issuer = "演示省司法厅",
+                    Area = "611000",
+                    ValidFrom = new(2023, 3, 1),
+                    ValidTo = certifiedUntil,
+                }
+            );
+            await db.Commit(new Act("test.seed", "test", id, "测试数据"), default);
+            return 0;
+        });
+        return id;
+    }
 }
