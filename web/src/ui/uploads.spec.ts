@@ -43,6 +43,6 @@ it('no other part stores files past these', () => {
   expect(own.sort()).toEqual([
     join('features', 'cases', 'templates', 'TemplatePage.vue'),
     join('features', 'matters', 'complaints', 'PublicComplaint.vue'),
-    join('features', 'registry', 'sources', 'ImportPage.vue'),
+    join('features', 'registry', 'imports', 'ImportPage.vue'),
   ])
 })

@@ -8,6 +8,6 @@ export default [
   { path: '/shipped-discretion-tables/:id', component: () => import('./ShippedTable.vue'), meta: { title: '随附裁量表', duty: 'readCases' } },
   { path: '/case-grounds', component: () => import('./GroundList.vue'), meta: { title: '适用清单的决定', duty: 'readCases' } },
   { path: '/old-decisions', component: () => import('./OldDecisionList.vue'), meta: { title: '历史处罚决定', duty: 'readCases' } },
-  { path: '/old-decisions/import', component: () => import('@/features/registry/sources/ImportPage.vue'), props: { opens: 'old-decisions' },
+  { path: '/old-decisions/import', component: () => import('@/features/registry/imports/ImportPage.vue'), props: { opens: 'old-decisions' },
     meta: { title: '导入', duty: 'publish' } },
 ] satisfies FeatureRoutes

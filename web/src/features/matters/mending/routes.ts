@@ -2,7 +2,7 @@ import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
   { path: '/problems', component: () => import('./ProblemList.vue'), meta: { title: '问题清单', menu: '行动', order: 20, duty: 'readOrders' } },
-  { path: '/problems/import', component: () => import('@/features/registry/sources/ImportPage.vue'), props: { opens: 'problems' },
+  { path: '/problems/import', component: () => import('@/features/registry/imports/ImportPage.vue'), props: { opens: 'problems' },
     meta: { title: '导入', duty: 'checkOrders' } },
   { path: '/problems/:id', component: () => import('./ProblemFile.vue'), meta: { title: '问题', duty: 'readOrders' } },
 ] satisfies FeatureRoutes
