@@ -1,0 +1,19 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>案件调查报告 (DOC16).</summary>
+internal sealed record Report(
+    string Course,
+    string Conclusion,
+    Penalty Proposed,
+    bool Complex,
+    bool PublicInterest,
+    string PaperId,
+    string ByName,
+    DateTimeOffset At
+);
+
+/// <summary>中止调查 (办法30 art 35).</summary>
+internal sealed record Suspension(DateOnly From, string Reason, string ByName)
+{
+    public DateOnly? Until { get; init; }
+}
