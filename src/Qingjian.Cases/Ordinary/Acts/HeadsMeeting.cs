@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -46,6 +47,12 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads)
                     "not-a-head",
                     "votes",
                     $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。职务登记有误的，请先更正人员档案。"
+                );
+            if (request.Strict && !work.Case.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal))
+                return Refusal.OfField(
+                    "head-elsewhere",
+                    "votes",
+                    $"{person.Name}是{person.Organisation.ShortName}的负责人，本案不在其辖区，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。"
                 );
             if (work.Enter(person.PersonId, person.Name, CaseRoleKind.Voter, person.JobTitle) is { } same)
                 return same;

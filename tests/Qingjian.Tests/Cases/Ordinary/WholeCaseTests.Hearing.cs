@@ -1,6 +1,11 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry;
+using Qingjian.Registry.Contract;
+using Qingjian.Registry.People;
 using Qingjian.Tests.Matters;
 using Shouldly;
 using Xunit;
@@ -160,6 +165,8 @@ public sealed partial class WholeCaseTests
         var meeting = System.Text.Json.JsonSerializer.SerializeToNode(Meeting(story, "11-05"))!;
         (meeting["strict"], meeting["votes"]![1]!["personId"]) = (true, clerk);
         await story.RefusedUnder("第五十二条", story.Leader, "discussion", meeting, "not-a-head");
+        meeting["votes"]![1]!["personId"] = await HeadOfAnotherCounty();
+        await story.RefusedUnder("不在其辖区", story.Leader, "discussion", meeting, "head-elsewhere");
         meeting["votes"]![1]!["personId"] = story.DeputyId;
         await story.Act(story.Leader, "discussion", meeting);
 
@@ -257,4 +264,33 @@ public sealed partial class WholeCaseTests
         await story.Act(story.Party, "hearing-request", new { reason = "" });
         return (story, await Colleague("方正", new(2028, 1, 1)));
     }
+
+    private Task<string> HeadOfAnotherCounty() =>
+        host.InScope(async all =>
+        {
+            var (db, branch, head) = (all.GetRequiredService<RegistryDb>(), NewId.Make(), NewId.Make());
+            db.Add(
+                new Organisation
+                {
+                    Id = branch,
+                    Division = "611026",
+                    Kind = OrganisationKind.Branch,
+                    Name = "演示市生态环境局柞水分局",
+                    ShortName = "柞水分局",
+                    DocumentPrefix = "演环柞",
+                }
+            );
+            db.Add(
+                new Person
+                {
+                    Id = head,
+                    Division = "611026",
+                    OrganisationId = branch,
+                    Name = "韩立新",
+                    JobTitle = "副局长",
+                }
+            );
+            await db.Commit(new Act("test.head", "person", head, "登记分局负责人"), default);
+            return head;
+        });
 }
