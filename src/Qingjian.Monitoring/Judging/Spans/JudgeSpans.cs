@@ -29,7 +29,6 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
 
     public async Task Run(CancellationToken stop)
     {
-        using var mine = await turn.Take(stop);
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
         if (!states.TryGetValue(JudgementState.ClosedDay, out var closed))
             return;
@@ -63,6 +62,8 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         for (var from = each.From; from <= each.To; from = from.AddDays(days))
         {
             var to = from.AddDays(days - 1) < each.To ? from.AddDays(days - 1) : each.To;
+            // New rules go over all the years; what arrives meanwhile is judged between two stretches.
+            using var mine = await turn.Take(stop);
             await Compare(each with { From = from, To = to }, await spans.Of(from, to, each.EnterpriseId, each.Kinds, stop), stop);
         }
     }

@@ -72,7 +72,7 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
             { } verdict
         )
             days.Add(BeijingTime.DayOf(verdict.StartAt));
-        if (await db.DayAmounts.AsNoTracking().OrderBy(row => row.Day).FirstOrDefaultAsync(stop) is { } amount)
+        if (await db.DayAmounts.AsNoTracking().Where(row => row.SupersededAt == null).OrderBy(row => row.Day).FirstOrDefaultAsync(stop) is { } amount)
             days.Add(amount.Day);
         if (await db.Set<ControlDay>().AsNoTracking().OrderBy(day => day.Day).FirstOrDefaultAsync(stop) is { } control)
             days.Add(control.Day);
