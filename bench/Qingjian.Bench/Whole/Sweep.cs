@@ -9,8 +9,8 @@ using Qingjian.Registry;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>Asks every reading route of the interface, as somebody who sees all. A list is also searched, and asked by a county; a route with an id takes the
-/// first row of its list.</summary>
+/// <summary>Asks every reading route of the interface, as somebody who sees all. A list is also searched, and asked under its fullest tab, by an enterprise
+/// and by a county; a route with an id takes the first row of its list.</summary>
 internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries queries, Dictionary<string, string> known, bool exports)
 {
     private static readonly TimeSpan EachRoute = TimeSpan.FromSeconds(1);
@@ -108,12 +108,20 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
                 else if (named.ContainsKey("q") && !exports)
                 {
                     await Time(person, $"{path}?{query}q={Uri.EscapeDataString("公司421厂")}", $"{route} searched");
+                    if (await FullestTab(person, $"{path}?{query}") is { } tab)
+                        await Time(person, $"{path}?{query}state={tab}", $"{route} under its fullest tab");
+                    await Time(people[^1], $"{path}?{query}", $"{route} by an enterprise");
                     await Time(county, $"{path}?{query}", $"{route} by a county");
                 }
                 return;
             }
         unasked.Add($"{route} (403)");
     }
+
+    private static async Task<string?> FullestTab(HttpClient person, string path) =>
+        (JsonNode.Parse(await person.GetStringAsync(path)) as JsonObject)?["counts"] is JsonObject tabs
+            ? tabs.Where(tab => tab.Value!.GetValue<int>() > 10_000).OrderBy(tab => tab.Value!.GetValue<int>()).LastOrDefault().Key
+            : null;
 
     private async Task<string?> WithIds(string route)
     {
@@ -143,7 +151,7 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
                 return status;
             times.Add(watch.Elapsed.TotalMilliseconds);
             cost = (queries.Count - asked, GC.GetTotalAllocatedBytes() - allocated);
-        } while (!exports && times.Count <= 20 && all.Elapsed < (times.Count == 1 ? Patience / 4 : EachRoute));
+        } while (!exports && times.Count <= 10 && all.Elapsed < (times.Count == 1 ? Patience / 4 : EachRoute));
         var counted = times.Skip(times.Count > 1 ? 1 : 0).Order().ToList();
         timed.Add(new(what, Quantile.Of(counted, 0.95), cost.Queries));
         Console.WriteLine(

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 
@@ -14,30 +15,25 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
     {
         if (kind is not ("penalty" or "open-case" or "false-data" or "evasion"))
             return [];
-        var cases = await db.Set<Case>()
-            .AsNoTracking()
-            .Where(c => c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)))
-            .ToListAsync(stop);
-        return
-        [
-            .. cases
-                .Select(one => (Case: one, Day: kind == "open-case" ? OpenSince(one) : Penalised(one)))
-                .Where(each => each.Day >= from && each.Day <= to)
-                .Where(each => kind is not "false-data" || False.Intersect(Causes(each.Case)).Any())
-                .Where(each => kind is not "evasion" || Evading.Intersect(Causes(each.Case)).Any())
-                .OrderByDescending(each => each.Day)
-                .Select(each => new Deed(
-                    each.Case.EnterpriseId!,
-                    each.Day!.Value,
-                    kind == "open-case" ? each.Case.Number : each.Case.Decision!.Number,
-                    $"/cases/{each.Case.Id}"
-                )),
-        ];
+        // Whatever happened to a case on a day, it was last acted on no earlier. Cases are large, so they are read one by one.
+        var (since, deeds) = (BeijingTime.StartOf(from), new List<Deed>());
+        var cases = db.Set<Case>().AsNoTracking().Where(c => c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)));
+        cases = kind == "open-case" ? cases.Where(c => c.Closing == null && c.FiledOn >= from) : cases.Where(c => c.ActedAt >= since);
+        var causes = kind switch
+        {
+            "false-data" => False,
+            "evasion" => Evading,
+            _ => null,
+        };
+        if (causes is not null)
+            cases = cases.Where(c => causes.Contains(c.CauseCode) || (string)(object)c.Further != "[]");
+        await foreach (var one in cases.AsAsyncEnumerable().WithCancellation(stop))
+            if ((kind == "open-case" ? one.FiledOn : Penalised(one)) is { } day && day >= from && day <= to && causes?.Intersect(Causes(one)).Any() != false)
+                deeds.Add(new(one.EnterpriseId!, day, kind == "open-case" ? one.Number : one.Decision!.Number, $"/cases/{one.Id}"));
+        return [.. deeds.OrderByDescending(deed => deed.On)];
     }
 
     private static IEnumerable<string> Causes(Case one) => one.Punished(one.Decision?.Penalty).Select(each => each.CauseCode);
-
-    private static DateOnly? OpenSince(Case one) => one.Closing is null ? one.FiledOn : null;
 
     private static DateOnly? Penalised(Case one) => one.FirstDecision() is { NoPenalty: false } decision ? decision.On : null;
 }

@@ -168,7 +168,11 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         var db = ask.GetRequiredService<InsightDb>();
         var decisions = await db
             .Decisions.AsNoTracking()
-            .Where(d => d.WithdrawnAt == null && d.EndedAt == null && (d.CreditCode == null ? d.Party == source.Name : d.CreditCode == source.CreditCode))
+            .Where(d =>
+                d.WithdrawnAt == null
+                && d.EndedAt == null
+                && ((d.CreditCode == null && d.Party == source.Name) || (d.CreditCode != null && d.CreditCode == source.CreditCode))
+            )
             .ToListAsync(stop);
         var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.EnterpriseName == source.Name).ToListAsync(stop);
         var credits = await ask.GetRequiredService<ICredit>().Of(source.Id, stop);

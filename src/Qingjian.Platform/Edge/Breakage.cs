@@ -1,8 +1,8 @@
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
 
@@ -10,12 +10,11 @@ namespace Qingjian.Platform.Edge;
 internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
 {
     private const int NoSpace = 28,
-        OverQuota = 122,
-        Interrupted = 9;
+        OverQuota = 122;
 
     public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
     {
-        if (exception is SqliteException { SqliteErrorCode: Interrupted } && httpContext.RequestAborted.IsCancellationRequested)
+        if (SqliteInterrupts.Ended(exception) && httpContext.RequestAborted.IsCancellationRequested)
             return true;
         var answer = exception switch
         {

@@ -56,10 +56,10 @@ public sealed record ListQuery(
     }
 
     /// <summary>Beginning of the first day as an instant, Beijing time.</summary>
-    public DateTimeOffset? Since => From is { } day ? new DateTimeOffset(day, TimeOnly.MinValue, TimeSpan.FromHours(8)) : null;
+    public DateTimeOffset? Since => From is { } day ? BeijingTime.StartOf(day) : null;
 
     /// <summary>End of the last day (exclusive) as an instant, Beijing time.</summary>
-    public DateTimeOffset? Until => To is { } day ? new DateTimeOffset(day.AddDays(1), TimeOnly.MinValue, TimeSpan.FromHours(8)) : null;
+    public DateTimeOffset? Until => To is { } day ? BeijingTime.StartOf(day.AddDays(1)) : null;
 }
 
 /// <summary>One page of a list.</summary>

@@ -3,6 +3,7 @@ using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 
@@ -26,7 +27,7 @@ public static class SheetExport
             else
                 WriteXlsx(file, head, columns, rows);
             file.Position = 0;
-            var day = head.MadeAt.ToOffset(TimeSpan.FromHours(8)).ToString("yyyyMMdd-HHmm", CultureInfo.InvariantCulture);
+            var day = head.MadeAt.ToOffset(BeijingTime.Offset).ToString("yyyyMMdd-HHmm", CultureInfo.InvariantCulture);
             return TypedResults.File(file, csv ? "text/csv; charset=utf-8" : XlsxBook.MediaType, $"{head.Title}-{day}.{(csv ? "csv" : "xlsx")}");
         }
         catch
@@ -80,7 +81,7 @@ public static class SheetExport
             null => "",
             bool yes => yes ? "是" : "否",
             DateOnly day => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            DateTimeOffset at => at.ToOffset(TimeSpan.FromHours(8)).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
+            DateTimeOffset at => at.ToOffset(BeijingTime.Offset).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
             string text => SheetText.Safe(text),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
         };

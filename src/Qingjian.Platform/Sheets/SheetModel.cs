@@ -1,3 +1,5 @@
+using Qingjian.Vocabulary;
+
 namespace Qingjian.Platform.Sheets;
 
 /// <summary>One column of an exported list.</summary>
@@ -14,7 +16,7 @@ public sealed record SheetColumn<T>(string Title, Func<T, object?> Value, double
 /// <param name="MadeAt">When.</param>
 public sealed record SheetHead(string Title, string? Scope, string MadeBy, DateTimeOffset MadeAt)
 {
-    internal string Line => $"{(Scope is null ? "" : Scope + "　")}制表：{MadeBy}　时间：{MadeAt.ToOffset(TimeSpan.FromHours(8)):yyyy-MM-dd HH:mm}";
+    internal string Line => $"{(Scope is null ? "" : Scope + "　")}制表：{MadeBy}　时间：{MadeAt.ToOffset(BeijingTime.Offset):yyyy-MM-dd HH:mm}";
 }
 
 /// <summary>How a cell looks.</summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.IO.Packaging;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Spreadsheet;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 
@@ -163,7 +164,7 @@ public sealed class XlsxBook : IDisposable
             int or long or short or decimal => (Convert.ToString(value, CultureInfo.InvariantCulture), plain),
             double d when double.IsFinite(d) => (d.ToString("R", CultureInfo.InvariantCulture), plain),
             DateOnly day => (Serial(day.ToDateTime(TimeOnly.MinValue)), look == CellLook.Plain ? XlsxStyles.Date : plain),
-            DateTimeOffset at => (Serial(at.ToOffset(TimeSpan.FromHours(8)).DateTime), look == CellLook.Plain ? XlsxStyles.Time : plain),
+            DateTimeOffset at => (Serial(at.ToOffset(BeijingTime.Offset).DateTime), look == CellLook.Plain ? XlsxStyles.Time : plain),
             _ => (null, plain),
         };
     }

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -81,6 +82,7 @@ public sealed class HouseStore : IDisposable
             builder
                 // One parameter for a list, whatever its length: else every length is a query of its own to translate and compile.
                 .UseSqlite(SqliteConnectionString, sqlite => sqlite.UseParameterizedCollectionMode(ParameterTranslationMode.Parameter))
+                .ReplaceService<IExceptionDetector, SqliteInterrupts.Detector>()
                 .AddInterceptors(SqliteDurability.Instance, SqliteInterrupts.Instance);
         else
             builder.UseNpgsql(Postgres, postgres => postgres.ExecutionStrategy(strategy => new RetryReads(strategy, Postgres)));

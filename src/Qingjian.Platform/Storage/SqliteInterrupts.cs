@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Storage;
 using SQLitePCL;
 
 namespace Qingjian.Platform.Storage;
@@ -46,9 +47,19 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
         return Task.CompletedTask;
     }
 
+    /// <summary>Whether a fault is the end of such a query.</summary>
+    public static bool Ended(Exception fault) => fault is SqliteException { SqliteErrorCode: raw.SQLITE_INTERRUPT };
+
     private void End(Guid command)
     {
         if (reading.TryRemove(command, out var watch))
             watch.Dispose();
+    }
+
+    /// <summary>Keeps it out of the log of errors.</summary>
+    internal sealed class Detector : IExceptionDetector
+    {
+        public bool IsCancellation(Exception exception, CancellationToken cancellationToken = default) =>
+            exception is OperationCanceledException || Ended(exception);
     }
 }

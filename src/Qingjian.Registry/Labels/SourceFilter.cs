@@ -99,6 +99,7 @@ internal sealed record SourceFilter(
     /// <summary>The latest year of each source that was published.</summary>
     public static IQueryable<CreditRating> LastRatings(RegistryDb db) =>
         db.Ratings.Where(r =>
-            r.PublishedOn != null && !db.Ratings.Any(later => later.EnterpriseId == r.EnterpriseId && later.Year > r.Year && later.PublishedOn != null)
+            r.PublishedOn != null
+            && !db.Ratings.Any(later => later.EnterpriseId != null && later.EnterpriseId == r.EnterpriseId && later.Year > r.Year && later.PublishedOn != null)
         );
 }

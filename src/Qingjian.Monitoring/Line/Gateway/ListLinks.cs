@@ -10,6 +10,7 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Gateway;
 
@@ -142,7 +143,7 @@ internal static class ListLinks
 
     internal static LinkRow Row(Station station, LinkView? link, KnownAddresses addresses, Rulebook book, DateTimeOffset now)
     {
-        var day = DateOnly.FromDateTime(now.ToOffset(TimeSpan.FromHours(8)).DateTime);
+        var day = BeijingTime.DayOf(now);
         return new LinkRow(
             station.MonitorId,
             station.Mn,
