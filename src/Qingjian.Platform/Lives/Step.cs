@@ -81,9 +81,31 @@ public sealed record StepView(
     string? Sha256
 );
 
+/// <summary>Somebody who did earlier and elsewhere what the caller now brings in.</summary>
+public sealed record Doer(string PersonId, string Name, string Post);
+
 /// <summary>Writing and reading time lines.</summary>
 public static class TimeLine
 {
+    /// <summary>The lines of these acts name their doer, and after their words who brought them in. Rights, audit trail and the actor of the entries stay
+    /// the caller's.</summary>
+    public static async Task<T> DoneBy<T>(this ModuleDb db, Doer doer, Func<Task<T>> acts)
+    {
+        ArgumentNullException.ThrowIfNull(db);
+        ArgumentNullException.ThrowIfNull(doer);
+        ArgumentNullException.ThrowIfNull(acts);
+        var before = db.Doer;
+        db.Doer = doer.PersonId == db.Caller.PersonId ? null : doer;
+        try
+        {
+            return await acts();
+        }
+        finally
+        {
+            db.Doer = before;
+        }
+    }
+
     /// <summary>Puts the act on the time line of its object; the next <see cref="ModuleDb.Commit"/> writes it with entry and audit record.</summary>
     /// <param name="db">Context of the module.</param>
     /// <param name="act">The act; its kind, title and reason are the line.</param>
@@ -108,7 +130,7 @@ public static class TimeLine
     {
         ArgumentNullException.ThrowIfNull(db);
         ArgumentNullException.ThrowIfNull(act);
-        var who = db.Caller;
+        var who = db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle);
         var step = new Step
         {
             Id = NewId.Make(),
@@ -117,9 +139,9 @@ public static class TimeLine
             At = db.Now,
             PersonId = who.PersonId,
             PersonName = who.Name,
-            Post = who.PostTitle,
+            Post = who.Post,
             Kind = act.Kind,
-            Title = line ?? act.Title,
+            Title = (line ?? act.Title) + (db.Doer is null ? "" : $"，由{db.Caller.Name}代为录入"),
             TrailTitle = act.Title,
             Reason = act.Reason,
             FromState = from?.ToString(),

@@ -23,6 +23,9 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         internal set => caller.Current = value;
     }
 
+    /// <summary>Whom new lines of time lines name instead of the caller.</summary>
+    internal Lives.Doer? Doer { get; set; }
+
     /// <summary>Whoever looks at several enterprises acts on a thing of one of them in his post there.</summary>
     internal void StandFor(object thing) => Caller = Caller.For((thing as IOfEnterprise)?.EnterpriseId);
 

@@ -14,7 +14,9 @@ internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByP
 {
     public override async Task<Refusal?> Not(Notebook thing, Work work) => thing.Writes ? FileNotebook.Unsigned(await Noted.Of(db, thing, work.Stop)) : null;
 
-    public override async Task<Refusal?> Do(Notebook thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Notebook thing, Reasoned ask, Work work) => db.DoneBy(thing.Writer(), () => TakeIn(thing, work));
+
+    private async Task<Refusal?> TakeIn(Notebook thing, Work work)
     {
         thing.Obstacle = null;
         if (!thing.Writes)

@@ -11,7 +11,9 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
 
-    public override async Task<Refusal?> Do(Notebook thing, Whole ask, Work work)
+    public override Task<Refusal?> Do(Notebook thing, Whole ask, Work work) => db.DoneBy(thing.Writer(), () => TakeIn(thing, ask, work));
+
+    private async Task<Refusal?> TakeIn(Notebook thing, Whole ask, Work work)
     {
         var noted = await Noted.Of(db, thing, work.Stop);
         (thing.Closed, thing.CompleteAt) = (true, work.Now);

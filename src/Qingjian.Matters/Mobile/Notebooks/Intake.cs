@@ -40,7 +40,7 @@ internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arrivin
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区。");
         return await Lost(book, stop)
             ?? await arriving.Hindrance(task, arrival, stop)
-            ?? await tasks.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, stop);
+            ?? await db.DoneBy(book.Writer(), () => tasks.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, stop));
     }
 
     public async Task<Refusal?> Lost(Notebook book, CancellationToken stop) =>

@@ -68,6 +68,9 @@ internal sealed class Notebook : ILiving<NotebookState>
     public NotebookState State { get; set; }
     public long Version { get; set; }
 
+    /// <summary>What it tells was done by its officer, whoever takes it in.</summary>
+    public Doer Writer() => new(PersonId, PersonName, "执法人员");
+
     public Standing Standing() =>
         new(
             "notebook",

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Verification;
 using Qingjian.Matters.Mobile.Notebooks;
@@ -266,6 +267,32 @@ public abstract class NotebookTests(HostFixture host)
 
         (await outing.Record()).Text("state").ShouldBe("sealed");
         (await outing.Get(outing.Task)).Text("state").ShouldBe("feedback");
+    }
+
+    [Theory]
+    [InlineData("sent", "")]
+    [InlineData("carried", "支队长")]
+    [InlineData("adopted", "支队长")]
+    public async Task The_steps_of_a_visit_name_its_officer_and_who_took_them_in_for_him(string way, string takenInBy)
+    {
+        var outing = await Sent();
+        var book = await Finished(outing);
+        if (way == "adopted")
+            await Done(outing.Li.Officer.Take(outing.Task, "return", new { reason = "另有任务" }));
+
+        await (way == "carried" ? book.Send(carrier: outing.Lead) : book.Send());
+        if (way == "adopted")
+            await Done(outing.Lead.Take(book.Path, "adopt", new { reason = "两人确已到场" }));
+
+        var steps = (await outing.Get(outing.Task)).GetProperty("steps").EnumerateArray().ToList();
+        foreach (var word in new[] { "到达现场：王执法、李执法", "开始笔录", "封存", "反馈：" })
+        {
+            var step = steps.Single(each => each.Text("title").Contains(word, StringComparison.Ordinal));
+            (step.Text("personName"), Regex.Match(step.Text("title"), "由(.+)代为录入$").Groups[1].Value).ShouldBe(("王执法", takenInBy), word);
+        }
+        var last = (await outing.Get(book.Path)).GetProperty("steps")[0];
+        last.Text("personName").ShouldBe(way == "sent" ? "王执法" : "支队长");
+        last.Text("title").ShouldNotContain("代为录入");
     }
 
     [Theory]
