@@ -21,6 +21,8 @@ internal enum Joining
 /// <param name="Note">What he found or sampled; null until he says so.</param>
 internal sealed record Companion(string PersonId, string Name, string Unit, string Division, Joining Joining, string? Note = null)
 {
+    public bool OwesNote() => Joining != Joining.Informed && Note is null;
+
     /// <summary>He is told of the task while it runs; whoever goes along says what he did once the officers were there.</summary>
     public IEnumerable<Turn> Turns(FieldTask task, Turn step)
     {
@@ -30,7 +32,7 @@ internal sealed record Companion(string PersonId, string Name, string Unit, stri
             People = [PersonId],
             In = Division,
         };
-        if (Joining != Joining.Informed && Note is null && task.ArrivedAt is { } since)
+        if (OwesNote() && task.ArrivedAt is { } since)
             yield return new Turn("登记协同情况", since)
             {
                 Of = Duty.RegisterClues,

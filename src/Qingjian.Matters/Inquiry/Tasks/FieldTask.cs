@@ -158,7 +158,12 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared
             TaskState.Initiated => step with { Of = Duty.TriageClues },
             TaskState.Triaged or TaskState.Returned => step with { Of = Duty.DispatchTasks },
             TaskState.Remote => step with { Of = Duty.Inspect },
-            TaskState.Feedback or TaskState.Verified => step with { Of = Duty.TriageClues, Except = crew },
+            // A head who came along is first asked for his own part.
+            TaskState.Feedback or TaskState.Verified => step with
+            {
+                Of = Duty.TriageClues,
+                Except = [.. crew, .. Companions.Where(each => each.OwesNote()).Select(each => each.PersonId)],
+            },
             _ => step with { Of = Duty.HandleTasks, People = crew },
         } with
         {
