@@ -1,16 +1,19 @@
 // What a person's hands do on these pages: press, fill, choose, sign, submit; each waits for the page's own answer.
 import { mkdirSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { patience, settled, visit } from './house.mjs'
 
-const pictures = new URL('./out/', import.meta.url)
+const pictures = fileURLToPath(new URL('./out/', import.meta.url))
 mkdirSync(pictures, { recursive: true })
 
 /** A picture of the station, for the eye. */
-export const picture = (page, name) => page.screenshot({ path: new URL(`${name}.png`, pictures).pathname })
+export const picture = (page, name) => page.screenshot({ path: `${pictures}${name}.png` })
+
+const holders = ['.el-message-box:visible', '.el-drawer.open:visible', '.el-dialog:visible']
 
 /** The part in front: an open dialog or drawer, else the page. */
 const front = async page => {
-  for (const holder of ['.el-message-box:visible', '.el-drawer.open:visible', '.el-dialog:visible']) {
+  for (const holder of holders) {
     const found = page.locator(holder)
     if (await found.count() > 0) return found.last()
   }
@@ -78,7 +81,8 @@ export async function doAct(page, word, fillIn, verb) {
     throw new Error(`“${word}” is refused: ${await page.locator('.el-popper:visible').first().innerText().catch(() => '')}`)
   }
   await button.click()
-  await page.waitForTimeout(500)
+  if (fillIn || verb) await page.locator(holders.join()).first().waitFor()
+  else await page.waitForTimeout(500)
   if (fillIn) await fillIn()
   if (verb) await submit(page, verb)
 }
@@ -122,3 +126,4 @@ export async function setDay(page, label, day) {
 }
 
 export const today = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10)
+export const inDays = days => new Date(Date.parse(today()) + days * 86_400_000).toISOString().slice(0, 10)

@@ -72,6 +72,12 @@ async function byForm(page, name) {
  * a new document for each page takes twice the time, and is left to the long campaign.
  */
 export async function visit(page, path) {
+  await go(page, path)
+  await settled(page)
+}
+
+/** The same without the wait, for whoever knows what he waits for. */
+export async function go(page, path) {
   const within = !process.env.QINGJIAN_LONG && !path.startsWith('/public') && await page.evaluate(async address => {
     if (!document.querySelector('header.top') || location.pathname === address.split('?')[0]) return false
     const { $router, $pinia } = document.querySelector('#app').__vue_app__.config.globalProperties
@@ -80,7 +86,6 @@ export async function visit(page, path) {
     return true
   }, path)
   if (!within) await page.goto(base + path)
-  await settled(page)
 }
 
 /** The live stream never ends, so quiet means: no skeleton, no spinner, and no picture changing for a moment. */

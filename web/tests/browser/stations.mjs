@@ -6,7 +6,7 @@ import { picture } from './hands.mjs'
 export const ask = (page, path) => page.evaluate(async address => (await fetch(address)).json(), path)
 
 export async function until(what, find, seconds = 240) {
-  for (let tries = 0; tries < seconds * 2; tries++) {
+  for (const end = Date.now() + seconds * 1_000; Date.now() < end;) {
     const found = await find()
     if (found) return found
     await new Promise(done => setTimeout(done, 500))

@@ -1,8 +1,8 @@
-// Visits without their pages, for walks that are about what comes before and after. The main line fills the record by hand.
+// Visits without their pages, for walks that are about what comes before and after. The walk of the exceedance fills the record by hand.
 import { ask } from './stations.mjs'
 
 /** Sends as the page would, and throws the refusal in the house's words. */
-const send = (page, method, path, body) => page.evaluate(async ([verb, address, fields]) => {
+export const send = (page, method, path, body) => page.evaluate(async ([verb, address, fields]) => {
   const answer = await fetch(address, { method: verb, headers: { 'content-type': 'application/json', 'X-Requested-With': 'qingjian' }, body: fields })
   const text = await answer.text()
   if (!answer.ok) throw new Error(`${address}: ${text}`)
@@ -10,24 +10,34 @@ const send = (page, method, path, body) => page.evaluate(async ([verb, address, 
 }, [method, path, JSON.stringify(body)])
 
 /** Takes an act on the version that is there now. */
-export const take = async (page, thing, act, fields = {}) => send(page, 'POST', `${thing}/${act}`, { ...fields, version: (await ask(page, thing)).version })
+export async function take(page, thing, act, fields = {}) {
+  const read = await ask(page, thing)
+  return send(page, 'POST', `${thing}/${act}`, { ...fields, version: read.version ?? read.case.version })
+}
+
+/** Sends two officers, named with the leading one first. */
+export async function dispatch(page, task, names, instruction) {
+  const people = Object.values(await ask(page, `${task}/officers`)).find(Array.isArray)
+  const [lead, second] = names.map(name => people.find(one => one.name === name).personId)
+  await take(page, task, 'dispatch', { lead, second, instruction })
+}
 
 /** Sends two officers to an enterprise until its cap of the year is reached. */
-export async function useUpVisits(page, enterpriseId, [lead, second]) {
+export async function useUpVisits(page, enterpriseId, names) {
   for (let left = 1; left > 0;) {
     const task = `/api/tasks/${(await send(page, 'POST', '/api/tasks', { enterpriseId, element: 'air', matter: '日常检查' })).id}`
     const { visits } = await ask(page, `${task}/officers`)
-    await take(page, task, 'dispatch', { lead: lead.personId, second: second.personId })
+    await dispatch(page, task, names)
     left = visits.cap - visits.made - 1
   }
 }
 
 /** Uploads a picture that no other equals, and answers its id. */
-const drawn = page => page.evaluate(async () => {
+export const drawn = page => page.evaluate(async () => {
   const canvas = Object.assign(document.createElement('canvas'), { width: 400, height: 100 })
   canvas.getContext('2d').fillText(String(Math.random()), 20, 50)
   const form = new FormData()
-  form.append('file', await new Promise(done => canvas.toBlob(done)), '签名.png')
+  form.append('file', await new Promise(done => canvas.toBlob(done)), '扫描件.png')
   return (await (await fetch('/api/files/', { method: 'POST', headers: { 'X-Requested-With': 'qingjian' }, body: form })).json()).id
 })
 
@@ -47,7 +57,7 @@ export async function inspect(page, task, violation) {
     endedAt: new Date().toISOString(),
     content: { ...content, ...words, ...result, answers, certificateShownAt: startedAt, rightsReadAt: startedAt, partyConfirmed: true },
   })
-  if (violation) await send(page, 'POST', `${record}/photos`, { fileId: await drawn(page), subject: '料场', proves: violation, takenAt: startedAt })
+  if (violation) await send(page, 'POST', `${record}/photos`, { fileId: await drawn(page), subject: '现场', proves: violation, takenAt: startedAt })
   for (const signer of [...crew.map(one => ({ role: 'officer', personId: one.personId })), { role: 'party', name: '吴某' }])
     await take(page, record, 'signatures', { ...signer, fileId: await drawn(page), refused: false })
   await take(page, record, 'seal')

@@ -1,39 +1,29 @@
-// The whole main line through the pages, in real Chromium: from a verdict to a published decision, each station by the person whose desk it is.
-// Stations hang on one another: the first that fails ends the line. The API is only asked whether data have arrived.
+// An exceedance that ends in a fine paid by instalments. Every form is filled by hand; the API is only asked whether something has arrived.
 import { readFileSync } from 'node:fs'
-import { choose, doAct, fill, fillEmpty, openRow, picture, press, refusal, setDay, signOnPad, submit, tick, today } from './hands.mjs'
-import { base, openWindow, settled, visit } from './house.mjs'
-import { ask, expectText, openLine, until } from './stations.mjs'
+import { choose, doAct, fill, fillEmpty, picture, press, refusal, signOnPad, submit, tick } from '../hands.mjs'
+import { base, settled } from '../house.mjs'
+import { ask, expectText, until } from '../stations.mjs'
+import { here, openMatter, yuan } from './matter.mjs'
+import { approveItems, closeCase, examine, review, serve } from './steps.mjs'
 
 const firm = '演示洛南嘉禾热电有限公司'
 const contact = '邹远佳'
-const line = { order: '', clue: '', task: '', decision: '' }
-const { desk, walks } = openLine(async context => {
+const [fine, instalments] = [150_000, 2]
+const line = { order: undefined, clue: '', task: '', file: '', own: '', decision: '' }
+const matter = openMatter('exceedance-to-instalments', async context => {
   await context.grantPermissions(['geolocation'], { origin: new URL(base).origin })
   await context.setGeolocation({ longitude: 110.42321, latitude: 34.24621, accuracy: 12 })
 })
+const { citizen, desk, fromInbox, fromList, paper } = matter
 
 async function verdict() {
   const page = await desk('jianguan')
-  await until('an order of the power plant', async () => (await ask(page, `/api/orders?q=${encodeURIComponent(firm)}&state=issued`)).items.length > 0)
-  await visit(page, '/verdicts')
-  await picture(page, '01-verdicts')
-  await openRow(page, '/verdicts', '超标', firm)
-  await expectText(page, '限值', '规则', '规则摘要', '逐步推算', /原文|待法制确认|转引|可信/)
-  await picture(page, '02-why')
-}
-
-async function order() {
-  const page = await desk('jianguan')
-  await openRow(page, '/orders', '待反馈', firm)
-  await expectText(page, firm, '督办事项', '送达')
-  line.order = (await page.locator('.band .name .hint').innerText()).split(' · ')[0]
-  await picture(page, '03-order')
+  line.order = await until('an order of the power plant', async () => (await ask(page, `/api/orders?q=${encodeURIComponent(firm)}&state=issued`)).items[0])
+  await fromList('jianguan', '/verdicts', '超标', { search: firm, says: ['限值', '规则', '规则摘要', '逐步推算', /原文|待法制确认|转引|可信/] })
 }
 
 async function answer() {
-  const page = await desk('qiye2')
-  await openRow(page, '/orders', firm, line.order)
+  const page = await fromInbox('qiye2', `/orders/${line.order.id}`, '反馈', { says: [firm, line.order.number, '督办事项', '送达'] })
   await doAct(page, '反馈')
   await settled(page)
   await choose(page, '原因')
@@ -50,30 +40,18 @@ async function answer() {
 }
 
 async function uphold() {
-  const page = await desk('jianguan')
-  await openRow(page, '/orders', firm, line.order)
+  const page = await fromInbox('jianguan', `/orders/${line.order.id}`, '核查', { says: ['氨水泵故障'] })
   await doAct(page, '核实为超标', () => fill(page, '核查意见', '企业承认超标，说明的原因不构成豁免。'), '核实并转为线索')
   await expectText(page, '核实为超标')
-  await picture(page, '05-upheld')
-}
-
-async function verifyClue() {
-  const page = await desk('zhidui')
-  const clue = await until('the clue', async () => (await ask(page, `/api/clues?q=${encodeURIComponent(line.order)}`)).items[0], 60)
-  line.clue = clue.number
-  await openRow(page, '/clues', clue.target, line.clue)
-  await picture(page, '06-clue')
-  await doAct(page, '核实并发起任务', async () => {
-    await fill(page, '处理意见', '情况具体，建议现场核查。')
-  }, '核实')
-  await page.waitForURL(/\/tasks\//)
-  await settled(page)
-  line.task = (await page.locator('.band .name .hint').innerText()).split(' · ')[0]
 }
 
 async function dispatch() {
-  const page = await desk('zhidui')
-  await openRow(page, '/tasks', firm, line.task)
+  const lead = await desk('zhidui')
+  line.clue = `/clues/${(await until('the clue', async () => (await ask(lead, `/api/clues?q=${encodeURIComponent(line.order.number)}`)).items[0], 60)).id}`
+  const page = await fromInbox('zhidui', line.clue, '初核', { says: [firm, line.order.number] })
+  await doAct(page, '核实并发起任务', () => fill(page, '处理意见', '情况具体，建议现场核查。'), '核实')
+  await page.waitForURL(/\/tasks\//)
+  line.task = here(page)
   await doAct(page, '研判', () => fill(page, '检查要求', '重点查脱硝设施运行和台账。'), '研判完成')
   await doAct(page, '派发', async () => {
     await choose(page, '主办人', '秦雪峰')
@@ -84,8 +62,7 @@ async function dispatch() {
 }
 
 async function arrive() {
-  const page = await desk('zhifa1')
-  await openRow(page, '/tasks', firm, line.task)
+  const page = await fromInbox('zhifa1', line.task, '接受', { says: [firm, '重点查脱硝设施运行和台账。'] })
   await doAct(page, '接受')
   await page.locator('.band').getByText('已接受').waitFor()
   await doAct(page, '到达现场')
@@ -171,8 +148,7 @@ async function seal() {
 }
 
 async function file() {
-  const page = await desk('zhifa1')
-  await openRow(page, '/clues', firm, line.clue)
+  const page = await fromInbox('zhifa1', line.clue, '立案')
   await doAct(page, '提出立案')
   await settled(page)
   for (const one of ['有涉嫌违法行为的初步证据', '依法应当或者可以给予行政处罚', '属于本机关管辖', '未超过追责期限']) await tick(page, one)
@@ -181,29 +157,25 @@ async function file() {
   await fill(page, '立案理由', '自动监测日均值超标，现场检查属实。')
   await picture(page, '13-filing')
   await submit(page, '提请立案')
-  await page.waitForURL(/\/cases\//)
+  await page.waitForURL(/\/cases\/[\da-f]{32}/)
+  Object.assign(line, { file: here(page), own: here(page).replace('cases', 'my-cases') })
 }
 
-const openCase = page => openRow(page, '/cases', firm, line.clue)
-
 async function approve() {
-  const page = await desk('juzhang')
-  await openCase(page)
-  await doAct(page, '批准立案', undefined, '批准立案')
-  await picture(page, '14-filed')
+  await doAct(await fromInbox('juzhang', line.file, '审批立案', { says: [firm] }), '批准立案', undefined, '批准立案')
 }
 
 async function investigate() {
-  const page = await desk('zhifa1')
-  await openCase(page)
+  const page = await fromInbox('zhifa1', line.file, '开始调查')
   await doAct(page, '开始调查', () => tick(page, '两名承办人均无应当回避的情形'), '开始调查')
   await doAct(page, '选定法律依据', async () => {
+    await page.locator('.candidates .el-radio').first().waitFor()
     if (await page.locator('.candidates .el-radio.is-checked').count() === 0) await page.locator('.candidates .el-radio').first().click()
     await fill(page, '选择的理由', '违法行为发生在该法施行之后。')
   }, '选定依据')
   await doAct(page, '裁量', async () => {
     await tick(page, '本案按此表裁量')
-    await fill(page, '确认罚款数额（元）', '150000')
+    await fill(page, '确认罚款数额（元）', String(fine))
     await fill(page, '裁量理由', '超标倍数较低，初次违法，及时改正。')
     await picture(page, '15-assessment')
   }, '确认裁量')
@@ -211,12 +183,7 @@ async function investigate() {
 
 /** Papers must not rest on rules from memory until the legal desk has confirmed them: one by hand, the others by the same act without the page. */
 async function confirmRules() {
-  const page = await desk('fagui')
-  await visit(page, '/rules')
-  await page.locator('[role=tab]', { hasText: '待确认' }).click()
-  // The list writes its tab into the address; a row that is opened before that is not.
-  await page.waitForURL(/state=waiting/)
-  await settled(page)
+  const page = await fromInbox('fagui', '/rules?state=waiting', '确认')
   await page.locator('.el-table__body tr.el-table__row', { hasText: /待(法制)?确认/ }).locator('a').first().click()
   await settled(page)
   await picture(page, '16-rule')
@@ -237,7 +204,6 @@ async function confirmRules() {
 
 async function report() {
   const page = await desk('zhifa1')
-  await openCase(page)
   await doAct(page, '审核监控记录', async () => {
     await fill(page, '法制和技术审核（验收）文件', '自动监控设施验收意见')
     for (const one of await page.locator('.el-dialog .el-switch:visible').all()) await one.click()
@@ -246,118 +212,104 @@ async function report() {
     await fill(page, '调查经过', '调取自动监测数据，现场检查并询问。')
     await fill(page, '调查结论', '超过排放标准排放大气污染物，事实清楚。')
   }, '提交调查报告')
-  await picture(page, '17-reported')
-}
-
-/** Ticks each item and writes the conclusion. */
-async function examine(page, label, conclusion) {
-  const passed = page.locator('.ticks .el-radio:visible', { hasText: '符合要求' })
-  await passed.first().waitFor()
-  for (const one of await passed.all()) await one.click()
-  await fill(page, label, conclusion)
-}
-
-async function review() {
-  const page = await desk('anshen')
-  await openCase(page)
-  await doAct(page, '审查通过', () => examine(page, '审查结论', '同意调查报告的意见。'), '审查通过')
-}
-
-/** Registers the service of the paper that waits, handed to the contact today. */
-async function serve(page, title) {
-  await page.locator('.papers tr', { hasText: title }).getByRole('button', { name: '送达', exact: true }).click()
-  await page.waitForTimeout(500)
-  await setDay(page, '收到日期', today())
-  await fill(page, '收件人', contact)
-  await fill(page, '与当事人的关系', '环保负责人')
-  await fill(page, '送达地点', '当事人办公室')
-  await submit(page, '送达')
 }
 
 async function notice() {
-  const page = await desk('zhifa1')
-  await openCase(page)
+  const page = await fromInbox('zhifa1', line.file, '事先告知书', { says: [yuan(fine)] })
   await doAct(page, '制作事先告知书', undefined, '制作事先告知书')
-  await serve(page, '告知书')
-  await picture(page, '18-notice')
+  await serve(page, '告知书', contact)
 }
 
 async function waive() {
-  const page = await desk('qiye2')
-  await visit(page, '/my-cases')
-  await page.locator('main table a').first().click()
-  await settled(page)
+  const page = await fromInbox('qiye2', line.own, '陈述申辩', { says: [yuan(fine)] })
   await doAct(page, '放弃陈述申辩', () => tick(page, '自愿放弃陈述申辩的权利'), '放弃陈述申辩')
-  await picture(page, '19-waived')
-}
-
-const offered = async (page, word) => {
-  const one = page.locator('main .acts').getByRole('button', { name: word, exact: true })
-  return (await one.count()) > 0 && (await one.isEnabled())
 }
 
 async function decide() {
-  const officer = await desk('zhifa1')
-  const head = await desk('juzhang')
-  await openCase(head)
-  if (!await offered(head, '作出处罚决定')) {
-    await openCase(officer)
-    await doAct(officer, '提请法制审核', undefined, '提请法制审核')
-    const legal = await desk('fagui')
-    await openCase(legal)
-    await doAct(legal, '法制审核', () => examine(legal, '审核结论', '审核通过。'), '法制审核')
-    await openCase(head)
-  }
+  await doAct(await fromInbox('zhifa1', line.file, '作出决定', { says: ['放弃陈述申辩'] }), '提请法制审核', undefined, '提请法制审核')
+  const legal = await fromInbox('fagui', line.file, '法制审核', { says: [yuan(fine)] })
+  await doAct(legal, '法制审核', () => examine(legal, '审核结论', '审核通过。'), '法制审核')
+  const head = await fromInbox('juzhang', line.file, '作出决定', { says: [yuan(fine)] })
   await doAct(head, '作出处罚决定', () => picture(head, '20-decide'), '作出处罚决定')
-  await picture(head, '21-decided')
 }
 
 async function serveDecision() {
-  const page = await desk('zhifa1')
-  await openCase(page)
+  const page = await fromInbox('zhifa1', line.file, '送达决定书', { says: [yuan(fine)] })
   const row = page.locator('.papers tr', { hasText: '处罚决定书' })
   line.decision = (await row.locator('td').nth(1).innerText()).trim()
   const [saved] = await Promise.all([page.waitForEvent('download'), row.getByRole('button', { name: 'DOCX' }).click()])
   const bytes = readFileSync(await saved.path())
   if (bytes.length < 2_000 || bytes.toString('latin1', 0, 2) !== 'PK') throw new Error(`the decision is no DOCX: ${bytes.length} bytes`)
-  await serve(page, '处罚决定书')
-  await row.locator('a').first().click()
-  await settled(page)
-  await picture(page, '22-decision')
+  await serve(page, '处罚决定书', contact)
+  await paper(page, '行政处罚决定书', [line.decision, yuan(fine)])
 }
 
 async function publish() {
-  const page = await desk('fagui')
-  await openRow(page, '/publication', line.decision, line.decision)
-  await picture(page, '23-compare')
+  const legal = await desk('fagui')
+  const { id } = await until('the publication', async () => (await ask(legal, `/api/publications?q=${encodeURIComponent(line.decision)}`)).items[0], 60)
+  const page = await fromInbox('fagui', `/publication/${id}`, '公开', { says: [line.decision] })
   await doAct(page, '公开', () => tick(page, '已逐项核对脱敏前后的文本'), '公开')
   await page.locator('main').getByText('已公开').first().waitFor()
 }
 
 async function read() {
-  const { page, context } = await openWindow()
-  await visit(page, '/public/decisions')
-  await page.fill('input[type=search]', line.decision)
-  await page.locator('main article a', { hasText: line.decision }).click()
-  await settled(page)
-  await expectText(page, firm, line.decision, /150,?000/)
-  const text = await page.innerText('body')
+  let text = ''
+  const faults = await citizen('/public/decisions', async page => {
+    await page.fill('input[type=search]', line.decision)
+    await page.locator('main article a', { hasText: line.decision }).click()
+    await page.waitForURL(/\/decisions\/./)
+    await expectText(page, firm, line.decision, yuan(fine), /\d+日\d+时/)
+    text = await page.innerText('body')
+  })
   const personal = [contact, '13900000003', '演示工业园3号'].filter(one => text.includes(one))
-  await picture(page, '24-public')
-  await context.close()
-  // Each exceeded hour is named, and named once.
-  const hours = text.match(/\d+日\d+时/g) ?? []
-  return [...personal.map(one => `the public page shows ${one}`), ...(hours.length > 0 && new Set(hours).size === hours.length ? []
-    : [`hours of the fact: ${hours.join('、')}`])]
+  // Each exceeded hour is named once.
+  const hours = text.match(/\d+日\d+时/g)
+  return [...faults, ...personal.map(one => `the public page shows ${one}`), ...new Set(hours).size === hours.length ? [] : [`hours: ${hours.join('、')}`]]
 }
 
-const stations = [
+async function defer() {
+  const party = await fromInbox('qiye2', line.own, '履行处罚决定', { says: [line.decision, yuan(fine)] })
+  await press(party, '申请延期（分期）缴纳')
+  await party.locator('form.form-page:visible').waitFor()
+  await fill(party, '经济困难的情况', '供热费尚未收回，资金周转困难。')
+  await fill(party, '申请的缴纳安排', '分两期缴纳。')
+  await party.locator('.el-dialog:visible input[type=file]').setInputFiles({ name: '申请.png', mimeType: 'image/png', buffer: await party.screenshot() })
+  await party.getByRole('link', { name: '申请.png' }).waitFor()
+  await submit(party, '提交申请')
+  const head = await fromInbox('juzhang', line.file, '答复延期（分期）缴纳申请', { says: ['分两期缴纳。', yuan(fine)] })
+  await doAct(head, '同意延期（分期）缴纳', async () => {
+    await approveItems(head)
+    await fill(head, '期数', String(instalments))
+    await fill(head, '审查意见', '困难属实，同意分两期缴纳。')
+  }, '同意')
+}
+
+/** Name, last day, amount and paid of each instalment, as the page in front shows them. */
+async function planOf(page) {
+  const rows = page.locator('main .account .el-table__row')
+  await rows.nth(instalments - 1).waitFor()
+  return (await rows.allInnerTexts()).map(row => row.replace(/\s+/g, ' ').trim())
+}
+
+async function pay() {
+  const share = yuan(fine / instalments)
+  const officer = await fromInbox('zhifa1', line.file, '执行', { says: [share] })
+  await serve(officer, '缴纳罚款通知书', contact)
+  const party = await fromInbox('qiye2', line.own, '履行处罚决定', { says: [share, '困难属实'] })
+  const [told, kept] = [await planOf(party), await planOf(officer)]
+  if (told.length !== instalments || told.join() !== kept.join()) throw new Error(`the enterprise reads ${told.join('；')}, the officer ${kept.join('；')}`)
+  // The form begins with the amount of the instalment, and nobody types one.
+  for (let nth = 1; nth <= instalments; nth++) {
+    await doAct(officer, '登记缴款', () => fill(officer, '票据号', `罚缴000${nth}`), '登记缴款')
+    for (const page of [officer, party]) await expectText(page, new RegExp(`${share.source} 元[^\\n]*罚缴000${nth}`))
+  }
+}
+
+export default matter.walks([
   ['a verdict with its working', verdict],
-  ['the order', order],
-  ['the enterprise answers', answer],
+  ['the enterprise answers the order', answer],
   ['the supervisor upholds', uphold],
-  ['the clue is verified', verifyClue],
-  ['two officers are sent', dispatch],
+  ['the clue is verified, and two officers are sent', dispatch],
   ['they arrive', arrive],
   ['the record is filled', inspect],
   ['it is signed and sealed', seal],
@@ -366,13 +318,14 @@ const stations = [
   ['investigation, basis and amount', investigate],
   ['the legal desk confirms the rules', confirmRules],
   ['the report', report],
-  ['the review', review],
+  ['the review', () => review(matter, line.file, [yuan(fine)])],
   ['the notice is served', notice],
   ['the party waives', waive],
-  ['the decision', decide],
+  ['legal review and decision', decide],
   ['the decision is printed and served', serveDecision],
   ['it is compared and published', publish],
   ['anybody reads it', read],
-]
-
-export default walks(stations, (name, number) => `main line ${number}: ${name}`)
+  ['the party asks for instalments, and the leader grants them', defer],
+  ['both sides read one plan, and it is paid', pay],
+  ['the case is closed', () => closeCase(matter, 'zhifa1', line.file, '罚款已分两期缴清。', ['履行完毕', line.decision, yuan(fine)])],
+])
