@@ -47,13 +47,17 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
         yield return new("调查取证", Day(file.Report?.At));
         // What the party hands in after the notice does not call for another review of the case.
         yield return new("案件审查", file.Notice is not null || file.Stands(file.Review) ? Day(file.Review?.At) : null);
-        yield return new("事先告知", file.Notice?.ReceivedOn);
-        yield return new("陈述申辩", Heard(file, heardUntil, today));
+        // Where no penalty is proposed there is nothing to give notice of.
+        if (file.Notice is not null || file.Report?.Proposed.IsNone() != true)
+        {
+            yield return new("事先告知", file.Notice?.ReceivedOn);
+            yield return new("陈述申辩", Heard(file, heardUntil, today));
+        }
         if (file.Defence?.HearingAskedAt is not null || file.Hearing is not null)
             yield return new("听证", Day(file.Hearing?.RecordedAt));
-        if (needs.LegalReview || file.State == CaseState.LegalReview)
+        if (needs.LegalReview || file.State == CaseState.LegalReview || file.LegalReviewStands())
             yield return new("法制审核", file.LegalReviewStands() ? Day(file.LegalReview!.At) : null);
-        if (needs.Discussion || file.State == CaseState.Collective)
+        if (needs.Discussion || file.State == CaseState.Collective || file.DiscussionStands())
             yield return new("集体讨论", file.DiscussionStands() ? Day(file.Discussion!.At) : null);
     }
 
