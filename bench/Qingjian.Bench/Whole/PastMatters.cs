@@ -3,7 +3,7 @@ using static Qingjian.Bench.Whole.Copies;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>The played matters, spread over ten years, all sources and all people. Of the cases the latest twentieth is open, of the rest a hundredth.</summary>
+/// <summary>The played matters, spread over ten years, all sources and all people. A twentieth of the cases is open, a hundredth of the rest.</summary>
 internal sealed class PastMatters(Copies copies, int count)
 {
     private const int Batch = 10_000;

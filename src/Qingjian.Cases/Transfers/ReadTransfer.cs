@@ -58,7 +58,9 @@ internal static class ReadTransfer
 
     private static async Task<Results<Ok<Addressees>, ProblemHttpResult>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken stop)
         where T : Transfer =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(file => db.Set<T>().Any(each => each.Id == id && each.CaseId == file.Id), stop)
+        await db.Set<Case>()
+            .AsNoTracking()
+            .SingleOrDefaultAsync(file => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(file.Id), stop)
             is { Agency.Division: var area }
             ? TypedResults.Ok(new Addressees(await bodies.Name(Role.Police, area, stop), await bodies.Name(Role.Prosecutor, area, stop)))
             : Problems.NotFound();

@@ -16,3 +16,7 @@ DROP INDEX IF EXISTS matters_clue_counted;
 CREATE INDEX matters_clue_counted ON matters_clue (state, registered_at DESC, id, division, source_code, element, enterprise_id);
 DROP INDEX IF EXISTS matters_field_task_counted;
 CREATE INDEX matters_field_task_counted ON matters_field_task (state, initiated_at DESC, id, division, guests, step_due, enterprise_id);
+CREATE INDEX IF NOT EXISTS matters_clue_case ON matters_clue (case_id) WHERE case_id IS NOT NULL;
+CREATE INDEX IF NOT EXISTS matters_clue_patrol ON matters_clue (patrol_id, state) WHERE patrol_id IS NOT NULL;
+CREATE INDEX IF NOT EXISTS matters_clue_unfiled ON matters_clue (registered_at) WHERE filing_done IS NULL;
+CREATE INDEX IF NOT EXISTS matters_field_task_due ON matters_field_task (step_due) WHERE step_due IS NOT NULL;

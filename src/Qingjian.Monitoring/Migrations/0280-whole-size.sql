@@ -25,5 +25,11 @@ DROP INDEX IF EXISTS monitoring_verdict_record_at;
 CREATE INDEX IF NOT EXISTS monitoring_verdict_record_searched
   ON monitoring_verdict_record (enterprise_name, outlet_name, factor_name, division, superseded_at, id);
 CREATE INDEX IF NOT EXISTS monitoring_mark_latest ON monitoring_mark (made_at DESC, id);
-CREATE INDEX IF NOT EXISTS monitoring_mark_order ON monitoring_mark (order_id) WHERE order_id IS NOT NULL;
+CREATE INDEX IF NOT EXISTS monitoring_mark_order ON monitoring_mark (order_id);
 CREATE INDEX IF NOT EXISTS monitoring_conversation_open ON monitoring_conversation (asked_at) WHERE ended_at IS NULL;
+-- What recurring work looks for among all that ever was.
+CREATE INDEX IF NOT EXISTS monitoring_supervision_order_ongoing ON monitoring_supervision_order ("trigger") WHERE ongoing;
+CREATE INDEX IF NOT EXISTS monitoring_mark_accepted ON monitoring_mark (accepted_at);
+CREATE INDEX IF NOT EXISTS monitoring_mark_ended ON monitoring_mark (ended_at) WHERE ended_at IS NOT NULL;
+CREATE INDEX IF NOT EXISTS monitoring_trend_reminder_day ON monitoring_trend_reminder (day);
+CREATE INDEX IF NOT EXISTS monitoring_trend_reminder_enterprise ON monitoring_trend_reminder (enterprise_id, at);

@@ -12,3 +12,7 @@ DROP INDEX IF EXISTS platform_evidence_index;
 CREATE INDEX IF NOT EXISTS platform_evidence_of ON platform_evidence (object_id, object_type);
 DROP INDEX IF EXISTS platform_evidence_object;
 CREATE INDEX IF NOT EXISTS platform_paper_numbered ON platform_paper (issued_at DESC, id, division, guests, owner_id, number) WHERE number IS NOT NULL;
+-- The page of a paper finds its corrections; a past day finds how a row stood.
+CREATE INDEX IF NOT EXISTS platform_paper_corrects ON platform_paper (corrects_id, issued_at) WHERE corrects_id IS NOT NULL;
+CREATE INDEX IF NOT EXISTS platform_former_object ON platform_former (object_id, until);
+CREATE INDEX IF NOT EXISTS platform_receipt_latest ON platform_receipt (at DESC, id);

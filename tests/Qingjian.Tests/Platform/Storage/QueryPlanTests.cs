@@ -1,0 +1,47 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Matters;
+using Qingjian.Platform.Access;
+using Qingjian.Tests.Fixtures;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Platform.Storage;
+
+/// <summary>SQLite plans a query alike in an empty house and in one of ten years, so what would be slow there shows here.</summary>
+public sealed class QueryPlanTests(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    private static readonly Caller Officer = Caller.System with { Role = Role.EnforcementOfficer, Division = "6110" };
+
+    [Fact]
+    public async Task An_enterprise_finds_its_rows_without_going_through_those_of_all_others() =>
+        (await Plan(Officer with { Role = Role.Enterprise, EnterpriseId = "own" }, cases => cases.Where(c => c.State == CaseState.Closed))).ShouldContain(
+            "matters_case_enterprise"
+        );
+
+    [Fact]
+    public async Task Tabs_are_counted_without_reading_a_row() =>
+        (await Plan(Officer, cases => cases.GroupBy(c => c.State).Select(same => same.Count()))).ShouldContain("COVERING INDEX matters_case_counted");
+
+    [Fact]
+    public async Task The_first_page_of_a_tab_is_not_sorted_out_of_all_its_rows() =>
+        (await Plan(Officer, cases => cases.Where(c => c.State == CaseState.Closed).OrderByDescending(c => c.CreatedAt).ThenBy(c => c.Id))).ShouldNotContain(
+            "TEMP B-TREE"
+        );
+
+    private Task<string> Plan(Caller caller, Func<IQueryable<Case>, IQueryable> ask) =>
+        host.InScope(async services =>
+        {
+            services.GetRequiredService<CallerContext>().Current = caller;
+            var db = services.GetRequiredService<MattersDb>();
+            await db.Database.OpenConnectionAsync();
+            await using var command = ask(db.Set<Case>()).CreateDbCommand();
+            command.CommandText = $"EXPLAIN QUERY PLAN {command.CommandText}";
+            await using var steps = await command.ExecuteReaderAsync();
+            var plan = new List<string>();
+            while (await steps.ReadAsync())
+                plan.Add(steps.GetString(3));
+            return string.Join('\n', plan);
+        });
+}
