@@ -22,7 +22,7 @@ internal sealed class Crowd(Seed seed)
     /// <summary>A question of a page, asked again so many milliseconds after a signal of its topic.</summary>
     private sealed record Part(string Path, string Topic = "", int Within = 500);
 
-    private (string Name, Part[] Parts)[] Pages =>
+    private static (string Name, Part[] Parts)[] Pages =>
         [
             (
                 "overview",

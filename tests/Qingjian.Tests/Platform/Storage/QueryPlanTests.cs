@@ -6,6 +6,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
+using Case = Qingjian.Cases.Ordinary.Case;
 
 namespace Qingjian.Tests.Platform.Storage;
 
