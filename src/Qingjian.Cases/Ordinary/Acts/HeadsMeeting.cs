@@ -1,11 +1,13 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>The heads meet and vote (办法30 art 52): on a penalty, or on more time to decide.</summary>
+[Issues("DOC24")]
 internal sealed class HeadsMeeting(IOfficers people, Heads heads)
 {
     /// <summary>Refuses a Beijing day of a discussion that lies before any of the steps that it has to follow.</summary>
