@@ -14,6 +14,9 @@ public interface IReadings
     /// <summary>Readings of all loggers in a stretch of time, in no particular order.</summary>
     IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
+    /// <summary>The same of the loggers with these MNs.</summary>
+    IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns);
+
     /// <summary>The newest reading of a logger that starts in the stretch; null when there is none.</summary>
     Reading? Latest(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 

@@ -25,7 +25,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
 
     public async Task<PublicFigures> Of(string enterpriseId, CancellationToken stop)
     {
-        var rows = (await latest.Of(PeriodKind.Hour, null, stop)).Where(row => row.EnterpriseId == enterpriseId).ToList();
+        var rows = await latest.Of(PeriodKind.Hour, null, stop, enterpriseId);
         var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), BeijingTime.DayOf(db.Now), stop);
         var year = BeijingTime.DayOf(db.Now).Year;
         var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, stop, enterpriseId: enterpriseId);

@@ -51,16 +51,22 @@ internal sealed class GatherLatest(
     /// <param name="kind">Hour, day, or realtime: moments with the curve of the hours before them.</param>
     /// <param name="division">Narrows to a division; null or empty for all the caller may see.</param>
     /// <param name="stop">Cancels.</param>
-    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken stop)
+    /// <param name="enterpriseId">Narrows to an enterprise.</param>
+    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken stop, string? enterpriseId = null)
     {
         var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
         var span = LatestSpan.Of(kind == PeriodKind.Day, BeijingTime.ClockOf(now));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
-        var duties = await sources.MonitoredDuties(today, stop);
-        var enterprises = await sources.Enterprises([.. duties.Values.Select(duty => duty.Outlet.EnterpriseId)], stop);
-        var known = await Learn(kind, span, now, stop);
+        var duties = (await sources.MonitoredDuties(today, stop))
+            .Values.Where(duty =>
+                duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal) && (enterpriseId ?? duty.Outlet.EnterpriseId) == duty.Outlet.EnterpriseId
+            )
+            .ToList();
+        var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var enterprises = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), stop);
+        var known = await Learn(kind, span, now, mns, stop);
         var rows = new List<LatestRow>(duties.Count);
-        foreach (var duty in duties.Values.Where(duty => duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)))
+        foreach (var duty in duties)
             if (enterprises.GetValueOrDefault(duty.Outlet.EnterpriseId) is { } enterprise && Speakers(duty.Outlet.Id, today) is { Count: > 0 } speakers)
                 rows.Add(Row(duty, enterprise, speakers, known));
         return
@@ -73,7 +79,7 @@ internal sealed class GatherLatest(
         ];
     }
 
-    private async Task<Known> Learn(PeriodKind kind, LatestSpan span, DateTimeOffset now, CancellationToken stop)
+    private async Task<Known> Learn(PeriodKind kind, LatestSpan span, DateTimeOffset now, HashSet<string> mns, CancellationToken stop)
     {
         var period = span.Kind == PeriodKind.Day ? LimitPeriod.Day : LimitPeriod.Hour;
         var judged = await new JudgedRows(db).Read(period, null, JudgedRow.SlotOf(period, span.Due), JudgedRow.SlotOf(period, span.Last), stop);
@@ -86,12 +92,12 @@ internal sealed class GatherLatest(
             now,
             span,
             readings
-                .All(span.Kind, BeijingTime.InstantOf(span.First), BeijingTime.InstantOf(span.Last + span.Step))
+                .All(span.Kind, BeijingTime.InstantOf(span.First), BeijingTime.InstantOf(span.Last + span.Step), mns)
                 .ToLookup(reading => reading.Mn, StringComparer.OrdinalIgnoreCase),
             kind != PeriodKind.Realtime
                 ? null
                 : readings
-                    .All(PeriodKind.Realtime, now - MomentsBack, now + ClockMayBeAhead)
+                    .All(PeriodKind.Realtime, now - MomentsBack, now + ClockMayBeAhead, mns)
                     .GroupBy(reading => reading.Mn, StringComparer.OrdinalIgnoreCase)
                     .ToDictionary(group => group.Key, group => group.MaxBy(reading => reading.Time)!, StringComparer.OrdinalIgnoreCase),
             judged,
