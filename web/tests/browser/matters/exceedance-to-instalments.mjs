@@ -295,7 +295,7 @@ async function pay() {
   const share = yuan(fine / instalments)
   const officer = await fromInbox('zhifa1', line.file, '执行', { says: [share] })
   await serve(officer, '缴纳罚款通知书', contact)
-  const party = await fromInbox('qiye2', line.own, '履行处罚决定', { says: [share, '困难属实'] })
+  const party = await fromInbox('qiye2', line.own, '履行处罚决定', { says: [new RegExp(`本期罚款 ${share.source}`), '困难属实'] })
   const [told, kept] = [await planOf(party), await planOf(officer)]
   if (told.length !== instalments || told.join() !== kept.join()) throw new Error(`the enterprise reads ${told.join('；')}, the officer ${kept.join('；')}`)
   // The form begins with the amount of the instalment, and nobody types one.
