@@ -15,7 +15,7 @@ public sealed class LiveSignals(IHostApplicationLifetime? program = null)
     public const string Heartbeat = "heartbeat";
 
     /// <summary>Alarms for the duty desk, which wait for nobody.</summary>
-    public const string Duty = "duty";
+    public const string DutyTopic = "duty";
 
     /// <summary>So many open pages are told at once.</summary>
     internal const int Few = 20;
@@ -34,7 +34,7 @@ public sealed class LiveSignals(IHostApplicationLifetime? program = null)
     {
         var within = EachPage * Math.Max(0, listeners.Count - Few);
         foreach (var (listener, _) in listeners)
-            listener.Hear(topic, topic == Duty ? TimeSpan.Zero : within * Random.Shared.NextDouble());
+            listener.Hear(topic, topic == DutyTopic ? TimeSpan.Zero : within * Random.Shared.NextDouble());
     }
 
     /// <summary>Topics as they are raised, and the <see cref="Heartbeat"/>, until cancelled or until the program is told to stop.

@@ -100,7 +100,7 @@ internal static class RosterActs
             ),
             stop
         );
-        live.Raise(LiveSignals.Duty);
+        live.Raise(LiveSignals.DutyTopic);
         return TypedResults.Ok(new Made(planned.Count));
     }
 
@@ -155,7 +155,7 @@ internal static class RosterActs
             },
             stop
         );
-        live.Raise(LiveSignals.Duty);
+        live.Raise(LiveSignals.DutyTopic);
         return TypedResults.Ok(new Changed(id, shift.Version));
     }
 

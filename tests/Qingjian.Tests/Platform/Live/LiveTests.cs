@@ -63,9 +63,9 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
         var pages = Crowd(signals, limit.Token);
         signals.Acts("0");
         signals.Raise("clues");
-        signals.Raise(LiveSignals.Duty);
+        signals.Raise(LiveSignals.DutyTopic);
         var first = await Task.WhenAll(pages);
-        first.ShouldBe(["clues", .. Enumerable.Repeat(LiveSignals.Duty, pages.Count - 1)]);
+        first.ShouldBe(["clues", .. Enumerable.Repeat(LiveSignals.DutyTopic, pages.Count - 1)]);
     }
 
     [Fact]
