@@ -119,7 +119,7 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
     }
 
     private static async Task<string?> FullestTab(HttpClient person, string path) =>
-        (JsonNode.Parse(await person.GetStringAsync(path)) as JsonObject)?["counts"] is JsonObject tabs
+        await person.GetStringAsync(path) is ['{', ..] page && JsonNode.Parse(page)!["counts"] is JsonObject tabs
             ? tabs.Where(tab => tab.Value!.GetValue<int>() > 10_000).OrderBy(tab => tab.Value!.GetValue<int>()).LastOrDefault().Key
             : null;
 

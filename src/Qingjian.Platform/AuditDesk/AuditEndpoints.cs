@@ -86,7 +86,8 @@ internal static class AuditEndpoints
     {
         var rows = Rows(db, query, caller);
         var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, stop);
-        return TypedResults.Ok(await rows.Being(r => r.Result, query.State).ToPage(query, Orders, Row, stop, counts));
+        var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
+        return TypedResults.Ok(await rows.Being(r => r.Result, query.State).PageOf(total, query, Orders, Row, counts, stop));
     }
 
     private static IQueryable<AuditRow> Rows(PlatformDb db, ListQuery query, CallerContext caller)

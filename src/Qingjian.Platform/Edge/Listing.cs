@@ -134,7 +134,8 @@ public static class Listing
         return found.Count < few ? rows.Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
     }
 
-    private static async Task<Page<TView>> PageOf<T, TView>(
+    /// <summary>The page of rows that are counted already.</summary>
+    internal static async Task<Page<TView>> PageOf<T, TView>(
         this IQueryable<T> rows,
         int total,
         ListQuery query,
@@ -144,7 +145,7 @@ public static class Listing
         CancellationToken stop
     ) =>
         new(
-            await rows.Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop),
+            total == 0 ? [] : await rows.Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop),
             total,
             Math.Max(1, query.Page),
             query.Take,

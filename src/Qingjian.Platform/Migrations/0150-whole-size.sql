@@ -6,7 +6,9 @@ CREATE INDEX IF NOT EXISTS platform_turn_open ON platform_turn
 -- The steps of one kind of thing in some days.
 CREATE INDEX IF NOT EXISTS platform_step_mark ON platform_step (at) WHERE object_type = 'mark';
 -- Lists count their rows without reading them.
-CREATE INDEX IF NOT EXISTS platform_audit_counted ON platform_audit (result, position DESC, division, person_id);
+CREATE INDEX IF NOT EXISTS platform_audit_counted ON platform_audit (result, division, person_id);
+CREATE INDEX IF NOT EXISTS platform_audit_of ON platform_audit (object_id, object_type);
+DROP INDEX IF EXISTS platform_audit_object;
 CREATE INDEX IF NOT EXISTS platform_evidence_counted ON platform_evidence (log_index, division, object_id);
 DROP INDEX IF EXISTS platform_evidence_index;
 CREATE INDEX IF NOT EXISTS platform_evidence_of ON platform_evidence (object_id, object_type);

@@ -19,7 +19,8 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
         var rows = await db.Set<AuditRow>()
             .AsNoTracking()
             .Where(row => row.At >= from && row.At < until && row.Result == "done" && kinds.Contains(row.Kind) && row.PersonId != "system")
-            .OrderByDescending(row => row.Position)
+            .OrderByDescending(row => row.At)
+            .ThenByDescending(row => row.Position)
             .Take(Most)
             .ToListAsync(stop);
         var monitors = stations.All.ToDictionary(station => station.MonitorId);
