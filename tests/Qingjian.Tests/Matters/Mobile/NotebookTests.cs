@@ -4,14 +4,12 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Verification;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
 using Qingjian.Tests.Registry;
@@ -31,7 +29,7 @@ namespace Qingjian.Tests.Matters.Mobile;
     typeof(TakeRemnant),
     typeof(OpenStranded)
 )]
-public abstract class NotebookTests(HostFixture host)
+public abstract partial class NotebookTests(HostFixture host)
 {
     private sealed record Outing(MattersScene Scene, HttpClient Lead, TestPhone Wang, TestPhone Li, string TaskId)
     {
@@ -252,173 +250,6 @@ public abstract class NotebookTests(HostFixture host)
         book.Add("closed", true);
 
         (await book.Send()).Text("obstacle").ShouldContain("李执法到场");
-    }
-
-    [Fact]
-    public async Task A_visit_that_the_task_no_longer_expects_waits_for_whoever_dispatches()
-    {
-        var outing = await Sent();
-        var book = await Finished(outing);
-        await Done(outing.Li.Officer.Take(outing.Task, "return", new { reason = "另有任务" }));
-
-        (await book.Send()).Text("obstacle").ShouldContain("已退回");
-        (await outing.Lead.Box("todo")).ShouldContain(book.Id);
-        await Done(outing.Lead.Take(book.Path, "adopt", new { reason = "两人确已到场" }));
-
-        (await outing.Record()).Text("state").ShouldBe("sealed");
-        (await outing.Get(outing.Task)).Text("state").ShouldBe("feedback");
-    }
-
-    [Theory]
-    [InlineData("sent", "")]
-    [InlineData("carried", "支队长")]
-    [InlineData("adopted", "支队长")]
-    public async Task The_steps_of_a_visit_name_its_officer_and_who_took_them_in_for_him(string way, string takenInBy)
-    {
-        var outing = await Sent();
-        var book = await Finished(outing);
-        if (way == "adopted")
-            await Done(outing.Li.Officer.Take(outing.Task, "return", new { reason = "另有任务" }));
-
-        await (way == "carried" ? book.Send(carrier: outing.Lead) : book.Send());
-        if (way == "adopted")
-            await Done(outing.Lead.Take(book.Path, "adopt", new { reason = "两人确已到场" }));
-
-        var steps = (await outing.Get(outing.Task)).GetProperty("steps").EnumerateArray().ToList();
-        foreach (var word in new[] { "到达现场：王执法、李执法", "开始笔录", "封存", "反馈：" })
-        {
-            var step = steps.Single(each => each.Text("title").Contains(word, StringComparison.Ordinal));
-            (step.Text("personName"), Regex.Match(step.Text("title"), "由(.+)代为录入$").Groups[1].Value).ShouldBe(("王执法", takenInBy), word);
-        }
-        var last = (await outing.Get(book.Path)).GetProperty("steps")[0];
-        last.Text("personName").ShouldBe(way == "sent" ? "王执法" : "支队长");
-        last.Text("title").ShouldNotContain("代为录入");
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_visit_that_was_given_up_is_kept_and_makes_way_for_the_next(bool fileIsLate)
-    {
-        var outing = await Sent();
-        var (mistake, next) = (await outing.Wang.Begin(outing.TaskId), await Finished(outing));
-        mistake.Take("photo", TestNotebook.Picture());
-        mistake.Add("abandoned", "点错了企业");
-        await (fileIsLate ? mistake.SendNotes() : mistake.Send(submit: false));
-        await mistake.Submit();
-
-        (await next.Send()).Text("state").ShouldBe("filed");
-
-        (await mistake.Send()).Text("state").ShouldBe("setAside");
-        (await outing.Get(mistake.Path)).GetProperty("thing").Text("obstacle").ShouldContain("点错了企业");
-        (await outing.Get(outing.Task)).Each("inspections", "state").ShouldBe(["discarded", "sealed"], ignoreOrder: true);
-    }
-
-    [Fact]
-    public async Task A_visit_to_a_task_that_has_ended_stands_beside_it()
-    {
-        var outing = await Sent();
-        var book = await Finished(outing);
-        await Done(outing.Li.Officer.Take(outing.Task, "return", new { reason = "另有任务" }));
-        await Done(outing.Lead.Take(outing.Task, "dismiss", new { reason = "重复" }));
-        await book.Send();
-
-        await Done(outing.Lead.Take(book.Path, "adopt", new { reason = "留作平行记录" }));
-
-        var task = await outing.Get(outing.Task);
-        task.Text("state").ShouldBe("dismissed");
-        task.Each("inspections", "state").ShouldBe(["sealed"]);
-    }
-
-    [Fact]
-    public async Task What_a_lost_phone_had_sent_is_written_on_in_the_office_and_what_it_sends_later_is_kept()
-    {
-        var outing = await Sent();
-        var book = await outing.Wang.Begin(outing.TaskId);
-        book.Add("write", new { production = "正在生产。" });
-        book.Add(
-            "answer",
-            new
-            {
-                itemId = "CK-CEM-04",
-                answer = "no",
-                note = "泵停",
-            }
-        );
-        book.Take("photo", TestNotebook.Picture(), "CK-CEM-04");
-        await book.Send(submit: false);
-        var phone = $"/api/phones/{outing.Wang.Id}";
-        (await outing.Li.Officer.Take(phone, "lose", new { reason = "掉进河里" }).Code()).ShouldBe("phone-of-other");
-        await Done(outing.Wang.Officer.Take(phone, "lose", new { reason = "掉进河里" }));
-
-        await Done(outing.Li.Officer.Take(book.Path, "take-over", new { reason = "手机丢失" }));
-
-        var record = await outing.Record();
-        (record.GetProperty("content").Text("production"), record.GetProperty("photos").GetArrayLength()).ShouldBe(("正在生产。", 1));
-        record.GetProperty("content").Each("answers", "note").ShouldBe(["泵停"]);
-        (await outing.Li.Officer.GetFromJsonAsync<JsonElement>($"/api/inspections/{record.Text("id")}")).GetProperty("mayWrite").GetBoolean().ShouldBeTrue();
-        host.Clock.Advance(TimeSpan.FromMinutes(20));
-        book.Finish();
-        (await book.Send()).Text("obstacle").ShouldContain("报失");
-        await Done(outing.Lead.Take(phone, "find", new { reason = "捞上来了" }));
-    }
-
-    [Fact]
-    public async Task What_was_stored_of_a_file_when_the_key_was_lost_arrives_and_is_marked()
-    {
-        var outing = await Sent();
-        var (book, wang, file) = (await outing.Wang.Begin(outing.TaskId), outing.Wang.Officer, NewId.Make());
-        (await book.Send()).Text("state").ShouldBe("parked");
-        var about = """{"medium":"film","name":"排口.mp4","itemId":null,"madeAt":"2026-11-18T01:00:00Z"}"""u8.ToArray();
-        book.Files[file] = RandomNumberGenerator.GetBytes(900);
-        (await Announce(wang, book, "another").Code()).ShouldBe("remnant-damaged");
-        (await Announce(outing.Li.Officer, book, file)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-
-        await Done(Announce(wang, book, file));
-        await Done(Announce(wang, book, file));
-        await book.Send();
-
-        var exhibit = (await outing.Progress()).GetProperty("exhibits").EnumerateArray().ShouldHaveSingleItem();
-        (exhibit.Text("name"), exhibit.Text("sha256"), exhibit.GetProperty("covered").GetBoolean()).ShouldBe(
-            ("排口.mp4", TestNotebook.Hash(book.Files[file]), false)
-        );
-        exhibit.GetProperty("marks").ToString().ShouldContain("钥匙丢失");
-        (await outing.Lead.GetByteArrayAsync($"/api/files/{exhibit.Text("fileId")}")).ShouldBe(book.Files[file]);
-
-        var signed = await Finished(outing);
-        await signed.SendNotes();
-        (await Announce(wang, signed, file).Code()).ShouldBe("notebook-closed");
-
-        Task<HttpResponseMessage> Announce(HttpClient who, TestNotebook of, string sealedFor) =>
-            who.PutAsJsonAsync($"{of.Path}/files/{file}/remnant", new { about = of.Seal(about, $"{sealedFor}:about"), parts = 3 });
-    }
-
-    [Fact]
-    public async Task What_waited_under_a_lost_key_is_opened_for_its_own_officer_and_nothing_else_is()
-    {
-        var outing = await Sent();
-        var (wang, li, secret) = (outing.Wang, outing.Li, RandomNumberGenerator.GetBytes(32));
-        var key = wang.Wrap([.. secret, .. Encoding.UTF8.GetBytes(wang.Id)]);
-
-        (await (await Open(wang, wang, "site.outbox", "site.outbox")).Content.ReadFromJsonAsync<JsonElement>()).Text("text").ShouldBe("[\"已到厂门口\"]");
-
-        (await Open(wang, wang, "pack", "pack").Code()).ShouldBe("stranded-unreadable");
-        (await Open(wang, wang, "site.outbox", "pack").Code()).ShouldBe("stranded-unreadable");
-        (await Open(li, li, "site.outbox", "site.outbox").Code()).ShouldBe("stranded-unreadable");
-        (await Open(li, wang, "site.outbox", "site.outbox")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-        await Done(wang.Officer.Take($"/api/phones/{wang.Id}", "lose", new { reason = "掉进河里" }));
-        (await Open(wang, wang, "site.outbox", "site.outbox").Code()).ShouldBe("phone-lost");
-
-        Task<HttpResponseMessage> Open(TestPhone who, TestPhone phone, string name, string sealedFor) =>
-            who.Officer.PostAsJsonAsync(
-                $"/api/phones/{phone.Id}/stranded",
-                new
-                {
-                    key,
-                    name,
-                    @sealed = TestPhone.Seal(secret, "[\"已到厂门口\"]"u8.ToArray(), sealedFor),
-                }
-            );
     }
 
     [Fact]
