@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Announcements;
+using Qingjian.Insight.Counting;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Follows;
@@ -24,13 +25,14 @@ using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Insight;
 
-/// <summary>Reads and tells: public disclosure.</summary>
+/// <summary>Reads and tells: statistics, reports and public disclosure.</summary>
 public static class InsightModule
 {
     /// <summary>Registers the module.</summary>
     public static IServiceCollection AddInsight(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddModuleDb<InsightDb>("insight");
+        services.AddCounting();
         services.AddLife<InsightDb, Publication>(PublicationLife.Table).AddLife<InsightDb, Report>(ReportLife.Table);
         services.AddLife<InsightDb, FigureDoubt>(DoubtLife.Table).AddSingleton<PublicSources>();
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
@@ -61,6 +63,7 @@ public static class InsightModule
     /// <summary>Maps the module's endpoints.</summary>
     public static void MapInsight(this IEndpointRouteBuilder app)
     {
+        app.MapCounting();
         var publications = app.MapGroup("/api/publications").WithTags("publications");
         ReadPublications.Map(publications);
         publications.MapLife<Publication>(PublicationLife.Table);

@@ -9,6 +9,7 @@ using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
@@ -27,6 +28,7 @@ internal static class QualityModule
     {
         services.AddSingleton(new MoreMatters(Tables)).AddSingleton<ScoringLaw>();
         services.AddScoped<FileReader>().AddScoped<VisitReader>().AddScoped<QualityFigures>();
+        services.AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
         services.AddLife<MattersDb, ReviewRound>(ScoringLives.Round).AddLife<MattersDb, FileReview>(ScoringLives.File);
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
         return services.Hears<CaseDecided, KeepTallies>().Hears<CaseClosed, KeepTallies>().Hears<CaseDecisionUndone, CountUndone>();

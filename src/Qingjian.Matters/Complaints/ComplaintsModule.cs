@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Complaints.Rewards;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -19,6 +20,7 @@ internal static class ComplaintsModule
         services
             .AddSingleton<RewardLaw>()
             .AddScoped<ReceiveComplaint>()
+            .AddScoped<IDataset, ComplaintSet>()
             .AddScoped<IImportKind, ImportComplaints>()
             .AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddLife<MattersDb, Complaint>(ComplaintLife.Table)

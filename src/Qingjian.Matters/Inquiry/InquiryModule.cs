@@ -12,6 +12,7 @@ using Qingjian.Matters.Inquiry.Linkage;
 using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
@@ -27,6 +28,7 @@ internal static class InquiryModule
     public static IServiceCollection AddInquiry(this IServiceCollection services)
     {
         services.AddSingleton<InquiryLaw>().AddSingleton<TaskClock>();
+        services.AddScoped<IDataset, InspectionSet>().AddScoped<IDataset, ClueSet>();
         services.AddLife<MattersDb, Clue>(ClueLife.Table).AddLife<MattersDb, FieldTask>(TaskLife.Table).AddLife<MattersDb, Inspection>(InspectionLife.Table);
         services
             .AddScoped<FilingClock>()

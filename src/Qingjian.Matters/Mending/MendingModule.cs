@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -18,6 +19,7 @@ internal static class MendingModule
         services
             .AddSingleton<ProblemLaw>()
             .AddScoped<ListProblem>()
+            .AddScoped<IDataset, ProblemSet>()
             .AddScoped<IImportKind, ImportProblems>()
             .AddScoped<IAfterVisit, AfterVisit>()
             .AddLife<MattersDb, Problem>(ProblemLife.Table)

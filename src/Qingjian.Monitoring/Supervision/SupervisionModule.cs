@@ -9,6 +9,7 @@ using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Monitoring.Supervision.Today;
 using Qingjian.Platform;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
@@ -42,6 +43,7 @@ public static class SupervisionModule
             .Hears<ExceedanceEnded, EndEvent>()
             .Hears<LinkBack, EndEvent>();
         services.AddScoped<GatherLatest>().AddScoped<OutletHours>().AddScoped<IPublicFigures, FiguresForPublic>().AddScoped<IStageSource, OrderStages>();
+        services.AddScoped<IDataset, OrderSet>();
         services.AddScoped<CountQuarter>();
         services.Hears<CalendarYearLoaded, RecountChecks>();
         services

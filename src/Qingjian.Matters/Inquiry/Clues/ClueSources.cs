@@ -1,3 +1,5 @@
+using Qingjian.Platform.Datasets;
+
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Where clues come from (案源) and what they are about, as <c>law/clue-sources</c> lists them.</summary>
@@ -10,6 +12,9 @@ internal sealed record ClueSources(IReadOnlyList<ClueSource> Sources, IReadOnlyL
             return "来源未登记";
         return source.Subcodes.FirstOrDefault(s => s.Code == subcode) is { } sub ? $"{source.Name}（{sub.Name}）" : source.Name;
     }
+
+    /// <summary>A main source, as statistics group by it.</summary>
+    public Member Counted(string code) => new(code, Words(code, null));
 
     /// <summary>The word for an element.</summary>
     public string Element(string code) => Elements.FirstOrDefault(e => e.Code == code)?.Name ?? "其他";

@@ -12,7 +12,7 @@ internal sealed record OrderMeasure(string Title, string Definition, Expression<
 /// <summary>What the figures of supervision count. The list behind a figure asks with the same expression, so both always agree.</summary>
 internal static class OrderMeasures
 {
-    private static readonly OrderState[] Settled = [OrderState.Accepted, OrderState.Upheld, OrderState.Closed];
+    public static readonly OrderState[] Settled = [OrderState.Accepted, OrderState.Upheld, OrderState.Closed];
 
     /// <summary>By key. Withdrawn orders are in none of them: they should not have been.</summary>
     public static readonly IReadOnlyDictionary<string, OrderMeasure> Of = new Dictionary<string, OrderMeasure>

@@ -1,0 +1,33 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Matters.Inquiry;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+
+namespace Qingjian.Cases.Quality.Tallies;
+
+/// <summary>Cases of the ordinary procedure by the day of filing.</summary>
+internal sealed class CaseSet(MattersDb db, InquiryLaw law) : IDataset
+{
+    private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Duty.ReadCases)
+    {
+        OfEnterprises = true,
+        OfOfficers = true,
+        Dimensions = CountedCase.Dimensions,
+        Measures =
+        [
+            Measure.Count<CountedCase>("count", "立案数", "件", "批准立案的普通程序案件", _ => true),
+            Measure.Rate<CountedCase>("in-time-rate", "立案及时率", "没有超过立案审查期限（含批准的延长）的案件 ÷ 立案期限已知的案件", row =>
+                !row.Tally?.FiledLate
+            ),
+            Measure.Rate<CountedCase>("off-site-share", "非现场发现占比", "来源为自动监控发现（含预警模型）的案件 ÷ 立案的案件", row =>
+                row.Source.Key == "auto_monitoring"
+            ),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+        CountedCase.Of(db.Set<Case>().Where(file => file.FiledOn != null).In(slice.Division).Between(slice, file => file.FiledOn), false, db, law, stop);
+}

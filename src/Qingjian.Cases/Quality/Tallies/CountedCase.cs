@@ -1,0 +1,78 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Matters.Inquiry;
+using Qingjian.Platform.Datasets;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Quality.Tallies;
+
+/// <summary>A case as datasets count it.</summary>
+/// <param name="Tally">Null in the minutes before the first is made.</param>
+internal sealed record CountedCase(
+    string Title,
+    string Path,
+    string Division,
+    DateOnly? Day,
+    Member Agency,
+    Member Source,
+    Member Cause,
+    CaseState State,
+    CaseTally? Tally
+) : CountedRow(Title, Path, Division, Day)
+{
+    public static readonly IReadOnlyList<Dimension> Dimensions =
+    [
+        Dimension.One<CountedCase>("agency", "办案机关", row => row.Agency),
+        Dimension.One<CountedCase>("source", "案件来源", row => row.Source),
+        Dimension.One<CountedCase>("cause", "违法行为", row => row.Cause),
+        Dimension.One<CountedCase>("state", "状态", row => Member.Word<CaseState>(row.State)),
+    ];
+
+    /// <summary>Some cases, each on its day of filing or of decision.</summary>
+    public static Task<IReadOnlyList<CountedRow>> Of(IQueryable<Case> cases, bool decided, MattersDb db, InquiryLaw law, CancellationToken stop)
+    {
+        var words = law.Sources(BeijingTime.DayOf(db.Now));
+        return cases
+            .LeftJoin(
+                db.Set<CaseTally>(),
+                file => file.Id,
+                tally => tally.Id,
+                (file, tally) =>
+                    new
+                    {
+                        file.Id,
+                        file.Number,
+                        file.Title,
+                        file.Division,
+                        file.EnterpriseId,
+                        file.FiledOn,
+                        file.Agency,
+                        file.SourceCode,
+                        file.CauseCode,
+                        file.CauseName,
+                        file.State,
+                        file.Roles,
+                        Tally = tally,
+                    }
+            )
+            .AsNoTracking()
+            .ToCounted(
+                file => new CountedCase(
+                    $"{file.Number} {file.Title}",
+                    $"/cases/{file.Id}",
+                    file.Division,
+                    decided ? file.Tally!.DecidedOn : file.FiledOn,
+                    new(file.Agency.Id, file.Agency.ShortName),
+                    words.Counted(file.SourceCode),
+                    new(file.CauseCode, file.CauseName),
+                    file.State,
+                    file.Tally
+                )
+                {
+                    EnterpriseId = file.EnterpriseId,
+                    Officers = [.. file.Roles.Where(role => role.Role == CaseRoleKind.Investigator).Select(role => new Member(role.PersonId, role.Name))],
+                },
+                stop
+            );
+    }
+}

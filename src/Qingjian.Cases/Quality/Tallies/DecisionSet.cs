@@ -1,0 +1,47 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Matters.Inquiry;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Cases.Quality.Tallies;
+
+/// <summary>Decisions of the ordinary procedure that stand, by the day on which they were first made.</summary>
+internal sealed class DecisionSet(MattersDb db, InquiryLaw law) : IDataset
+{
+    private const string Net = "立案至决定的日数，扣除不计入的期间";
+
+    private static readonly DatasetModel Described = new("decisions", "处罚决定", "决定日期", Duty.ReadCases)
+    {
+        OfEnterprises = true,
+        OfOfficers = true,
+        Dimensions =
+        [
+            .. CountedCase.Dimensions,
+            Dimension.Many<CountedCase>("article", "处罚依据", row => NameList.In($"{row.Tally!.Article}{row.Tally.FurtherArticles}").Select(Member.Of)),
+            Dimension.One<CountedCase>("deviation", "罚款与建议数额相比", row => Member.Word(row.Tally!.Deviation)),
+        ],
+        Measures =
+        [
+            Measure.Count<CountedCase>("count", "决定数", "件", "作出处罚或者不予处罚决定的普通程序案件，决定被撤销的不计", _ => true),
+            Measure.Over<CountedCase>(Aggregate.Sum, "fines", "罚款金额", "元", "现行有效的决定所处罚款之和", row => row.Tally!.Fine?.Yuan),
+            Measure.Over<CountedCase>(Aggregate.Mean, "mean-fine", "案均罚款", "元", "罚款金额 ÷ 处以罚款的决定", row => row.Tally!.Fine?.Yuan),
+            Measure.Over<CountedCase>(Aggregate.Median, "median-days", "办案时长中位数", "日", $"{Net}；取中位数", row => row.Tally!.WholeDays),
+            Measure.Over<CountedCase>(Aggregate.NinthDecile, "p90-days", "九成案件的办案时长", "日", $"{Net}；九成案件不超过这个数", row =>
+                row.Tally!.WholeDays
+            ),
+            Measure.Over<CountedCase>(Aggregate.Mean, "deviation", "裁量偏离度", "%", "（罚款 − 建议数额）÷ 建议数额，取平均", row =>
+                row.Tally!.DeviationPermille / 10m
+            ),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var decided = new TallyFilter().Of(slice, db).Select(tally => tally.Id);
+        return CountedCase.Of(db.Set<Case>().Where(file => decided.Contains(file.Id)), true, db, law, stop);
+    }
+}

@@ -1,0 +1,64 @@
+using Qingjian.Platform.Datasets;
+
+namespace Qingjian.Insight.Counting;
+
+/// <summary>Measures by dimensions.</summary>
+/// <param name="Groups">Periods in their order and without gaps, areas by code, anything else by the first measure, the greatest first.</param>
+/// <param name="Total">Each measure over all rows.</param>
+/// <param name="AsOf">When it was counted.</param>
+internal sealed record CountedTable(
+    IReadOnlyList<DimensionHead> By,
+    IReadOnlyList<MeasureHead> Measures,
+    IReadOnlyList<CountedGroup> Groups,
+    IReadOnlyList<CountedCell> Total,
+    DateTimeOffset AsOf
+);
+
+/// <param name="Members">One for each dimension.</param>
+/// <param name="Cells">One for each measure.</param>
+internal sealed record CountedGroup(IReadOnlyList<Member> Members, IReadOnlyList<CountedCell> Cells);
+
+/// <summary>One number.</summary>
+/// <param name="Value">To two decimals; null where there is nothing to work it out of.</param>
+/// <param name="Part">The sum of the values of its rows: the numerator of a rate, a ratio or a mean.</param>
+/// <param name="Whole">Their denominator.</param>
+/// <param name="Rows">How many rows take part.</param>
+/// <param name="Path">Console address of exactly these.</param>
+internal sealed record CountedCell(decimal? Value, decimal Part, decimal Whole, int Rows, string Path)
+{
+    public static CountedCell Of(Measure measure, IEnumerable<CountedRow> rows, string path)
+    {
+        var (values, whole) = (new List<decimal>(), 0m);
+        foreach (var row in rows)
+            if (measure.Of(row) is { } value)
+            {
+                values.Add(value);
+                whole += measure.Whole(row);
+            }
+        var (part, count) = (values.Sum(), values.Count);
+        if (measure.How is Aggregate.Median or Aggregate.NinthDecile)
+            values.Sort();
+        decimal? exact = measure.How switch
+        {
+            Aggregate.Count or Aggregate.Sum => part,
+            _ when count == 0 => null,
+            Aggregate.Mean => part / count,
+            Aggregate.Median => (values[(count - 1) / 2] + values[count / 2]) / 2,
+            Aggregate.NinthDecile => values[((count * 9) + 9) / 10 - 1],
+            _ => 100 * part / whole,
+        };
+        return new(exact is { } known ? Math.Round(known, 2, MidpointRounding.AwayFromZero) : null, part, whole, count, path);
+    }
+}
+
+/// <param name="Several">A row may count under several members, so groups have no share of the whole.</param>
+/// <param name="Period">Its members are stretches of time.</param>
+internal sealed record DimensionHead(string Key, string Title, bool Several, bool Period)
+{
+    public static DimensionHead Of(Dimension dimension) => new(dimension.Key, dimension.Title, dimension.Several, Periods.Has(dimension.Key));
+}
+
+internal sealed record MeasureHead(string Key, string Title, string Unit, string Definition, Aggregate How)
+{
+    public static MeasureHead Of(Measure measure) => new(measure.Key, measure.Title, measure.Unit, measure.Definition, measure.How);
+}

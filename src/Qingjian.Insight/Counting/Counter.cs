@@ -1,0 +1,48 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Counting;
+
+/// <summary>Answers questions to the datasets that the caller may read. Within one request, the same area and days of a dataset are read once.</summary>
+internal sealed class Counter(IEnumerable<IDataset> datasets, SharedDimensions shared, CallerContext caller, TimeProvider clock)
+{
+    private readonly Dictionary<(string, ListQuery), IReadOnlyList<CountedRow>> read = [];
+
+    public IEnumerable<DatasetModel> Models => datasets.Select(dataset => dataset.Model).Where(model => caller.Current.May(model.Needs));
+
+    public async Task<Outcome<CountedTable>> Table(string dataset, CountQuestion question, CancellationToken stop) =>
+        (await Select(dataset, question, stop)).Try(out var selection, out var why) ? selection.Table() : why;
+
+    /// <summary>The rows that meet the conditions of a question. Refuses what the dataset does not know, and more than <see cref="IDataset.Most"/> rows.</summary>
+    public async Task<Outcome<Selection>> Select(string dataset, CountQuestion question, CancellationToken stop)
+    {
+        if (Models.FirstOrDefault(each => each.Key == dataset) is not { } model)
+            return Refusal.Of("dataset-unknown", "没有这项数据，或者您的岗位不能查看它。请另选一项。");
+        if (question.From > question.To)
+            return Refusal.OfField("dataset-days", "from", "开始日期晚于结束日期，请改正。");
+        var dimensions = shared.Of(model).ToDictionary(dimension => dimension.Key);
+        var (measures, by, conditions) = (CountQuestion.Parts(question.Measures, ','), CountQuestion.Parts(question.By, ','), question.Conditions().ToList());
+        var named = by.Concat(conditions.Select(condition => condition.Dimension)).ToList();
+        if (measures.Except(model.Measures.Select(measure => measure.Key)).Any() || named.Except(dimensions.Keys).Any())
+            return Refusal.Of("dataset-field", $"“{model.Title}”没有所选的指标或者分组，请重新选择。");
+        if (by.Length > 2 || by.Distinct().Count() < by.Length)
+            return Refusal.OfField("dataset-by", "by", "最多按两个不同的项目分组，请去掉多余的。");
+
+        var slice = question.Slice();
+        if (!read.TryGetValue((dataset, slice), out var rows))
+            rows = read[(dataset, slice)] = await datasets.First(each => each.Model.Key == dataset).Read(slice, stop);
+        if (rows.Count > IDataset.Most)
+            return Refusal.Of("dataset-too-many", $"“{model.Title}”在这个范围内超过 {IDataset.Most / 10_000} 万条，请缩短时间或者选一个地区。");
+        await shared.Prepare(named.Select(key => dimensions[key]), rows, stop);
+        return new Selection(
+            model,
+            question,
+            measures.Length == 0 ? [model.Measures[0]] : [.. measures.Distinct().Select(key => model.Measures.First(measure => measure.Key == key))],
+            [.. by.Select(key => dimensions[key])],
+            [.. rows.Where(row => conditions.TrueForAll(each => dimensions[each.Dimension].Of(row).Any(member => each.Members.Contains(member.Key))))],
+            clock.GetUtcNow()
+        );
+    }
+}

@@ -1,0 +1,45 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+
+namespace Qingjian.Insight.Counting;
+
+/// <summary>The described data model: what can be counted, any measure by any dimension, and the rows behind each number.</summary>
+internal static class CountingModule
+{
+    /// <param name="DayWord">Which day of a row counts; null where the rows say how things stand.</param>
+    internal sealed record DatasetHead(string Key, string Title, string? DayWord, IReadOnlyList<DimensionHead> Dimensions, IReadOnlyList<MeasureHead> Measures);
+
+    public static IServiceCollection AddCounting(this IServiceCollection services) => services.AddScoped<SharedDimensions>().AddScoped<Counter>();
+
+    public static void MapCounting(this IEndpointRouteBuilder app)
+    {
+        var datasets = app.MapGroup("/api/datasets").WithTags("datasets");
+        datasets.MapGet("/", Describe).Requires(Duty.ReadReports);
+        datasets.MapGet("/{key}/table", Table).Requires(Duty.ReadReports);
+        datasets.MapGet("/{key}/rows", ListCounted.Handle).Requires(Duty.ReadReports);
+        datasets.MapGet("/{key}/rows/export", ListCounted.Export).Requires(Duty.ReadReports);
+    }
+
+    private static Ok<IEnumerable<DatasetHead>> Describe(Counter counter, SharedDimensions shared) =>
+        TypedResults.Ok(
+            counter.Models.Select(model => new DatasetHead(
+                model.Key,
+                model.Title,
+                model.DayWord,
+                [.. shared.Of(model).Select(DimensionHead.Of)],
+                [.. model.Measures.Select(MeasureHead.Of)]
+            ))
+        );
+
+    private static async Task<Results<Ok<CountedTable>, ProblemHttpResult>> Table(
+        string key,
+        [AsParameters] CountQuestion question,
+        Counter counter,
+        CancellationToken stop
+    ) => (await counter.Table(key, question, stop)).ToAnswer();
+}

@@ -1,0 +1,114 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Counting;
+
+/// <summary>The rows behind a number, each with what it adds to it. Those of a rate stand under the tabs <c>yes</c> and <c>no</c>.</summary>
+internal static class ListCounted
+{
+    /// <param name="Id">Its place in the list.</param>
+    /// <param name="Traits">What the dataset's own dimensions say of it.</param>
+    /// <param name="Value">What it adds; in a rate 1 or 0.</param>
+    /// <param name="Whole">In a ratio, what that is a part of.</param>
+    internal sealed record Row(int Id, string Title, string Path, string Area, DateOnly? Day, string Officers, string Traits, decimal Value, decimal Whole);
+
+    /// <param name="Measure">Its key; the dataset's first where none is asked.</param>
+    /// <param name="Where">As a <see cref="CountQuestion"/> has it.</param>
+    internal sealed record Behind(string? Measure = null, string? Where = null);
+
+    public static async Task<Results<Ok<Page<Row>>, ProblemHttpResult>> Handle(
+        string key,
+        [AsParameters] ListQuery query,
+        [AsParameters] Behind behind,
+        Counter counter,
+        IDivisions divisions,
+        CancellationToken stop
+    )
+    {
+        if (!(await Select(key, query, behind, counter, stop)).Try(out var selection, out var why))
+            return why.ToProblem();
+        var (measure, found) = (selection.Measures[0], Found(selection, query));
+        var counts = measure.How is Aggregate.Rate ? found.CountBy(row => Tab(measure, row)).ToDictionary() : null;
+        return TypedResults.Ok(Shown(found, measure, query).ToPage(query, counts, each => View(each, selection, divisions)));
+    }
+
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+        string key,
+        [AsParameters] ListQuery query,
+        [AsParameters] Behind behind,
+        [AsParameters] SheetRequest sheet,
+        Counter counter,
+        IDivisions divisions,
+        CancellationToken stop
+    )
+    {
+        if (!(await Select(key, query, behind, counter, stop)).Try(out var selection, out var why))
+            return why.ToProblem();
+        var measure = selection.Measures[0];
+        var (shown, title) = (Shown(Found(selection, query), measure, query), $"{measure.Title}明细");
+        var columns = new SheetColumns<Row>
+        {
+            ["title"] = new(selection.Model.Title, row => row.Title, 48),
+            ["area"] = new("地区", row => row.Area),
+            ["day"] = new(selection.Model.DayWord ?? "日期", row => row.Day),
+            ["officers"] = new("执法人员", row => row.Officers, 20),
+            ["traits"] = new("情况", row => row.Traits, 48),
+            ["value"] = new(measure.Title, row => measure.How is Aggregate.Rate ? row.Value > 0 : row.Value),
+            ["whole"] = new("基数", row => row.Whole),
+        };
+        var act = new Act("dataset.export", "list", key, $"导出{title} {shown.Count} 条");
+        return await sheet.Answer(title, query, columns, shown.Select(each => View(each, selection, divisions)), act, stop);
+    }
+
+    private static Task<Outcome<Selection>> Select(string key, ListQuery query, Behind behind, Counter counter, CancellationToken stop) =>
+        counter.Select(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), stop);
+
+    private static List<CountedRow> Found(Selection selection, ListQuery query) =>
+        [.. selection.Rows.Where(row => selection.Measures[0].Of(row) is not null && query.Says([row.Title, .. row.Officers.Select(one => one.Name)]))];
+
+    private static string Tab(Measure measure, CountedRow row) => measure.Of(row) > 0 ? "yes" : "no";
+
+    private static List<(int Index, CountedRow Row)> Shown(List<CountedRow> found, Measure measure, ListQuery query)
+    {
+        var rows = found
+            .Where(row => measure.How is not Aggregate.Rate || string.IsNullOrEmpty(query.State) || Tab(measure, row) == query.State)
+            .OrderByDescending(row => row.Day)
+            .ThenBy(row => row.Path, StringComparer.Ordinal)
+            .ThenBy(row => row.Title, StringComparer.Ordinal);
+        return
+        [
+            .. (
+                query.Sort switch
+                {
+                    "day" => rows.OrderBy(row => row.Day),
+                    "value" => rows.OrderBy(measure.Of),
+                    "-value" => rows.OrderByDescending(measure.Of),
+                    _ => rows,
+                }
+            ).Index(),
+        ];
+    }
+
+    private static Row View((int Index, CountedRow Row) each, Selection selection, IDivisions divisions)
+    {
+        var (row, measure) = (each.Row, selection.Measures[0]);
+        var traits = selection.Model.Dimensions.SelectMany(dimension => dimension.Of(row)).Where(member => member.Key.Length > 0);
+        return new(
+            each.Index,
+            row.Title,
+            row.Path,
+            divisions.Find(row.Division[..6])?.Name ?? row.Division,
+            row.Day,
+            string.Join('、', row.Officers.Select(one => one.Name)),
+            string.Join('，', traits.Select(member => member.Name)),
+            measure.Of(row)!.Value,
+            measure.Whole(row)
+        );
+    }
+}

@@ -1,0 +1,54 @@
+using Qingjian.Platform.Datasets;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Insight.Counting;
+
+/// <summary>The dimensions that follow from what all counted rows have: area, enterprise, industry, officer and time.</summary>
+internal sealed class SharedDimensions(IDivisions divisions, ISources sources)
+{
+    private static readonly Member Unregistered = new("", "未建档的对象");
+    private readonly Dictionary<string, SourceEnterprise?> enterprises = [];
+
+    public static bool IsArea(string dimension) => dimension is "county" or "city";
+
+    /// <summary>All of a dataset, its own among them.</summary>
+    public IReadOnlyList<Dimension> Of(DatasetModel model)
+    {
+        List<Dimension> all =
+        [
+            Dimension.One<CountedRow>("county", "区县", row => Area(row.Division[..6], "00")),
+            Dimension.One<CountedRow>("city", "地市", row => Area($"{row.Division[..4]}00", "0000")),
+            .. model.Dimensions,
+        ];
+        if (model.OfOfficers)
+            all.Add(Dimension.Many<CountedRow>("officer", "执法人员", row => row.Officers));
+        if (model.OfEnterprises)
+        {
+            all.Add(OfEnterprise("industry", "行业", one => Industry(one.Industry)));
+            all.Add(OfEnterprise("enterprise", "企业", one => new(one.Id, one.Name)));
+        }
+        return model.DayWord is null ? all : [.. all, .. Periods.All];
+    }
+
+    /// <summary>Looks up the enterprises of some rows, where one of these dimensions needs them.</summary>
+    public async Task Prepare(IEnumerable<Dimension> used, IEnumerable<CountedRow> rows, CancellationToken stop)
+    {
+        if (!used.Any(dimension => dimension.Key is "industry" or "enterprise"))
+            return;
+        foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Except(enterprises.Keys).ToList().Chunk(2_000))
+        {
+            var found = await sources.Enterprises(ids, stop);
+            foreach (var id in ids)
+                enterprises[id] = found.GetValueOrDefault(id);
+        }
+    }
+
+    private Dimension OfEnterprise(string key, string title, Func<SourceEnterprise, Member> of) =>
+        Dimension.One<CountedRow>(key, title, row => enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } one ? of(one) : Unregistered);
+
+    // 大类 of GB/T 4754: a city has too few enterprises of any one class to compare them.
+    private Member Industry(string code) => code[..Math.Min(code.Length, 2)] is { Length: > 0 } main ? new(main, divisions.IndustryName(main)) : Member.None;
+
+    private Member Area(string code, string above) =>
+        new(code, (divisions.Find(code)?.Name ?? code) + (code.EndsWith(above, StringComparison.Ordinal) ? "本级" : ""));
+}

@@ -1,0 +1,83 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Complaints;
+
+/// <summary>Complaints by the day on which they came. Nothing of who complained is counted.</summary>
+internal sealed class ComplaintSet(MattersDb db) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Channel Channel, Nuisance Kind, ComplaintState State)
+        : CountedRow(Title, Path, Division, Day)
+    {
+        public bool? InTime { get; init; }
+        public bool? Content { get; init; }
+        public bool Filed { get; init; }
+    }
+
+    private static readonly DatasetModel Described = new("complaints", "信访举报", "接到日期", Duty.ReadClues)
+    {
+        OfEnterprises = true,
+        Dimensions =
+        [
+            Dimension.One<Row>("channel", "渠道", row => Member.Word<Channel>(row.Channel)),
+            Dimension.One<Row>("kind", "反映的问题", row => Member.Word<Nuisance>(row.Kind)),
+            Dimension.One<Row>("state", "状态", row => Member.Word<ComplaintState>(row.State)),
+        ],
+        Measures =
+        [
+            Measure.Count<Row>("count", "举报件数", "件", "接到的信访举报", _ => true),
+            Measure.Rate<Row>("in-time-rate", "举报按期办结率", "期限内答复的举报 ÷ 已答复或者已到期的举报", row => row.InTime),
+            Measure.Rate<Row>("satisfaction", "举报满意率", "评价为满意或者基本满意的举报 ÷ 举报人作了评价的举报", row => row.Content),
+            Measure.Rate<Row>("case-rate", "举报成案率", "其线索已立案或者已当场处罚的举报 ÷ 接到的举报", row => row.Filed),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var now = db.Now;
+        return db.Set<Complaint>()
+            .AsNoTracking()
+            .In(slice.Division)
+            .Between(slice, one => one.ReceivedAt)
+            .Select(one => new
+            {
+                one.Id,
+                one.Number,
+                one.Place,
+                one.Division,
+                one.EnterpriseId,
+                one.ReceivedAt,
+                one.Channel,
+                one.Kind,
+                one.State,
+                one.RepliedAt,
+                one.DueAt,
+                one.Satisfaction,
+                Filed = db.Clues.Any(clue => clue.Id == one.ClueId && (clue.State == ClueState.Filed || clue.State == ClueState.Punished)),
+            })
+            .ToCounted(
+                one => new Row(
+                    $"{one.Number} {one.Place}",
+                    $"/complaints/{one.Id}",
+                    one.Division,
+                    BeijingTime.DayOf(one.ReceivedAt),
+                    one.Channel,
+                    one.Kind,
+                    one.State
+                )
+                {
+                    EnterpriseId = one.EnterpriseId,
+                    InTime = one.RepliedAt is not null || one.DueAt < now ? one.RepliedAt <= one.DueAt : null,
+                    Content = one.Satisfaction is { } said ? said != Satisfaction.Discontent : null,
+                    Filed = one.Filed,
+                },
+                stop
+            );
+    }
+}

@@ -1,0 +1,68 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Clues;
+
+/// <summary>Clues by the day of their registration, and what came of them.</summary>
+internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Source, Member Element, ClueState State)
+        : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("clues", "线索", "登记日期", Duty.ReadClues)
+    {
+        OfEnterprises = true,
+        Dimensions =
+        [
+            Dimension.One<Row>("source", "来源", row => row.Source),
+            Dimension.One<Row>("element", "要素", row => row.Element),
+            Dimension.One<Row>("state", "状态", row => Member.Word<ClueState>(row.State)),
+        ],
+        Measures =
+        [
+            Measure.Count<Row>("count", "线索数", "条", "登记的线索", _ => true),
+            Measure.Rate<Row>("case-rate", "线索成案率", "已立案或者已当场处罚的线索 ÷ 登记的线索", row => row.State is ClueState.Filed or ClueState.Punished),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var words = law.Sources(BeijingTime.DayOf(db.Now));
+        return db
+            .Clues.AsNoTracking()
+            .In(slice.Division)
+            .Between(slice, clue => clue.RegisteredAt)
+            .Select(clue => new
+            {
+                clue.Id,
+                clue.Number,
+                clue.Target,
+                clue.Division,
+                clue.EnterpriseId,
+                clue.RegisteredAt,
+                clue.SourceCode,
+                clue.Element,
+                clue.State,
+            })
+            .ToCounted(
+                clue => new Row(
+                    $"{clue.Number} {clue.Target}",
+                    $"/clues/{clue.Id}",
+                    clue.Division,
+                    BeijingTime.DayOf(clue.RegisteredAt),
+                    words.Counted(clue.SourceCode),
+                    new(clue.Element, words.Element(clue.Element)),
+                    clue.State
+                )
+                {
+                    EnterpriseId = clue.EnterpriseId,
+                },
+                stop
+            );
+    }
+}

@@ -1,0 +1,99 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>Visits to a place whose officers have reported back. Tasks that were done on one visit count once.</summary>
+internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
+{
+    private static readonly Member Drawn = new("double_random", "双随机抽查");
+    private static readonly Member Campaign = new("campaign", "专项行动");
+    private static readonly Member Recheck = new("recheck", "回头看");
+    private static readonly Member ForCase = new("case", "案件调查");
+    private static readonly Member Routine = new("routine_inspection", "日常检查");
+
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Trigger, Member Element, Member Unit, bool? Found, bool? InTime)
+        : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("inspections", "现场检查", "反馈日期", Duty.ReadClues)
+    {
+        OfEnterprises = true,
+        OfOfficers = true,
+        Dimensions =
+        [
+            Dimension.One<Row>("agency", "承办机构", row => row.Unit),
+            Dimension.One<Row>("trigger", "起因", row => row.Trigger),
+            Dimension.One<Row>("element", "要素", row => row.Element),
+        ],
+        Measures =
+        [
+            Measure.Count<Row>("count", "检查次数", "次", "到过现场并已反馈的检查任务，合并实施的算一次", _ => true),
+            Measure.Over<Row>(Aggregate.Sum, "person-times", "出动人次", "人次", "每次现场检查的执法人员人数之和", row => row.Officers.Count),
+            Measure.Count<Row>("found", "发现问题的检查", "次", "反馈为发现问题的现场检查", row => row.Found == true),
+            Measure.Rate<Row>("find-rate", "现场检查发现率", "发现问题的现场检查 ÷ 现场检查", row => row.Found),
+            Measure.Rate<Row>("random-share", "双随机占比", "双随机抽中的现场检查 ÷ 现场检查", row => row.Trigger == Drawn),
+            Measure.Rate<Row>("in-time-rate", "检查按期反馈率", "在任务期限内反馈的现场检查 ÷ 定有任务期限的现场检查", row => row.InTime),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var words = law.Sources(BeijingTime.DayOf(db.Now));
+        return db
+            .Tasks.AsNoTracking()
+            .Where(task => task.FeedbackAt != null && task.InspectionId != null && task.MergedInto == null)
+            .In(slice.Division)
+            .Between(slice, task => task.FeedbackAt)
+            .Select(task => new
+            {
+                task.Id,
+                task.Number,
+                task.Target,
+                task.Division,
+                task.EnterpriseId,
+                task.FeedbackAt,
+                task.DueAt,
+                task.Found,
+                task.Element,
+                task.Crew,
+                task.OrganisationId,
+                task.OrganisationName,
+                task.DrawId,
+                task.CampaignId,
+                task.ProblemId,
+                task.CaseId,
+                Source = db.Clues.Where(clue => clue.Id == task.ClueId).Select(clue => clue.SourceCode).FirstOrDefault(),
+            })
+            .ToCounted(
+                task => new Row(
+                    $"{task.Number} {task.Target}",
+                    $"/tasks/{task.Id}",
+                    task.Division,
+                    BeijingTime.DayOf(task.FeedbackAt!.Value),
+                    task switch
+                    {
+                        { DrawId: not null } => Drawn,
+                        { CampaignId: not null } => Campaign,
+                        { ProblemId: not null } => Recheck,
+                        { CaseId: not null } => ForCase,
+                        { Source: { } source } => words.Counted(source),
+                        _ => Routine,
+                    },
+                    new(task.Element, words.Element(task.Element)),
+                    task.OrganisationId is { } unit ? new(unit, task.OrganisationName ?? "") : Member.None,
+                    task.Found,
+                    task.DueAt is { } due ? task.FeedbackAt <= due : null
+                )
+                {
+                    EnterpriseId = task.EnterpriseId,
+                    Officers = task.Crew.ConvertAll(one => new Member(one.PersonId, one.Name)),
+                },
+                stop
+            );
+    }
+}

@@ -1,0 +1,91 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Supervision.Orders;
+
+/// <summary>Supervision orders by the day of issue, counted as <see cref="OrderMeasures"/> counts them.</summary>
+internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
+{
+    private sealed record Row(
+        string Title,
+        string Path,
+        string Division,
+        DateOnly? Day,
+        Member Class,
+        Member Trigger,
+        string Factor,
+        OrderState State,
+        bool? InTime
+    ) : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("orders", "电子督办", "下发日期", Duty.ReadOrders)
+    {
+        OfEnterprises = true,
+        Dimensions =
+        [
+            Dimension.One<Row>("class", "类别", row => row.Class),
+            Dimension.One<Row>("trigger", "触发项", row => row.Trigger),
+            Dimension.One<Row>("factor", "污染物", row => Member.Of(row.Factor)),
+            Dimension.One<Row>("state", "状态", row => Member.Word<OrderState>(row.State)),
+        ],
+        Measures =
+        [
+            Measure.Count<Row>("count", "督办单数", "件", OrderMeasures.Of["issued"].Definition, _ => true),
+            Measure.Count<Row>("exceedances", "超标督办单", "件", "因小时均值或者日均值超标下发的督办单", row =>
+                row.Trigger.Key is "hour_exceeded" or "hour_dispatch" or "day_exceeded"
+            ),
+            Measure.Rate<Row>("in-time-rate", "督办按期反馈率", "首次反馈在首次期限内的督办单 ÷ 须反馈的督办单", row => row.InTime),
+            Measure.Rate<Row>("closed-rate", "电子督办处理率", "已采纳、已核实或者已办结的督办单 ÷ 下发的督办单", row =>
+                OrderMeasures.Settled.Contains(row.State)
+            ),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var rule = book.SupervisionOn(BeijingTime.DayOf(db.Now));
+        return db
+            .Orders.AsNoTracking()
+            .Where(OrderMeasures.Of["issued"].Counts)
+            .In(slice.Division)
+            .Between(slice, o => o.IssuedAt)
+            .Select(o => new
+            {
+                o.Id,
+                o.Number,
+                o.EnterpriseName,
+                o.EnterpriseId,
+                o.Division,
+                o.IssuedAt,
+                o.Class,
+                o.Trigger,
+                o.FactorName,
+                o.State,
+                o.FirstDueAt,
+                o.FirstAnsweredAt,
+            })
+            .ToCounted(
+                o => new Row(
+                    $"{o.Number} {o.EnterpriseName}",
+                    $"/orders/{o.Id}",
+                    o.Division,
+                    BeijingTime.DayOf(o.IssuedAt),
+                    new(o.Class, rule?.Classes.FirstOrDefault(each => each.Code == o.Class)?.Name ?? "督办"),
+                    new(o.Trigger, rule?.Triggers.FirstOrDefault(each => each.Verdict == o.Trigger)?.Name ?? "其他"),
+                    o.FactorName,
+                    o.State,
+                    o.FirstDueAt is { } due ? o.FirstAnsweredAt <= due : null
+                )
+                {
+                    EnterpriseId = o.EnterpriseId,
+                },
+                stop
+            );
+    }
+}

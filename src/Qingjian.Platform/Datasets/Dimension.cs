@@ -1,0 +1,43 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Datasets;
+
+/// <summary>One value of a dimension.</summary>
+/// <param name="Key">What addresses say of it.</param>
+/// <param name="Name">What people read.</param>
+public sealed record Member(string Key, string Name)
+{
+    /// <summary>Where a row has no value.</summary>
+    public static readonly Member None = new("", "未填");
+
+    /// <summary>A text that is its own key; <see cref="None"/> for an empty one.</summary>
+    public static Member Of(string? text) => string.IsNullOrEmpty(text) ? None : new(text, text);
+
+    /// <summary>A word of an enumeration; <see cref="None"/> for null.</summary>
+    public static Member Word<TEnum>(TEnum? value)
+        where TEnum : struct, Enum => value is { } known ? Words<TEnum>.All[known] : None;
+
+    private static class Words<TEnum>
+        where TEnum : struct, Enum
+    {
+        public static readonly Dictionary<TEnum, Member> All = Enum.GetValues<TEnum>()
+            .ToDictionary(each => each, each => new Member(new Word<TEnum>(each).ToString(), each.InChinese()));
+    }
+}
+
+/// <summary>Something that rows are grouped and narrowed by.</summary>
+/// <param name="Key">Stable name.</param>
+/// <param name="Title">Chinese heading.</param>
+/// <param name="Of">The members that a row counts under; at least one.</param>
+/// <param name="Several">A row may count under several, so the groups can add up to more than the whole.</param>
+public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadOnlyList<Member>> Of, bool Several)
+{
+    /// <summary>One of which a row has exactly one member.</summary>
+    public static Dimension One<TRow>(string key, string title, Func<TRow, Member> of)
+        where TRow : CountedRow => new(key, title, row => [of((TRow)row)], false);
+
+    /// <summary>One of which a row has any number; with none it counts under <see cref="Member.None"/>.</summary>
+    public static Dimension Many<TRow>(string key, string title, Func<TRow, IEnumerable<Member>> of)
+        where TRow : CountedRow => new(key, title, row => [.. of((TRow)row).DistinctBy(member => member.Key).DefaultIfEmpty(Member.None)], true);
+}

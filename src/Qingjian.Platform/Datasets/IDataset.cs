@@ -1,0 +1,54 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+
+namespace Qingjian.Platform.Datasets;
+
+/// <summary>A kind of rows that people count: reports, dashboards and evaluations all stand on these. Register with
+/// <c>AddScoped&lt;IDataset, …&gt;()</c>.</summary>
+public interface IDataset
+{
+    /// <summary>Most rows of one question. Reading stops at one more, and the question is refused.</summary>
+    const int Most = 300_000;
+
+    /// <summary>What its rows can be grouped by, and what can be worked out of them.</summary>
+    DatasetModel Model { get; }
+
+    /// <summary>Its rows that the caller may see, in any order.</summary>
+    /// <param name="slice">Area and Beijing days.</param>
+    /// <param name="stop">Cancels.</param>
+    Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop);
+}
+
+/// <summary>The description of a dataset. Keys stand in addresses and saved reports, so they never change.</summary>
+/// <param name="Key">E.g. <c>inspections</c>.</param>
+/// <param name="Title">E.g. 现场检查.</param>
+/// <param name="DayWord">Which day of a row counts, e.g. 反馈日期; null where the rows say how things stand, and have no day.</param>
+/// <param name="Needs">Duty without which it is not offered.</param>
+public sealed record DatasetModel(string Key, string Title, string? DayWord, Duty Needs)
+{
+    /// <summary>Its own. Area, periods, enterprise, industry and officer follow from the rows.</summary>
+    public IReadOnlyList<Dimension> Dimensions { get; init; } = [];
+
+    /// <summary>The first is shown where none is asked.</summary>
+    public required IReadOnlyList<Measure> Measures { get; init; }
+
+    /// <summary>Its rows name an enterprise.</summary>
+    public bool OfEnterprises { get; init; }
+
+    /// <summary>Its rows name officers.</summary>
+    public bool OfOfficers { get; init; }
+}
+
+/// <summary>What all counted rows have; a dataset adds its own fields.</summary>
+/// <param name="Title">How people know it.</param>
+/// <param name="Path">Console address of the thing.</param>
+/// <param name="Division">Division code.</param>
+/// <param name="Day">The Beijing day that counts; null in a dataset without days.</param>
+public record CountedRow(string Title, string Path, string Division, DateOnly? Day)
+{
+    /// <summary>Null where it is about no registered enterprise.</summary>
+    public string? EnterpriseId { get; init; }
+
+    /// <summary>Who did it, by person id.</summary>
+    public IReadOnlyList<Member> Officers { get; init; } = [];
+}
