@@ -8,6 +8,7 @@ using Qingjian.Insight.Counting;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Follows;
+using Qingjian.Insight.Indicators;
 using Qingjian.Insight.Letters;
 using Qingjian.Insight.Publicity;
 using Qingjian.Insight.Reports;
@@ -32,7 +33,7 @@ public static class InsightModule
     public static IServiceCollection AddInsight(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddModuleDb<InsightDb>("insight");
-        services.AddCounting();
+        services.AddCounting().AddSingleton<IndicatorLaw>().AddScoped<CountIndicators>();
         services.AddLife<InsightDb, Publication>(PublicationLife.Table).AddLife<InsightDb, Report>(ReportLife.Table);
         services.AddLife<InsightDb, FigureDoubt>(DoubtLife.Table).AddSingleton<PublicSources>();
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
@@ -64,6 +65,7 @@ public static class InsightModule
     public static void MapInsight(this IEndpointRouteBuilder app)
     {
         app.MapCounting();
+        app.MapIndicators();
         var publications = app.MapGroup("/api/publications").WithTags("publications");
         ReadPublications.Map(publications);
         publications.MapLife<Publication>(PublicationLife.Table);

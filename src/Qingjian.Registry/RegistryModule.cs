@@ -5,6 +5,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
@@ -84,6 +85,7 @@ public static class RegistryModule
         services.AddLife<RegistryDb, CreditRating>(CreditLife.Table).AddScoped<Rate>();
         services.AddScoped<IConduct, CreditConduct>().AddScoped<ICredit, CreditQuestions>();
         services.AddLife<RegistryDb, ThirdParty>(ThirdPartyLife.Table).AddRecurring<Barred>(TimeSpan.FromHours(1)).AddScoped<IThirdParties, Barred>();
+        services.AddScoped<IDataset, RiskSourceSet>();
         services.AddRecurring<CountRisk>(TimeSpan.FromHours(1)).AddRecurring<PutLabels>(TimeSpan.FromHours(1));
         services.AddScoped<Conditions>().AddScoped<PastSources>().AddScoped<SourceDossier>();
         services.AddScoped<ISourceSearch, FindSources>().AddScoped<ISourceSearch, FindPeople>().AddScoped<ISourceSearch, FindVehicles>();

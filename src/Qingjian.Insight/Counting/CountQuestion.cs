@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 
 namespace Qingjian.Insight.Counting;
@@ -8,7 +9,7 @@ namespace Qingjian.Insight.Counting;
 /// <param name="Measures">Keys with commas between them; the dataset's first where none is asked.</param>
 /// <param name="By">Keys of up to two dimensions, likewise.</param>
 /// <param name="Where">Conditions such as <c>source:other;county:611002</c>, the member escaped as in an address. All must hold; within one,
-/// <c>|</c> parts members of which any will do.</param>
+/// <c>|</c> parts members of which any will do, and <c>*</c> at the end stands for whatever follows.</param>
 /// <param name="Division">Division code: only rows in it.</param>
 /// <param name="From">First Beijing day, inclusive.</param>
 /// <param name="To">Last Beijing day, inclusive.</param>
@@ -25,10 +26,8 @@ internal sealed record CountQuestion(
 {
     public ListQuery Slice() => new(Division: Division, From: From, To: To);
 
-    public IEnumerable<(string Dimension, HashSet<string> Members)> Conditions() =>
-        Parts(Where, ';')
-            .Select(condition => condition.Split(':', 2))
-            .Select(sides => (sides[0], sides.ElementAtOrDefault(1)?.Split('|').Select(Uri.UnescapeDataString).ToHashSet() ?? []));
+    public IEnumerable<(string Dimension, Func<Member, bool> Holds)> Conditions() =>
+        Parts(Where, ';').Select(condition => condition.Split(':', 2)).Select(sides => (sides[0], AnyOf(sides.ElementAtOrDefault(1)?.Split('|') ?? [])));
 
     /// <summary>The same, with one condition more.</summary>
     public CountQuestion Narrowed(string dimension, string member) =>
@@ -55,4 +54,11 @@ internal sealed record CountQuestion(
 
     public static string[] Parts(string? text, char between) =>
         (text ?? "").Split(between, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    private static Func<Member, bool> AnyOf(string[] members)
+    {
+        var whole = members.Select(Uri.UnescapeDataString).ToHashSet();
+        List<string> begun = [.. members.Where(each => each.EndsWith('*')).Select(each => Uri.UnescapeDataString(each[..^1]))];
+        return member => whole.Contains(member.Key) || begun.Exists(start => member.Key.StartsWith(start, StringComparison.Ordinal));
+    }
 }

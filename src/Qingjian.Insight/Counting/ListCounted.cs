@@ -79,8 +79,9 @@ internal static class ListCounted
         var rows = found
             .Where(row => measure.How is not Aggregate.Rate || string.IsNullOrEmpty(query.State) || Tab(measure, row) == query.State)
             .OrderByDescending(row => row.Day)
-            .ThenBy(row => row.Path, StringComparer.Ordinal)
-            .ThenBy(row => row.Title, StringComparer.Ordinal);
+            .ThenBy(row => row.Division, StringComparer.Ordinal)
+            .ThenBy(row => row.Title, StringComparer.Ordinal)
+            .ThenBy(row => row.Path, StringComparer.Ordinal);
         return
         [
             .. (

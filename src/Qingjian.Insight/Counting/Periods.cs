@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The dimensions of time. Keys sort as the periods follow one another; a week begins on Monday.</summary>
 internal static class Periods
 {
-    public static readonly IReadOnlyList<Dimension> All =
+    private static readonly Dimension[] All =
     [
         By("year", "年", day => new(Text($"{day:yyyy}"), Text($"{day.Year}年"))),
         By("quarter", "季度", day => new(Text($"{day:yyyy}-Q{(day.Month + 2) / 3}"), Text($"{day.Year}年第{(day.Month + 2) / 3}季度"))),
@@ -14,6 +14,14 @@ internal static class Periods
         By("week", "周", day => new(Text($"{Monday(day):O}"), Text($"{Monday(day):yyyy年M月d日}起一周"))),
         By("day", "日", day => new(Text($"{day:O}"), Text($"{day:yyyy年M月d日}"))),
     ];
+
+    public static IEnumerable<Dimension> DownTo(Grain grain) =>
+        grain switch
+        {
+            Grain.Day => All,
+            Grain.Month => All.TakeWhile(period => period.Key != "week"),
+            _ => [],
+        };
 
     public static bool Has(string dimension) => All.Any(period => period.Key == dimension);
 

@@ -25,15 +25,16 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources)
         if (model.OfEnterprises)
         {
             all.Add(OfEnterprise("industry", "行业", one => Industry(one.Industry)));
+            all.Add(OfEnterprise("industry-class", "行业小类", one => one.Industry.Length == 0 ? Member.None : new(one.Industry, one.IndustryName)));
             all.Add(OfEnterprise("enterprise", "企业", one => new(one.Id, one.Name)));
         }
-        return model.DayWord is null ? all : [.. all, .. Periods.All];
+        return model.DayWord is null ? all : [.. all, .. Periods.DownTo(model.Grain)];
     }
 
     /// <summary>Looks up the enterprises of some rows, where one of these dimensions needs them.</summary>
     public async Task Prepare(IEnumerable<Dimension> used, IEnumerable<CountedRow> rows, CancellationToken stop)
     {
-        if (!used.Any(dimension => dimension.Key is "industry" or "enterprise"))
+        if (!used.Any(dimension => dimension.Key is "industry" or "industry-class" or "enterprise"))
             return;
         foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Except(enterprises.Keys).ToList().Chunk(2_000))
         {

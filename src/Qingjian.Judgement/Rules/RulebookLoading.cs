@@ -100,6 +100,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
         {
             // Read by the rooms that use them; here only their heads and digests are kept.
             case "clue-sources"
+            or "plan-indicators"
             or "clue-priority"
             or "enforcement-matters"
             or "task-steps"

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -13,7 +14,12 @@ namespace Qingjian.Matters.Draws;
 internal static class DrawsModule
 {
     public static IServiceCollection AddDraws(this IServiceCollection services) =>
-        services.AddSingleton<DrawLaw>().AddScoped<Candidates>().AddLife<MattersDb, Draw>(DrawLife.Table).AddRecurring<WatchDraws>(TimeSpan.FromMinutes(1));
+        services
+            .AddSingleton<DrawLaw>()
+            .AddScoped<Candidates>()
+            .AddScoped<IDataset, KeyCheckSet>()
+            .AddLife<MattersDb, Draw>(DrawLife.Table)
+            .AddRecurring<WatchDraws>(TimeSpan.FromMinutes(1));
 
     public static void MapDraws(this IEndpointRouteBuilder app)
     {

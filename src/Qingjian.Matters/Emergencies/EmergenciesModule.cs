@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 
@@ -12,7 +13,7 @@ namespace Qingjian.Matters.Emergencies;
 internal static class EmergenciesModule
 {
     public static IServiceCollection AddEmergencies(this IServiceCollection services) =>
-        services.AddSingleton<EmergencyLaw>().AddLife<MattersDb, Emergency>(EmergencyLife.Table);
+        services.AddSingleton<EmergencyLaw>().AddScoped<IDataset, EmergencySet>().AddLife<MattersDb, Emergency>(EmergencyLife.Table);
 
     public static void MapEmergencies(this IEndpointRouteBuilder app)
     {

@@ -75,6 +75,9 @@ internal sealed class Emergency : ILiving<EmergencyState>
 
     /// <summary>What went well, what did not, what changes.</summary>
     public string? Lessons { get; set; }
+
+    /// <summary>Who assessed the harm, and what it came to; null where nobody did.</summary>
+    public string? Assessment { get; set; }
     public EmergencyState State { get; set; }
     public long Version { get; set; }
 

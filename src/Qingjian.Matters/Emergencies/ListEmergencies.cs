@@ -31,6 +31,7 @@ internal static class ListEmergencies
         IReadOnlyList<WatchPoint> Points,
         IReadOnlyList<WatchValue> Values,
         string? Lessons,
+        string? Assessment,
         EmergencyState State
     );
 
@@ -66,6 +67,7 @@ internal static class ListEmergencies
             e.Points,
             e.Values,
             e.Lessons,
+            e.Assessment,
             e.State
         )
     )

@@ -117,11 +117,16 @@ internal sealed class ChangeLevel(EmergencyLaw law) : ActOn<Emergency, ChangeLev
 /// <summary>总结: what was learned.</summary>
 internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request>
 {
-    internal sealed record Request(long Version, [Asks("总结", Most = 5000, Hint = "原因、处置中的得失、预案要改什么")] string Lessons) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("总结", Most = 5000, Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
+        [Asks("损害评估", Optional = true, Most = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
+    ) : IAsk;
 
     public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
     {
         thing.Lessons = ask.Lessons.Trim();
+        thing.Assessment = string.IsNullOrWhiteSpace(ask.Assessment) ? null : ask.Assessment.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

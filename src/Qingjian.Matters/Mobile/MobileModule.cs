@@ -7,6 +7,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Packs;
 using Qingjian.Matters.Mobile.Phones;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
@@ -21,6 +22,7 @@ internal static class MobileModule
         services.AddSingleton<FieldLaw>().AddSingleton<HouseKeys>().AddLife<MattersDb, Phone>(Phone.Table);
         services.AddLife<MattersDb, Notebook>(NotebookLife.Table).AddScoped<Intake>().AddScoped<ReadProgress>().AddScoped<IBesideRecord, NotebooksOfRecord>();
         services.AddScoped<IKeptEvidence, KeptNotes>();
+        services.AddScoped<IDataset, NotebookSet>().AddScoped<IDataset, PhoneUseSet>();
         return services.AddScoped<PreparePack>().AddScoped<LookHere>().AddScoped<SiteData>();
     }
 

@@ -6,6 +6,7 @@ using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Counting.Means;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Spans;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Monitoring;
@@ -27,6 +28,7 @@ public static class TransmissionModule
             .AddScoped<RateRows>()
             .AddScoped<ExplainGaps>()
             .AddScoped<ListGaps.Gaps>();
+        services.AddScoped<IDataset, KeyUnitSet>().AddScoped<IDataset, TransmissionSet>();
         services.AddRecurring<CloseTransmission>(TimeSpan.FromMinutes(5));
         services.AddRecurring<CloseAmounts>(TimeSpan.FromMinutes(5));
         services.AddRecurring<CloseMeans>(TimeSpan.FromMinutes(5));

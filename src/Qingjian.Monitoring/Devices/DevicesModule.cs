@@ -4,11 +4,13 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Devices;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Quality;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
@@ -24,6 +26,7 @@ public static class DevicesModule
     public static IServiceCollection AddMeters(this IServiceCollection services)
     {
         services.AddSingleton<WatchMeters.Pace>().AddScoped<MeterPower>().AddScoped<CountMeterDays>().AddScoped<RegisterMeter>().AddScoped<LinkMeters>();
+        services.AddScoped<IDataset, FittedSet>();
         services.AddRecurring<WatchMeters>(WatchMeters.Every);
         services.AddScoped<IssueControl>().AddScoped<IInboxSource, ControlInbox>();
         services.AddRecurring<AssessOrders>(AssessOrders.Every);

@@ -37,6 +37,22 @@ public sealed record DatasetModel(string Key, string Title, string? DayWord, Dut
 
     /// <summary>Its rows name officers.</summary>
     public bool OfOfficers { get; init; }
+
+    /// <summary>The shortest stretch of time that its rows can be grouped by.</summary>
+    public Grain Grain { get; init; }
+}
+
+/// <summary>How finely the rows of a dataset with days lie in time.</summary>
+public enum Grain
+{
+    /// <summary>Each on a day.</summary>
+    Day,
+
+    /// <summary>Each sums up a month, or what is asked of it.</summary>
+    Month,
+
+    /// <summary>Each speaks of all the days that are asked.</summary>
+    Whole,
 }
 
 /// <summary>What all counted rows have; a dataset adds its own fields.</summary>

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 
 namespace Qingjian.Staff.Agencies;
@@ -10,7 +11,13 @@ namespace Qingjian.Staff.Agencies;
 /// <summary>Posts of the agencies, and the people who fill them.</summary>
 internal static class AgenciesModule
 {
-    public static void AddAgencies(this IServiceCollection services) => services.AddSingleton<IssuingNames>().AddScoped<ListStaff>();
+    public static void AddAgencies(this IServiceCollection services) =>
+        services
+            .AddSingleton<IssuingNames>()
+            .AddScoped<ListStaff>()
+            .AddScoped<IDataset, OfficerSet>()
+            .AddScoped<IDataset, AgencySet>()
+            .AddScoped<IDataset, TownshipSet>();
 
     public static void MapAgencies(this IEndpointRouteBuilder app)
     {

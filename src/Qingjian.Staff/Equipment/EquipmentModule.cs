@@ -5,6 +5,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Lives;
@@ -23,6 +24,7 @@ internal static class EquipmentModule
             .AddLife<StaffDb, Device>(DeviceLife.Table)
             .AddScoped<Holders>()
             .AddScoped<CountGaps>()
+            .AddScoped<IDataset, NeedSet>()
             .AddScoped<IInstruments, UnfitValues>()
             .AddScoped<IImportKind, ImportDevices>()
             .AddSingleton(new KindWord(DeviceModel.Type, "装备型号"))

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Inbox;
 
@@ -14,7 +15,7 @@ internal static class QualifyingModule
 {
     public static void AddQualifying(this IServiceCollection services)
     {
-        services.AddSingleton<PostTrainingLaw>().AddScoped<QualificationTerms>().AddScoped<ListQualifications>();
+        services.AddSingleton<PostTrainingLaw>().AddScoped<QualificationTerms>().AddScoped<ListQualifications>().AddScoped<IDataset, QualificationSet>();
         services.AddScoped<IDeviceSkills, DeviceSkills>().AddScoped<IInboxSource, QualificationInbox>();
     }
 

@@ -50,13 +50,9 @@ internal static class ShowCoverage
     )
     {
         var (from, to) = await ListRates.Period(query, db, stop);
-        var prefix = DivisionScope.Prefix(query.Division ?? "");
-        var keyUnits = await sources.KeyUnits(stop);
-        var firms = (await sources.AllEnterprises(stop))
-            .Where(firm => firm.State == EnterpriseState.Operating && keyUnits.Contains(firm.Id) && firm.Division.StartsWith(prefix, StringComparison.Ordinal))
-            .ToList();
+        var firms = await sources.WorkingKeyUnits(query.Division, stop);
         var today = BeijingTime.DayOf(db.Now);
-        var speaking = stations.All.Where(station => station.State == MonitorState.Active && links.Find(station.Mn)?.LastPacketAt is not null).ToList();
+        var speaking = KeyUnitSet.Speaking(stations, links);
         var firmsSpeaking = speaking.Select(station => station.EnterpriseId).ToHashSet(StringComparer.Ordinal);
         var outletsSpeaking = speaking
             .SelectMany(station => station.Bindings)

@@ -243,6 +243,7 @@ internal static class RuleEndpoints
             "factors" => "污染因子",
             "hearing" => "听证门槛",
             "clue-sources" => "线索来源",
+            "plan-indicators" => "规划指标",
             "task-steps" => "任务环节",
             "field-work" => "移动执法",
             "draw-ratios" => "双随机抽查",

@@ -166,6 +166,7 @@ public class WorkedExamplesTests
         if (
             json.RootElement.GetProperty("kind").GetString()
             is "clue-sources"
+                or "plan-indicators"
                 or "field-work"
                 or "visit-caps"
                 or "issuing-powers"

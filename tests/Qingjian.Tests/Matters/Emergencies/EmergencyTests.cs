@@ -66,7 +66,7 @@ public abstract class EmergencyTests(HostFixture host)
             .Done();
         (await lead.GetAsync($"{at}/near").Done()).GetProperty("people").GetArrayLength().ShouldBe(2);
         await Act("end", new { reason = "三轮监测达标" }).Done();
-        await Act("review", new { lessons = "增加围油栏" }).Done();
+        await Act("review", new { lessons = "增加围油栏", assessment = "直接经济损失12万元" }).Done();
         (await lead.GetAsync(at).Done()).Each("papers", "number").ShouldHaveSingleItem().ShouldStartWith("演练快报〔");
 
         async Task<HttpResponseMessage> Act(string act, object body)

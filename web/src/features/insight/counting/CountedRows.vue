@@ -38,8 +38,8 @@ const narrowedBy = (where?: string) => (where ?? '').split(';')
 
 <template>
   <LoadState :load="load">
-    <ListPage :name="`counted-${key}`" :title="`${measure?.title ?? '统计'}明细`" :path="`/api/datasets/${key}/rows`" :columns="columns" :states="states"
-      :row-path="row => row.path" search-for="名称、编号、执法人员">
+    <ListPage :key="measure?.key" :name="`counted-${key}-${measure?.key}`" :title="`${measure?.title ?? '统计'}明细`" :path="`/api/datasets/${key}/rows`"
+      :initial="{ measure: measure?.key }" :columns="columns" :states="states" :row-path="row => row.path" search-for="名称、编号、执法人员">
       <template #filters="{ filter }">
         <DayRange v-if="dataset?.dayWord" v-model:from="filter.from" v-model:to="filter.to" />
         <el-tag v-if="filter.where" closable @close="filter.where = ''">已按{{ narrowedBy(filter.where) }}筛选</el-tag>
@@ -50,5 +50,5 @@ const narrowedBy = (where?: string) => (where ?? '').split(';')
 </template>
 
 <style scoped>
-.definition { margin: 0 0 8px; color: var(--ink-2); }
+.definition { margin: var(--gap-2) var(--gap-4); color: var(--ink-2); }
 </style>

@@ -75,6 +75,7 @@ const atHand = computed(() => near.data.value)
         </table></div>
       </template>
       <template v-if="thing.lessons"><h3>总结</h3><p class="said">{{ plainText(thing.lessons) }}</p></template>
+      <template v-if="thing.assessment"><h3>损害评估</h3><p class="said">{{ plainText(thing.assessment) }}</p></template>
       <template v-if="atHand">
         <h3>附近可用的</h3>
         <p v-if="atHand.supplies.length === 0" class="hint">没有登记应急物资；在企业档案的“应急物资”中登记后显示在这里。</p>

@@ -25,6 +25,8 @@ export const ruleWords: Readonly<Record<string, string>> = {
   hour_is_evidence: '小时值可作证据', event_hours: '事件时长（小时）', differs: '差异', trait: '特征', account: '账户', accounts: '账户', missing_hours: '缺数（小时）',
   ordinary: '一般', serious: '严重', least_months: '最短（月）', most_months: '最长（月）', serious_kinds: '严重的处罚种类', serious_causes: '严重的违法行为',
   formats: '报送格式', persons: '含自然人', date_format: '日期写法', columns: '数据项',
+  indicators: '指标', first_year: '起始年份', plan_years: '规划期（年）', binding: '约束性', dataset: '取自', where: '条件', forecast: '年底预计', uncounted: '不能统计的原因',
+  span: '统计时段',
   air: '废气', water: '废水', yes_no_na: '是、否、不适用',
   status: '状态', weekend: '周末', fixed_days: '固定日期的节日', yellow_share: '黄牌比例', yellow_join: '黄牌条件之间', air_factors: '废气因子', water_factors: '废水因子',
   correction_days: '整改天数', element: '要素', regime: '新旧法', valid_from: '施行', valid_to: '失效', fine_min: '罚款下限', fine_max: '罚款上限', fine_basis: '罚款基数',

@@ -1,0 +1,58 @@
+using Microsoft.Extensions.Options;
+using Qingjian.Platform.Law;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Indicators;
+
+/// <summary>The indicators of plans, as <c>law/plan-indicators</c> says.</summary>
+internal sealed class IndicatorLaw(IOptions<HouseOptions> house)
+{
+    private readonly LawTable<IndicatorPlan> plans = new(house.Value, "plan-indicators");
+
+    /// <summary>The latest plan that had begun by a year, and the one before it.</summary>
+    public IEnumerable<LawVersion<IndicatorPlan>> Until(int year) =>
+        plans.All.Where(plan => plan.From.Year <= year).OrderByDescending(plan => plan.From).Take(2);
+}
+
+internal sealed record IndicatorPlan(int FirstYear, int PlanYears, IReadOnlyList<Indicator> Indicators)
+{
+    /// <summary>Beginning of the term that a year lies in: a plan that none has followed begins again when its years are over.</summary>
+    public DateOnly TermOf(int year) => new(year - ((year - FirstYear) % PlanYears), 1, 1);
+}
+
+/// <summary>Which days an indicator counts.</summary>
+internal enum IndicatorSpan
+{
+    [Says("现状")]
+    Standing,
+
+    [Says("本季度")]
+    Quarter,
+
+    [Says("当年")]
+    Year,
+
+    [Says("规划期累计")]
+    Plan,
+}
+
+/// <summary>One measure of a dataset, and the least that it is to reach.</summary>
+/// <param name="Binding">约束性; else 预期性.</param>
+/// <param name="Forecast">The measure that says how it will stand at the end of the year.</param>
+/// <param name="Uncounted">Why it has no dataset, in Chinese.</param>
+/// <param name="Reached">What the plan says was reached before it, as it is printed.</param>
+internal sealed record Indicator(
+    string Code,
+    string Name,
+    decimal Target,
+    string Unit,
+    bool Binding,
+    string? Dataset = null,
+    string? Measure = null,
+    IndicatorSpan Span = IndicatorSpan.Standing,
+    string? Where = null,
+    string? Forecast = null,
+    string? Uncounted = null,
+    string? Reached = null
+);

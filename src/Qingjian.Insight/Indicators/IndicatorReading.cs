@@ -1,0 +1,42 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Indicators;
+
+internal enum IndicatorStanding
+{
+    [Says("已达标", Tone.Good)]
+    Met,
+
+    /// <summary>A sum that is short of its target, and will reach it at the present pace.</summary>
+    [Says("进度正常", Tone.Blue)]
+    OnCourse,
+
+    /// <summary>Met today, and not at the end of the year unless somebody acts.</summary>
+    [Says("年底有风险", Tone.Near)]
+    AtRisk,
+
+    [Says("未达标", Tone.Bad)]
+    Short,
+
+    [Says("无数据", Tone.Paused)]
+    Unknown,
+}
+
+/// <summary>One indicator as it stands.</summary>
+/// <param name="Definition">What is counted; or why nothing is.</param>
+/// <param name="Days">Which days are counted, in words.</param>
+/// <param name="Reached">What the plan says was reached before it.</param>
+internal sealed record IndicatorReading(string Code, string Name, decimal Target, string Unit, bool Binding, string Definition, string Days, string? Reached)
+{
+    /// <summary>Null where it cannot be counted.</summary>
+    public CountedCell? Cell { get; init; }
+
+    /// <summary>At the end of the year; null for a year that is over, and where nothing says.</summary>
+    public decimal? Forecast { get; init; }
+
+    /// <summary>How the forecast comes about.</summary>
+    public string? ForecastBy { get; init; }
+    public IndicatorStanding Standing { get; init; } = IndicatorStanding.Unknown;
+    public IReadOnlyList<CountedGroup> Counties { get; init; } = [];
+}

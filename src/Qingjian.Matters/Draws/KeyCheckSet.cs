@@ -1,0 +1,50 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Matters.Draws;
+
+/// <summary>Key units that work today, and whose draw brought officers to them in the days that are asked.</summary>
+internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, bool ByCity, bool ByCounty) : CountedRow(Title, Path, Division, null);
+
+    private static readonly DatasetModel Described = new("key-checks", "重点单位抽查", "反馈日期", Duty.ReadClues)
+    {
+        OfEnterprises = true,
+        Grain = Grain.Whole,
+        Measures =
+        [
+            Measure.Rate<Row>("drawn-rate", "重点单位抽查比例", "这段时间经双随机抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCity || row.ByCounty),
+            Measure.Rate<Row>("city-rate", "市级抽查比例", "这段时间由市级以上机关抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCity),
+            Measure.Rate<Row>("county-rate", "区县抽查比例", "这段时间由区县抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCounty),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var visits = await db
+            .Tasks.Where(task => task.DrawId != null && task.FeedbackAt != null)
+            .In(slice.Division)
+            .Between(slice, task => task.FeedbackAt)
+            .Select(task => new { task.EnterpriseId, task.DrawId })
+            .ToListAsync(stop);
+        // A draw of the city is none of a county's rows, and it has sent officers there all the same.
+        var ofCounties = await db.Set<Draw>().Where(draw => !draw.Division.EndsWith("00")).Select(draw => draw.Id).ToHashSetAsync(stop);
+        var byCounty = visits.ToLookup(visit => visit.EnterpriseId, visit => ofCounties.Contains(visit.DrawId!));
+        return (await sources.WorkingKeyUnits(slice.Division, stop)).ConvertAll(firm => new Row(
+            firm.Name,
+            $"/sources/{firm.Id}",
+            firm.Division,
+            byCounty[firm.Id].Contains(false),
+            byCounty[firm.Id].Contains(true)
+        )
+        {
+            EnterpriseId = firm.Id,
+        });
+    }
+}

@@ -1,0 +1,36 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Emergencies;
+
+/// <summary>Emergencies by the day on which they happened; drills are left out.</summary>
+internal sealed class EmergencySet(MattersDb db) : IDataset
+{
+    private sealed record Row(Emergency Event) : CountedRow(Event.Title, $"/emergencies/{Event.Id}", Event.Division, BeijingTime.DayOf(Event.HappenedAt));
+
+    private static readonly DatasetModel Described = new("emergencies", "突发环境事件", "发生日期", Duty.ReadClues)
+    {
+        OfEnterprises = true,
+        Dimensions = [Dimension.One<Row>("level", "级别", row => Member.Word<EmergencyLevel>(row.Event.Level))],
+        Measures =
+        [
+            Measure.Count<Row>("count", "事件数", "起", "突发环境事件，演练不计", _ => true),
+            Measure.Rate<Row>("assessed-rate", "污染损害评估率", "总结时登记了损害评估的事件 ÷ 已总结的事件", row =>
+                row.Event.State is EmergencyState.Reviewed ? row.Event.Assessment is not null : null
+            ),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+        db.Set<Emergency>()
+            .AsNoTracking()
+            .Where(one => !one.Drill)
+            .In(slice.Division)
+            .Between(slice, one => one.HappenedAt)
+            .ToCounted(one => new Row(one) { EnterpriseId = one.EnterpriseId }, stop);
+}

@@ -1,0 +1,1 @@
+ALTER TABLE matters_emergency ADD COLUMN assessment TEXT;

@@ -1,0 +1,46 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Mobile.Notebooks;
+
+/// <summary>What phones have handed in and a record has taken, by the day on which the last of it was here.</summary>
+internal sealed class NotebookSet(MattersDb db) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool Writes) : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("mobile-records", "移动执法记录", "传完日期", Duty.ReadClues)
+    {
+        OfOfficers = true,
+        Dimensions = [Dimension.One<Row>("kind", "记录种类", row => row.Writes ? new("record", "检查笔录") : new("evidence", "协同取证"))],
+        Measures = [Measure.Count<Row>("count", "移动执法记录数", "条", "从执法手机传完并且已经入卷的现场记录", _ => true)],
+    };
+
+    public DatasetModel Model => Described;
+
+    public static IQueryable<Notebook> Filed(MattersDb db, ListQuery days) =>
+        db.Set<Notebook>().AsNoTracking().Where(book => book.State == NotebookState.Filed && book.CompleteAt != null).Between(days, book => book.CompleteAt);
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+        Filed(db, slice)
+            .In(slice.Division)
+            .Select(book => new
+            {
+                book.Id,
+                book.Target,
+                book.Division,
+                book.CompleteAt,
+                book.Writes,
+                book.PersonId,
+                book.PersonName,
+            })
+            .ToCounted(
+                book => new Row(book.Target, $"/notebooks/{book.Id}", book.Division, BeijingTime.DayOf(book.CompleteAt!.Value), book.Writes)
+                {
+                    Officers = [new(book.PersonId, book.PersonName)],
+                },
+                stop
+            );
+}

@@ -1,0 +1,40 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Matters.Mobile.Notebooks;
+
+/// <summary>Organisations with officers, and whether one of these has handed in a notebook in the days that are asked.</summary>
+internal sealed class PhoneUseSet(MattersDb db, IPersonnel personnel) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, bool Used) : CountedRow(Title, Path, Division, null);
+
+    private static readonly DatasetModel Described = new("mobile-use", "机构使用移动执法", "传完日期", Duty.ReadClues)
+    {
+        Grain = Grain.Whole,
+        Measures = [Measure.Rate<Row>("used-rate", "移动执法应用覆盖率", "这段时间有移动执法记录入卷的机构 ÷ 现有持证人员的机构", row => row.Used)],
+    };
+
+    public DatasetModel Model => Described;
+
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var (writers, area) = (
+            await NotebookSet.Filed(db, slice).Select(book => book.PersonId).Distinct().ToHashSetAsync(stop),
+            DivisionScope.Prefix(slice.Division ?? "")
+        );
+        return
+        [
+            .. from unit in (await personnel.Present(stop)).GroupBy(person => (person.OrganisationId, person.Organisation, person.Division))
+            where unit.Key.Division.StartsWith(area, StringComparison.Ordinal) && unit.Any(person => person.Certified)
+            select new Row(
+                unit.Key.Organisation,
+                $"/staff-files?agency={unit.Key.OrganisationId}&own=true",
+                unit.Key.Division,
+                unit.Any(person => writers.Contains(person.Id))
+            ),
+        ];
+    }
+}

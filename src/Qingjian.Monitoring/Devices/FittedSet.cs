@@ -1,0 +1,49 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Devices.Meters;
+using Qingjian.Monitoring.Devices.Samplers;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Devices;
+
+/// <summary>Enterprises with meters or a sampler, each once, on the day on which the first was registered.</summary>
+internal sealed class FittedSet(MonitoringDb db) : IDataset
+{
+    private sealed record Fitted(string? EnterpriseId, string Name, string Division, DateTimeOffset At, string Kind);
+
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, IReadOnlyList<Member> Kinds) : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("fitted", "用电监控和自动留样", "首次登记日期", Duty.ReadReadings)
+    {
+        OfEnterprises = true,
+        Dimensions = [Dimension.Many<Row>("kind", "设施", row => row.Kinds)],
+        Measures = [Measure.Count<Row>("count", "建设家数", "家", "登记了用电监控点或者水质自动采样器的企业，一家只算一次", _ => true)],
+    };
+
+    public DatasetModel Model => Described;
+
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        List<Fitted> all =
+        [
+            .. await db.Set<MeterPoint>()
+                .In(slice.Division)
+                .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "用电监控"))
+                .ToListAsync(stop),
+            .. await db.Set<Sampler>()
+                .In(slice.Division)
+                .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "自动留样"))
+                .ToListAsync(stop),
+        ];
+        return
+        [
+            .. from firm in all.GroupBy(one => one.EnterpriseId)
+            let first = firm.MinBy(one => one.At)!
+            let day = BeijingTime.DayOf(first.At)
+            where !(day < slice.From) && !(day > slice.To)
+            select new Row(first.Name, $"/sources/{firm.Key}", first.Division, day, [.. firm.Select(one => Member.Of(one.Kind))]) { EnterpriseId = firm.Key },
+        ];
+    }
+}

@@ -1,0 +1,60 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Careers;
+using Qingjian.Staff.Qualifying;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Agencies;
+
+/// <summary>Officers on post today: whoever is not lent, and enforces by his file or, without one, holds a certificate.</summary>
+internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll) : IDataset
+{
+    private sealed record Row(ListStaff.Row Staff, bool Uniformed, bool CertifiedAtYearEnd)
+        : CountedRow(Staff.Name, $"/people/{Staff.Id}", Staff.Division, null);
+
+    private static readonly DatasetModel Described = new("officers", "在岗执法人员", null, Duty.ReadPeople)
+    {
+        Dimensions =
+        [
+            Dimension.One<Row>("agency", "单位", row => new(row.Staff.OrganisationId, row.Staff.Organisation)),
+            Dimension.One<Row>("tenure", "编制", row => Member.Word(row.Staff.Tenure)),
+            Dimension.One<Row>("schooling", "学历", row => Member.Word(row.Staff.Schooling)),
+            Dimension.One<Row>("major", "专业类别", row => Member.Word(row.Staff.MajorField)),
+        ],
+        Measures =
+        [
+            Measure.Count<Row>("count", "在岗执法人员", "人", "今天没有借出、档案中从事综合执法的人员；没有建档的，持有效执法证的计入", _ => true),
+            Measure.Rate<Row>("certified-rate", "持证上岗率", "执法证今天有效的人员 ÷ 在岗执法人员", row => row.Staff.Certified),
+            Measure.Rate<Row>("certified-at-year-end", "年底持证率", "现有执法证到12月31日仍然有效的人员 ÷ 在岗执法人员", row => row.CertifiedAtYearEnd),
+            Measure.Rate<Row>("uniformed-rate", "证件和着装换发率", "执法证有效并且有制式服装配发记录的人员 ÷ 在岗执法人员", row =>
+                row.Staff.Certified && row.Uniformed
+            ),
+            Measure.Rate<Row>("trained-rate", "岗位培训有效率", "岗位培训没有超过规定年限的人员 ÷ 登记过岗位培训的人员", row =>
+                row.Staff.Training is { } standing ? standing != QualificationStanding.Expired : null
+            ),
+            Measure.Rate<Row>("college-rate", "大专以上学历占比", "大专及以上学历的人员 ÷ 登记了学历的人员", row =>
+                row.Staff.Schooling is { } known ? known != Schooling.School : null
+            ),
+            Measure.Rate<Row>("major-rate", "法律、环境类专业占比", "法律类或者环境类专业的人员 ÷ 登记了专业类别的人员", row =>
+                row.Staff.MajorField is { } known ? known != MajorField.Other : null
+            ),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var uniformed = await db.UniformIssues.Select(issue => issue.PersonId).Distinct().ToHashSetAsync(stop);
+        var lasting = (await roll.On(new(BeijingTime.DayOf(db.Now).Year, 12, 31), stop)).Select(officer => officer.PersonId).ToHashSet();
+        return
+        [
+            .. (await staff.Rows(slice, stop))
+                .Where(one => one.Seconded != CareerNoteKind.Lent && (one.Work is { } work ? work == StaffWork.Enforcement : one.Certified))
+                .Select(one => new Row(one, uniformed.Contains(one.Id), lasting.Contains(one.Id))),
+        ];
+    }
+}

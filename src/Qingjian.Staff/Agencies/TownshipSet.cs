@@ -1,0 +1,38 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Staff.Agencies;
+
+/// <summary>The townships of every county that has an organisation, and whether somebody with a certificate is posted there.</summary>
+internal sealed class TownshipSet(IPersonnel personnel, IDivisions divisions, CallerContext caller) : IDataset
+{
+    private sealed record Row(string Title, string Division, bool Covered) : CountedRow(Title, "/establishments", Division, null);
+
+    private static readonly DatasetModel Described = new("townships", "乡镇（街道）", null, Duty.ReadPeople)
+    {
+        Measures =
+        [
+            Measure.Count<Row>("count", "乡镇数", "个", "设有生态环境机构的区县所辖的乡镇和街道", _ => true),
+            Measure.Rate<Row>("covered-rate", "乡镇执法人员覆盖率", "本乡镇的机构有持证人员的乡镇 ÷ 乡镇数", row => row.Covered),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var covered = (await personnel.Present(stop)).Where(person => person.Certified).Select(person => DivisionScope.Prefix(person.Division)).ToHashSet();
+        string[] areas = [DivisionScope.Prefix(slice.Division ?? ""), caller.Current.Division];
+        return
+        [
+            .. (await personnel.Employers(stop))
+                .Select(employer => employer.Card.Division[..6])
+                .Distinct()
+                .SelectMany(divisions.Below)
+                .Where(place => place.Level == "township" && areas.All(area => place.Code.StartsWith(area, StringComparison.Ordinal)))
+                .Select(place => new Row(place.Name, place.Code, covered.Contains(DivisionScope.Prefix(place.Code)))),
+        ];
+    }
+}

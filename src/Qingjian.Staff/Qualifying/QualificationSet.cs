@@ -1,0 +1,33 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+
+namespace Qingjian.Staff.Qualifying;
+
+/// <summary>Trainings that were passed, here or elsewhere, by the day from which their certificate holds; withdrawn ones are left out.</summary>
+internal sealed class QualificationSet(StaffDb db) : IDataset
+{
+    private sealed record Row(Qualification Held) : CountedRow($"{Held.PersonName} {Held.Title}", $"/people/{Held.PersonId}", Held.Division, Held.ValidFrom);
+
+    private static readonly DatasetModel Described = new("trainings", "培训合格", "取得日期", Duty.ReadPeople)
+    {
+        OfOfficers = true,
+        Dimensions =
+        [
+            Dimension.One<Row>("kind", "类别", row => Member.Word<QualificationKind>(row.Held.Kind)),
+            Dimension.One<Row>("tier", "等级", row => Member.Word<Tier>(row.Held.Tier)),
+        ],
+        Measures = [Measure.Count<Row>("count", "培训合格人次", "人次", "经考试合格或者登记了证书的培训，撤销的不计", _ => true)],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+        db
+            .Qualifications.AsNoTracking()
+            .Where(held => held.WithdrawnFor == null)
+            .In(slice.Division)
+            .Between(slice, held => held.ValidFrom)
+            .ToCounted(held => new Row(held) { Officers = [new(held.PersonId, held.PersonName)] }, stop);
+}

@@ -1,0 +1,164 @@
+using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Monitoring;
+using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Platform.Access;
+using Qingjian.Registry;
+using Qingjian.Registry.Contract;
+using Qingjian.Tests.Registry;
+using Qingjian.Tests.Released;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Insight.Counting;
+
+/// <summary>The data model and the indicators of the plans, on a city that has worked for days and a small one beside it.</summary>
+public abstract class CountingTests(ReleasedHost host)
+{
+    [Fact]
+    public async Task Every_number_of_every_dataset_opens_its_rows()
+    {
+        await SmallCity.Build(host);
+        using var reader = await host.As(Role.SuperiorReader, "610000");
+        var filled = new List<string>();
+        foreach (var dataset in (await reader.GetAsync("/api/datasets").Done()).EnumerateArray())
+        {
+            var measures = string.Join(',', Keys(dataset, "measures"));
+            foreach (var by in Keys(dataset, "dimensions").Chunk(2))
+            {
+                var table = await reader.GetAsync($"/api/datasets/{dataset.Text("key")}/table?measures={measures}&by={string.Join(',', by)}").Done();
+                if (table.GetProperty("groups").EnumerateArray().ToList() is not [.., var last])
+                    continue;
+                filled.Add(dataset.Text("key"));
+                var cell = last.GetProperty("cells").EnumerateArray().MaxBy(each => Number(each, "rows"));
+                Number(await reader.GetAsync($"/api{cell.Text("path")}").Done(), "total").ShouldBe(Number(cell, "rows"), cell.Text("path"));
+            }
+        }
+        new[] { "inspections", "clues", "orders", "cases", "decisions", "transmission", "officers" }.ShouldBeSubsetOf(filled);
+    }
+
+    [Fact]
+    public async Task Each_indicator_is_what_the_rows_of_a_small_city_come_to_by_hand()
+    {
+        await SmallCity.Build(host);
+        using var leader = await host.As(Role.BureauLeader, SmallCity.Code);
+        var all = await Indicators(leader, "");
+        var needs = (await leader.GetAsync("/api/equipment-gaps").Done()).GetProperty("all");
+        all.ToDictionary(each => each.Key, each => Reading(each.Value))
+            .ShouldBe(
+                new Dictionary<string, (decimal?, decimal?, string)>
+                {
+                    ["agency_demo_rate"] = (0, 2, "short"),
+                    // Of two cars, the team's three people need one.
+                    ["equipment_std_rate"] = (1, Number(needs, "need"), "short"),
+                    // On post: 甲, 乙, 丁 and 戊. 丙 is lent, and the certificate of 戊 is over.
+                    ["cert_uniform_rate"] = (1, 4, "short"),
+                    ["certified_on_post_rate"] = (3, 4, "short"),
+                    ["auto_cover_rate"] = (0, 3, "short"),
+                    ["auto_valid_rate"] = (24 + 22, 24 + 24, "met"),
+                    ["energy_sampler_count"] = (2, 2, "short"),
+                    ["mobile_cover_rate"] = (1, 3, "short"),
+                    ["mobile_record_count"] = (2, 2, "short"),
+                    ["training_person_times"] = (1, 1, "short"),
+                    ["township_cover_rate"] = (1, host.Services.GetRequiredService<IDivisions>().Below("610402").Count, "short"),
+                    ["eight_industries_rate"] = (0, 2, "short"),
+                    ["city_check_rate"] = (1, 3, "met"),
+                    ["county_check_rate"] = (0, 3, "short"),
+                    ["risk_filing_rate"] = (1, 2, "short"),
+                    ["damage_assessed_rate"] = (1, 2, "short"),
+                    ["agency_standard_rate"] = (0, 2, "short"),
+                    ["city_command_rate"] = (null, null, "unknown"),
+                    ["district_command_rate"] = (null, null, "unknown"),
+                    ["county_command_rate"] = (null, null, "unknown"),
+                    ["transmission_rate"] = (46, 48, "met"),
+                },
+                ignoreOrder: true
+            );
+        Number(all["auto_valid_rate"].GetProperty("cell"), "value").ShouldBe(95.83m);
+        // The certificate of 乙 ends on 25 December.
+        Number(all["certified_on_post_rate"], "forecast").ShouldBe(50);
+
+        var before = await Indicators(leader, "?year=2025");
+        Reading(before["training_person_times"]).ShouldBe((1, 1, "short"));
+        Reading(before["auto_valid_rate"]).ShouldBe((0, 24, "short"));
+        Reading(before["certified_on_post_rate"]).ShouldBe((null, null, "unknown"));
+        (await leader.GetAsync("/api/indicators?year=2027").Refused()).Problem.Text("code").ShouldBe("indicator-year");
+        (await leader.GetStringAsync("/api/indicators/export?format=csv")).ShouldContain("执法人员持证上岗率,约束性,今天的现状,75,100,50,%,未达标");
+
+        using var county = await host.As(Role.EnforcementOfficer, "610402");
+        Reading((await Indicators(county, ""))["city_check_rate"]).ShouldBe((1, 3, "met"));
+        var missing = await county.GetAsync($"/api{all["risk_filing_rate"].GetProperty("cell").Text("path")}&state=no").Done();
+        missing.GetProperty("items").EnumerateArray().Single().Text("title").ShouldBe("造纸厂");
+    }
+
+    [Fact]
+    public async Task Coverage_and_transmission_of_the_working_city_are_those_of_its_raw_rows()
+    {
+        using var leader = await host.As(Role.BureauLeader, "611000");
+        var all = await Indicators(leader, "");
+        var (days, firms, loggers) = await host.InScope(async services =>
+            (
+                await services.GetRequiredService<MonitoringDb>().DayTransmissions.Where(day => day.Division.StartsWith("6110")).ToListAsync(),
+                await services.GetRequiredService<RegistryDb>().Enterprises.Where(firm => firm.Division.StartsWith("6110")).ToListAsync(),
+                await services.GetRequiredService<RegistryDb>().Monitors.ToListAsync()
+            )
+        );
+        days.RemoveAll(day => day.SupersededAt is not null);
+        firms.RemoveAll(firm => firm.State != EnterpriseState.Operating || !firm.Tags.Contains("重点排污单位"));
+        loggers.RemoveAll(one => one.State != MonitorState.Active || host.Services.GetRequiredService<LinkBoard>().Find(one.Mn)?.LastPacketAt is null);
+        var (valid, covered) = (Reading(all["auto_valid_rate"]), Reading(all["auto_cover_rate"]));
+        (valid.Part, valid.Whole).ShouldBe((days.Sum(day => day.Valid), days.Sum(day => day.Due)));
+        (covered.Part, covered.Whole).ShouldBe((firms.Count(firm => loggers.Exists(one => one.EnterpriseId == firm.Id)), firms.Count));
+        (valid.Whole * covered.Part).ShouldNotBe(0);
+    }
+
+    [Fact]
+    public async Task A_table_has_every_month_and_nothing_of_another_area()
+    {
+        using var leader = await host.As(Role.BureauLeader, "611000");
+        using var stranger = await host.As(Role.BureauLeader, "610100");
+        const string months = "/api/datasets/orders/table?measures=count,closed-rate&by=month&from=2026-09-15&to=2027-06-30&division=611000";
+        var table = await leader.GetAsync(months).Done();
+        var groups = table.GetProperty("groups").EnumerateArray().ToList();
+        groups.Select(group => group.GetProperty("members")[0].Text("name")).ShouldBe(["2026年9月", "2026年10月", "2026年11月", "2026年12月"]);
+        groups[0].GetProperty("cells").EnumerateArray().Select(cell => Number(cell, "value")).ShouldBe([0, null]);
+        var issued = Number((await leader.GetAsync("/api/orders/statistics").Done()).GetProperty("sum"), "issued");
+        Number(table.GetProperty("total")[0], "value").ShouldBe(issued);
+        Number((await stranger.GetAsync(months).Done()).GetProperty("total")[0], "value").ShouldBe(0);
+        (await leader.GetStringAsync("/api/datasets/orders/rows/export?measure=closed-rate&format=csv")).ShouldContain("电子督办处理率");
+
+        foreach (
+            var (asked, code) in new[]
+            {
+                ("none/table", "dataset-unknown"),
+                ("orders/table?measures=fines", "dataset-field"),
+                ("orders/rows?where=officer:1", "dataset-field"),
+                ("orders/table?by=day,day", "dataset-by"),
+                ("orders/table?from=2026-02-01&to=2026-01-01", "dataset-days"),
+                ("orders/table?by=day&from=1990-01-01", "dataset-groups"),
+            }
+        )
+            (await leader.GetAsync($"/api/datasets/{asked}").Refused()).Problem.Text("code").ShouldBe(code);
+    }
+
+    private static async Task<Dictionary<string, JsonElement>> Indicators(HttpClient reader, string query) =>
+        (await reader.GetAsync($"/api/indicators{query}").Done())
+            .GetProperty("plans")
+            .EnumerateArray()
+            .SelectMany(plan => plan.GetProperty("indicators").EnumerateArray())
+            .ToDictionary(indicator => indicator.Text("code"));
+
+    private static (decimal? Part, decimal? Whole, string Standing) Reading(JsonElement indicator) =>
+        indicator.GetProperty("cell") is { ValueKind: JsonValueKind.Object } cell
+            ? (Number(cell, "part"), Number(cell, "whole"), indicator.Text("standing"))
+            : (null, null, indicator.Text("standing"));
+
+    private static decimal? Number(JsonElement of, string field) => of.GetProperty(field).Deserialize<decimal?>();
+
+    private static IEnumerable<string> Keys(JsonElement dataset, string part) => dataset.GetProperty(part).EnumerateArray().Select(each => each.Text("key"));
+}
+
+public sealed class CountingOnSqlite(ReleasedSqliteHost host) : CountingTests(host), IClassFixture<ReleasedSqliteHost>;
+
+public sealed class CountingOnPostgres(ReleasedPostgresHost host) : CountingTests(host), IClassFixture<ReleasedPostgresHost>;

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { download, get } from '@/api/client'
+import { useDivisions } from '@/frame/divisions'
+import LoadState from '@/ui/LoadState.vue'
+import { act } from '@/ui/say'
+import { useLoad } from '@/ui/useLoad'
+import { minuteText, thisYear } from '@/ui/words'
+import IndicatorCard from './IndicatorCard.vue'
+
+/** 规划指标: the indicators of the plan in force and of the one before, each against its target. */
+const [route, router, divisions] = [useRoute(), useRouter(), useDivisions()]
+const years = Array.from({ length: 6 }, (_, back) => Number(thisYear()) - back)
+const year = computed({
+  get: () => Number(route.query.year ?? years[0]),
+  set: chosen => void router.replace({ query: { year: chosen } }),
+})
+const asked = computed(() => ({ ...divisions.scope, year: year.value }))
+const load = useLoad(() => get('/api/indicators', asked.value))
+watch(asked, () => void load.reload())
+const isMet = ({ standing }: { standing: string }) => standing === 'met' || standing === 'atRisk'
+</script>
+
+<template>
+  <div class="indicators">
+    <header>
+      <h1>规划指标</h1>
+      <el-select v-model="year" aria-label="年度" class="year no-print">
+        <el-option v-for="one in years" :key="one" :value="one" :label="`${one}年`" />
+      </el-select>
+      <span v-if="load.data.value" class="hint">统计于 {{ minuteText(load.data.value.asOf) }}</span>
+      <el-button class="no-print" @click="act(() => download('/api/indicators/export', asked), '已导出')">导出</el-button>
+    </header>
+    <LoadState :load="load">
+      <template #default="{ data }">
+        <section v-for="plan in data.plans" :key="plan.sha256">
+          <h2>
+            {{ plan.title }}
+            <small>{{ plan.indicators.length }} 项中已达标 {{ plan.indicators.filter(isMet).length }} 项；目标取自{{ plan.document }}</small>
+          </h2>
+          <div class="cards"><IndicatorCard v-for="one in plan.indicators" :key="one.code" :reading="one" /></div>
+        </section>
+      </template>
+    </LoadState>
+  </div>
+</template>
+
+<style scoped>
+header { display: flex; align-items: center; gap: var(--gap-3); }
+header .el-button { margin-left: auto; }
+.year { width: 110px; }
+h2 { margin: var(--gap-4) 0 var(--gap-2); font-size: 16px; }
+h2 small { margin-left: var(--gap-2); color: var(--ink-3); font-size: 13px; font-weight: 400; }
+.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(270px, 1fr)); gap: var(--gap-3); }
+</style>
