@@ -12,6 +12,7 @@ return args.FirstOrDefault() switch
     "idle-load" => IngestLoad.Idle(args),
     "alarm" => AlarmBench.Run(args),
     "desk" => DeskBench.Run(args),
+    "exam" => ExamBench.Run(args),
     "judge" => JudgeBench.Run(args),
     "import" => ImportBench.Run(args),
     "sources" => SourceBench.Run(args),
@@ -34,6 +35,7 @@ static int Usage()
     Console.WriteLine("backfill [loggers]");
     Console.WriteLine("alarm [loggers] [alarms]");
     Console.WriteLine("desk");
+    Console.WriteLine("exam [examinees] [postgres connection]");
     Console.WriteLine("judge [outlets]");
     Console.WriteLine("import [rows]");
     Console.WriteLine("sources [sources] [vehicles]");

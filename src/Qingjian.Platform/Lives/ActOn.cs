@@ -106,6 +106,13 @@ public sealed class Work
         return this;
     }
 
+    /// <summary>Open pages are not told to count their inbox again: for an act that a crowd takes at once, each on a thing of his own.</summary>
+    public Work Quietly()
+    {
+        Topics.Remove("inbox");
+        return this;
+    }
+
     /// <summary>The reason, where it is not in the request's <see cref="IReasoned.Reason"/>.</summary>
     public Work Because(string? reason)
     {

@@ -11,7 +11,7 @@ internal sealed class HandInSitting(Grading grading) : ActOn<Sitting, Plain>
 
     public override async Task<Refusal?> Do(Sitting thing, Plain ask, Work work)
     {
-        await grading.Collect(thing, work);
+        await grading.Collect(thing, work.Quietly());
         return null;
     }
 }
