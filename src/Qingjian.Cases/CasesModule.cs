@@ -4,6 +4,7 @@ using Qingjian.Cases.Binding;
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Oversight;
 using Qingjian.Cases.Quality;
 using Qingjian.Cases.Redress;
 using Qingjian.Cases.Special;
@@ -33,6 +34,7 @@ public static class CasesModule
         services.AddTransfers();
         services.AddSpecial();
         services.AddBinding();
+        services.AddOversight();
         services.AddCollection().AddRedress().AddSummary();
         return services;
     }
@@ -45,6 +47,7 @@ public static class CasesModule
         app.MapMeasures();
         app.MapWeighing();
         app.MapQuality();
+        app.MapOversight();
         app.MapTransfers();
         app.MapSpecial();
         app.MapCollection();

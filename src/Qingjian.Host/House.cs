@@ -1,4 +1,5 @@
 using Qingjian.Cases;
+using Qingjian.Host.Backup;
 using Qingjian.Host.Phones;
 using Qingjian.Insight;
 using Qingjian.Matters;
@@ -50,6 +51,7 @@ internal static class House
             .AddInsight(builder.Configuration)
             .AddStaff()
             .AddSignIn(builder.Configuration)
+            .AddBackups(builder.Configuration)
             .AddInterfaceDescription()
             .AddLocalTls(builder.Configuration)
             // Only where systemd started it: tells when it is ready, and writes the log in its form.
@@ -81,6 +83,7 @@ internal static class House
         app.MapSignIn();
         app.MapOpenApi("/openapi/{documentName}.json").Open();
         app.MapHealth();
+        app.MapBackups();
         app.MapPhoneAddress();
         app.MapPages();
         // Once for all: each look at a data source of its own would build every endpoint anew.

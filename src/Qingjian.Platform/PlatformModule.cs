@@ -18,6 +18,7 @@ using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.PaperFonts;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Running;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
@@ -38,7 +39,8 @@ public static class PlatformModule
             .ValidateDataAnnotations()
             .ValidateOnStart()
             .PostConfigure<Microsoft.Extensions.Hosting.IHostEnvironment>(
-                (house, program) => house.LawFolder = Path.Combine(program.ContentRootPath, house.LawFolder)
+                (house, program) =>
+                    (house.LawFolder, house.LocalLawFolder) = (Path.Combine(program.ContentRootPath, house.LawFolder), configuration["Law:LocalFolder"])
             );
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<HouseStore>().AddSingleton<Migrations>().AddSingleton<LiveSignals>();
@@ -66,6 +68,7 @@ public static class PlatformModule
         ));
         services.AddPapers();
         services.AddSubmissions();
+        services.AddRunning();
         // Starts what AddRecurring registers; a job under way at the stop is let finish.
         if (Background.Wanted && configuration.GetValue("Schedule:Enabled", true))
             services.AddQuartzHostedService(quartz => quartz.WaitForJobsToComplete = true);
@@ -127,6 +130,7 @@ public static class PlatformModule
         app.MapPapers();
         PreviewAct.Map(app);
         app.MapSubmissions();
+        app.MapRunning();
     }
 }
 

@@ -46,6 +46,7 @@ internal sealed class StaffDb(DbContextOptions<StaffDb> options, CallerContext c
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.Entity<Qualification>();
+        AgenciesModule.Map(modelBuilder);
         TrainingModule.Map(modelBuilder);
         ExaminingModule.Map(modelBuilder);
         modelBuilder.MapEquipment();

@@ -10,6 +10,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Cases.Measures;
 
 /// <summary>Ends what ends by itself: a registration lapses, a seizure is overdue, a claim notice and a limit on production run out.</summary>
+[Job("查封扣押等措施到期")]
 internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservations, Desk<Seizure> seizures, Desk<Curb> curbs) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -26,6 +26,7 @@ internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts
 }
 
 /// <summary>Does that for the penalties that an older build stored without.</summary>
+[Job("补全当场处罚的记录")]
 internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -1,6 +1,10 @@
+using System.Data.Common;
+using System.Diagnostics;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Verification;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Files;
+using Qingjian.Platform.Running;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
@@ -22,7 +26,29 @@ internal static class MakeBackup
     {
         await using var app = House.Build(settings);
         var house = app.Services.GetRequiredService<HouseStore>();
-        var (from, to) = (Path.GetFullPath(house.Folder), Path.GetFullPath(folder));
+        var (to, at, began) = (Path.GetFullPath(folder), app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), Stopwatch.GetTimestamp());
+        var (bytes, entries) = await Into(to, house, app.Configuration, at);
+        Console.WriteLine($"已备份到 {to}：{bytes / 1e6:N0} MB，存证 {entries} 条。其中有存证和密封用的密钥，请像密钥一样保管。");
+        await Enter(
+            app.Services,
+            new BackupNote
+            {
+                Id = NewId.Make(),
+                At = at,
+                MadeBy = "命令行",
+                Folder = to,
+                Bytes = bytes,
+                Seconds = (int)Stopwatch.GetElapsedTime(began).TotalSeconds,
+            }
+        );
+        return 0;
+    }
+
+    /// <summary>Copies the house into a folder, given by its full path.</summary>
+    /// <returns>Size of the copy, and entries of its evidence log.</returns>
+    public static async Task<(long Bytes, long Entries)> Into(string to, HouseStore house, IConfiguration settings, DateTimeOffset at)
+    {
+        var from = Path.GetFullPath(house.Folder);
         if (!await house.HasTable("platform_migration", CancellationToken.None))
             throw new DataFolderException($"数据目录 {from} 里没有数据。请用 --Storage:Folder 指出要备份的目录。");
         if (IsWithin(from, to))
@@ -31,26 +57,41 @@ internal static class MakeBackup
             throw new DataFolderException($"{to} 不是空目录。每次备份请用一个新目录。");
         MakePrivate(to);
 
-        var manifest = new Manifest(1, ProgramVersions.Current, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), house.Kind, []);
+        var manifest = new Manifest(1, ProgramVersions.Current, at, house.Kind, []);
         // The log before its rows: entries that it lacks are written again from them at the next start, but one without a row would be nobody's.
         var log = LogCopy.Run(Path.Combine(from, DataVerification.LogFolder), Path.Combine(to, DataVerification.LogFolder));
         if (log is not null)
             foreach (var file in Directory.EnumerateFiles(Path.Combine(to, DataVerification.LogFolder), "*", SearchOption.AllDirectories))
                 manifest.Files[Path.GetRelativePath(to, file)] = DurableCopy.DigestOf(file);
-        foreach (var database in await CopyDatabases(house, app.Configuration["Storage:ConnectionString"], to))
+        foreach (var database in await CopyDatabases(house, settings["Storage:ConnectionString"], to))
             manifest.Files[database] = DurableCopy.Seal(Path.Combine(to, database));
         // Files and keys after the rows that need them: they are only ever added.
-        CopyRest(from, to, manifest, app.Configuration["Evidence:SecondPlace"]);
+        CopyRest(from, to, manifest, settings["Evidence:SecondPlace"]);
         // Programs that share a database share these keys somewhere else; in a backup they lie where a single house has them.
-        if (app.Configuration["Storage:SealingKeys"] is { Length: > 0 } keys && Directory.Exists(keys) && !IsWithin(from, Path.GetFullPath(keys)))
+        if (settings["Storage:SealingKeys"] is { Length: > 0 } keys && Directory.Exists(keys) && !IsWithin(from, Path.GetFullPath(keys)))
             Copy(keys, Path.Combine(to, SealingKeys), path => manifest.Files[Path.Combine(SealingKeys, path.Name)] = path.Digest);
-        if (app.Configuration["Law:LocalFolder"] is { Length: > 0 } law && Directory.Exists(law))
+        if (settings["Law:LocalFolder"] is { Length: > 0 } law && Directory.Exists(law))
             Copy(law, Path.Combine(to, LocalLaw), path => manifest.Files[Path.Combine(LocalLaw, path.Name)] = path.Digest);
         manifest.Write(to);
+        return (SizeOf(to), log?.Size ?? 0);
+    }
 
-        var bytes = new DirectoryInfo(to).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
-        Console.WriteLine($"已备份到 {to}：{bytes / 1e6:N0} MB，存证 {log?.Size ?? 0} 条。其中有存证和密封用的密钥，请像密钥一样保管。");
-        return 0;
+    public static long SizeOf(string folder) =>
+        new DirectoryInfo(folder).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Exists ? file.Length : 0);
+
+    // The copy is whole whatever happens here: data of an older program have no list, and a full disk takes no line.
+    private static async Task Enter(IServiceProvider services, BackupNote note)
+    {
+        try
+        {
+            await using var scope = services.AsHouse();
+            if (await services.GetRequiredService<HouseStore>().HasTable("platform_backup", CancellationToken.None))
+                await scope.ServiceProvider.GetRequiredService<BackupBook>().Add(note, CancellationToken.None);
+        }
+        catch (Exception fault) when (fault.GetBaseException() is DbException or IOException)
+        {
+            await Console.Error.WriteLineAsync($"备份是完整的，但没能记入备份列表：{fault.GetBaseException().Message}");
+        }
     }
 
     private static bool IsWithin(string folder, string path) => !Path.GetRelativePath(folder, path).StartsWith("..", StringComparison.Ordinal);

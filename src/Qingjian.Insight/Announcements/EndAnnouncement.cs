@@ -21,6 +21,7 @@ internal sealed class EndAnnouncement : ActOn<Announcement, EndAnnouncement.Why>
 }
 
 /// <summary>Holds each running notice against its case and the calendar.</summary>
+[Job("公告到期检查")]
 internal sealed class WatchAnnouncements(InsightDb db, Desk<Announcement> desk, ICasePublicity cases) : IRecurring
 {
     public async Task Run(CancellationToken stop)

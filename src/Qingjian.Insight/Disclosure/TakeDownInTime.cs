@@ -8,6 +8,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>Ends what has been shown for its term, and withdraws a fallen decision that nobody has withdrawn before its last day ends.</summary>
+[Job("处罚公示到期撤下")]
 internal sealed class TakeDownInTime(InsightDb db, Desk<Publication> desk, IDecisions decisions, ShowingTerms terms) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);

@@ -9,6 +9,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Insight.Follows;
 
 /// <summary>Asks whoever wants to follow to confirm, and tells those who have, in one mail a day, what has become public since the last.</summary>
+[Job("通知关注企业的公众")]
 internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> house) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);

@@ -119,6 +119,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
             or "post-training"
             or "uniforms"
             or "heads"
+            or "model-unit"
             or "measures"
             or "summary-procedure"
             or "approval-items"

@@ -7,6 +7,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>Publishes a draw whose visits are over, and declares one void whose secret was not published by its day.</summary>
+[Job("双随机结果公开和逾期作废")]
 internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -6,6 +6,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Forms;
 
 /// <summary>Moves editions whose first day has come. Which one is asked follows from the days alone and does not wait for this.</summary>
+[Job("检查清单到期启用")]
 internal sealed class WatchChecklists(MattersDb db, Desk<OwnChecklist> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -6,6 +6,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Mending;
 
 /// <summary>Moves overdue problems on, each at most one step a run, and begins the 回头看 that are due.</summary>
+[Job("问题清单逾期督促")]
 internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw law) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -5,6 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>Removes the stretches that hold a point older than the rules keep.</summary>
+[Job("清除过期的执法轨迹")]
 internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurring
 {
     private const int AtOnce = 500;

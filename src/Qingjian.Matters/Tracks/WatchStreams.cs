@@ -9,6 +9,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>Probes the streams of crews that are out. A change of state is a line of the task.</summary>
+[Job("现场视频连线检查")]
 internal sealed class WatchStreams(MattersDb db, Desk<FieldTask> desk, IStreams streams, LiveSignals live) : IRecurring
 {
     private const int AtOnce = 16;

@@ -42,6 +42,7 @@ public static class JudgingModule
             .AddScoped<IInboxSource, ReviewInbox>()
             .AddScoped<IInboxSource, RuleInbox>();
         services.AddSingleton<TrialProgress>().AddScoped<CompareDraft>().AddScoped<CompareSpans>();
+        services.AddScoped<Dictionaries>();
         services.AddRecurring<RunTrials>(TimeSpan.FromSeconds(3));
         services
             .Hears<MarkAccepted, RejudgeDecided>()
@@ -96,6 +97,8 @@ public static class JudgingModule
         ReviewHours.Map(verdicts);
 
         RuleEndpoints.Map(app);
+        ListDictionaries.Map(app);
+        ListTimeLimits.Map(app);
 
         var drafts = app.MapGroup("/api/rule-drafts").WithTags("rules");
         ListDrafts.Map(drafts);

@@ -18,6 +18,7 @@ using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Overview;
+using Qingjian.Platform.Running;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
@@ -71,6 +72,7 @@ public static class GatewayModule
         services.AddScoped<IOverviewSource, LinksOverview>();
         services.Hears<MonitorRegistered, ReleaseRegistered>();
         services.AddHealthChecks().AddCheck<GatewayCheck>("gateway");
+        services.AddScoped<IHealthSource, GatewayPart>();
         services.AddRecurring<SealPackets>(SealPackets.Every);
         services.AddSingleton<GatewayService>();
         if (Background.Wanted)

@@ -53,6 +53,9 @@ public enum Duty
     ReadPeople,
     ManagePeople,
     ManageSettings,
+
+    /// <summary>To read by what the house works: law files, dictionaries, time limits, the table of roles.</summary>
+    ReadSettings,
     ReadAudit,
     ReadEvidence,
 
@@ -105,6 +108,7 @@ public static class Duties
         Duty.ReadDuty,
         Duty.ReadReports,
         Duty.ReadTransfers,
+        Duty.ReadSettings,
     ];
 
     private static readonly Duty[] Stating = [Duty.AnswerOrders, Duty.MarkData, Duty.StateDefence];
@@ -205,9 +209,9 @@ public static class Duties
             Duty.WriteReports,
         ]),
         [Role.SuperiorReader] = Set(Reading),
-        [Role.SystemAdministrator] = Set(Duty.SignedIn, Duty.ManageSettings),
-        [Role.SecurityAdministrator] = Set(Duty.SignedIn, Duty.ReadPeople, Duty.ManagePeople),
-        [Role.AuditAdministrator] = Set(Duty.SignedIn, Duty.ReadAudit, Duty.ReadEvidence),
+        [Role.SystemAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ManageSettings),
+        [Role.SecurityAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ReadPeople, Duty.ManagePeople),
+        [Role.AuditAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ReadAudit, Duty.ReadEvidence),
         [Role.GridWorker] = Set(Duty.SignedIn, Duty.ReadSources, Duty.ReadClues, Duty.RegisterClues),
         [Role.Enterprise] = Set([.. OfEnterprise, Duty.SignStatements]),
         [Role.EnterpriseClerk] = Set(OfEnterprise),

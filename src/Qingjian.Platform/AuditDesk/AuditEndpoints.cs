@@ -9,6 +9,7 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.AuditDesk;
 
@@ -28,6 +29,15 @@ internal static class AuditEndpoints
         string Result,
         string? Reason
     );
+
+    /// <param name="Person">Part of a name.</param>
+    /// <param name="ObjectType">Kind of thing, e.g. <c>case</c>.</param>
+    /// <param name="ObjectId">One thing.</param>
+    /// <param name="Kind">Kind of act, e.g. <c>case.decide</c>.</param>
+    /// <param name="Days">Only so many last Beijing days, today included; not heeded beside <c>from</c> or <c>to</c>.</param>
+    internal sealed record Filter(string? Person = null, string? ObjectType = null, string? ObjectId = null, string? Kind = null, int? Days = null);
+
+    private const int MostDays = 36_500;
 
     private static readonly Orders<AuditRow> Orders = new("-position") { ["position"] = r => r.Position, ["at"] = r => r.At };
 
@@ -70,33 +80,44 @@ internal static class AuditEndpoints
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
         [AsParameters] SheetRequest sheet,
         PlatformDb db,
-        CallerContext caller,
         CancellationToken stop
     )
     {
         // Only what was there when it was asked for: the export itself is a record too.
         var last = await db.Audit.MaxAsync(r => (long?)r.Position, stop);
-        var rows = await Rows(db, query, caller).Where(r => r.Position <= last).Being(r => r.Result, query.State).ToAll(query, Orders, Row, stop);
+        var rows = await Rows(db, query, filter).Where(r => r.Position <= last).Being(r => r.Result, query.State).ToAll(query, Orders, Row, stop);
         return await sheet.Answer("审计记录", scope: null, Columns, rows, new Act("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), stop);
     }
 
-    private static async Task<Ok<Page<View>>> List([AsParameters] ListQuery query, PlatformDb db, CallerContext caller, CancellationToken stop)
+    private static async Task<Ok<Page<View>>> List([AsParameters] ListQuery query, [AsParameters] Filter filter, PlatformDb db, CancellationToken stop)
     {
-        var rows = Rows(db, query, caller);
+        var rows = Rows(db, query, filter);
         var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, stop);
         var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
         return TypedResults.Ok(await rows.Being(r => r.Result, query.State).PageOf(total, query, Orders, Row, counts, stop));
     }
 
-    private static IQueryable<AuditRow> Rows(PlatformDb db, ListQuery query, CallerContext caller)
+    private static IQueryable<AuditRow> Rows(PlatformDb db, ListQuery query, Filter filter)
     {
-        var scope = caller.Current.Division;
+        var scope = db.Caller.Division;
         return db
             .Audit.AsNoTracking()
             .Where(r => r.Division.StartsWith(scope) || r.Division == "-" || r.PersonId == "system")
             .Saying(query, [r => r.PersonName, r => r.Title, r => r.Kind], exactly: r => r.ObjectId)
-            .Between(query, r => r.At);
+            .Saying(new ListQuery(filter.Person), r => r.PersonName)
+            .Being(r => r.ObjectType, filter.ObjectType)
+            .Being(r => r.ObjectId, filter.ObjectId)
+            .Being(r => r.Kind, filter.Kind)
+            .Between(Bounded(query, filter.Days, BeijingTime.DayOf(db.Now)), r => r.At);
+    }
+
+    // SQLite takes the index of times only for days that have both ends; with one it reads every record.
+    private static ListQuery Bounded(ListQuery query, int? days, DateOnly today)
+    {
+        var from = query is { From: null, To: null } && days is > 0 and <= MostDays ? today.AddDays(1 - days.Value) : query.From;
+        return from is null ? query : query with { From = from, To = query.To ?? today.AddDays(MostDays) };
     }
 }

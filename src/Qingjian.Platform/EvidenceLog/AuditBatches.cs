@@ -11,6 +11,7 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Copies the audit trail into the evidence log: every minute, up to 1,000 records as one entry that holds the Merkle root of
 /// their hashes. Not an act of anybody, so it leaves no record of its own.</summary>
+[Job("审计记录存证")]
 internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurring
 {
     private const int Most = 1000;

@@ -114,6 +114,7 @@ public sealed class FileParts
 }
 
 /// <summary>Removes the parts of uploads that nobody went on with.</summary>
+[Job("清除没有传完的文件")]
 internal sealed class ForgetAbandonedParts(FileParts parts) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(6);

@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Law;
 
-/// <summary>The versions of a law table that one room alone reads. Read once at start; a broken file stops the start.</summary>
+/// <summary>The versions of a law table that one room alone reads, shipped or the bureau's own. Read once; a broken file stops the start.</summary>
 /// <typeparam name="T">Its body; fields are written in snake_case.</typeparam>
 public sealed class LawTable<T>
 {
@@ -27,7 +27,9 @@ public sealed class LawTable<T>
         if (!Directory.Exists(path))
             throw new InvalidOperationException($"法规数据缺少目录 {kind}（在 {folder} 下），请补齐后再启动。");
         var corrected = new HashSet<string>();
-        foreach (var file in Directory.EnumerateFiles(path, "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        string[] roots = house.LocalLawFolder is { Length: > 0 } local && Directory.Exists(Path.Combine(local, kind)) ? [folder, local] : [folder];
+        foreach (var root in roots)
+        foreach (var file in Directory.EnumerateFiles(Path.Combine(root, kind), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
             try
             {
                 var bytes = File.ReadAllBytes(file);
@@ -38,13 +40,13 @@ public sealed class LawTable<T>
                 versions.Add(
                     new(head.InForceFrom, head.Title, head.Document, head.Trust, Convert.ToHexStringLower(SHA256.HashData(bytes)), body)
                     {
-                        Path = Path.GetRelativePath(folder, file).Replace('\\', '/'),
+                        Path = Path.GetRelativePath(root, file).Replace('\\', '/'),
                     }
                 );
             }
             catch (JsonException fault)
             {
-                throw new InvalidOperationException($"规则文件 {Path.GetRelativePath(folder, file)} 读不懂：{fault.Message}", fault);
+                throw new InvalidOperationException($"规则文件 {Path.GetRelativePath(root, file)} 读不懂：{fault.Message}", fault);
             }
         versions.RemoveAll(version => corrected.Contains(version.Path));
         if (versions.Count == 0)

@@ -6,6 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Messages;
 
 /// <summary>Looks at the certificates of receivers before a message needs them: an alarm in the night is no time to learn that one has ended.</summary>
+[Job("检查消息通道的证书")]
 internal sealed class WatchReceivers(PlatformDb db, Courier courier, ILogger<WatchReceivers> log) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(6);

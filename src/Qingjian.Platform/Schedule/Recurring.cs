@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
-using Qingjian.Platform.Access;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Quartz;
 
 namespace Qingjian.Platform.Schedule;
@@ -13,6 +12,15 @@ public interface IRecurring
     Task Run(CancellationToken stop);
 }
 
+/// <summary>Above an <see cref="IRecurring"/>: its name in the list of the system administrator.</summary>
+/// <param name="title">What it does, in Chinese.</param>
+[AttributeUsage(AttributeTargets.Class, Inherited = false)]
+public sealed class JobAttribute(string title) : Attribute
+{
+    /// <summary>What it does, in Chinese.</summary>
+    public string Title => title;
+}
+
 /// <summary>Registration of recurring work.</summary>
 public static class Recurring
 {
@@ -20,7 +28,7 @@ public static class Recurring
     public static IServiceCollection AddRecurring<T>(this IServiceCollection services, TimeSpan every)
         where T : class, IRecurring
     {
-        services.AddScoped<T>();
+        services.AddScoped<T>().AddSingleton(new JobKind(typeof(T), every)).TryAddSingleton(all => new Jobs(all));
         if (!Background.Wanted)
             return services;
         // A run that is late, because the start or other jobs took long, comes at once: by itself Quartz would leave it out and wait a whole interval.
@@ -34,19 +42,9 @@ public static class Recurring
     }
 }
 
-internal sealed class RecurringJob<T>(IServiceScopeFactory scopes, ILogger<RecurringJob<T>> log) : IJob
+internal sealed class RecurringJob<T>(Jobs jobs) : IJob
     where T : IRecurring
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken)
-    {
-        await using var scope = scopes.AsHouse();
-        try
-        {
-            await scope.ServiceProvider.GetRequiredService<T>().Run(cancellationToken);
-        }
-        catch (Exception fault) when (fault is not OperationCanceledException)
-        {
-            log.LogError(fault, "{Job} failed; it runs again.", typeof(T).Name);
-        }
-    }
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken) =>
+        await jobs.Run(typeof(T), context.NextFireTimeUtc, cancellationToken);
 }

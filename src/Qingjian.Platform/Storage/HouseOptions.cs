@@ -22,6 +22,9 @@ public sealed class HouseOptions
     /// <summary>Folder of the law files.</summary>
     [Required]
     public string LawFolder { get; set; } = "law";
+
+    /// <summary>Folder of the bureau's own law files, as the setting <c>Law:LocalFolder</c> says; null for none.</summary>
+    public string? LocalLawFolder { get; internal set; }
 }
 
 /// <summary>Which engine holds the house's tables.</summary>

@@ -145,6 +145,8 @@ internal sealed class PlatformDb(DbContextOptions<PlatformDb> options, CallerCon
         modelBuilder.Entity<EvidenceLog.KeptCheckpoint>().ToTable("platform_checkpoint").HasKey(kept => kept.Hour);
         modelBuilder.Entity<EvidenceLog.AuditPlace>().ToTable("platform_audit_batch").HasKey(place => place.RowPosition);
         modelBuilder.Entity<EvidenceLog.HouseCheck>().ToTable("platform_house_check").Property(check => check.Result).AsJson();
+        modelBuilder.Entity<Running.ProgramRow>().ToTable("platform_program");
+        modelBuilder.Entity<Running.BackupNote>().ToTable("platform_backup");
         modelBuilder.Entity<MessageChannel>(channel =>
         {
             channel.Property(c => c.Settings).AsJson();

@@ -8,6 +8,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>Fetches the pictures that are wanted, beside each other: a slow camera holds up none.</summary>
+[Job("摄像头抓拍")]
 internal sealed class TakePictures(RegistryDb db, CameraLine line, FileStore files, IOptions<CameraOptions> options, LiveSignals live) : IRecurring
 {
     private const int AtOnce = 16;

@@ -10,6 +10,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>Looks whether the cameras answer, and keeps since when one does not.</summary>
+[Job("摄像头在线检查")]
 internal sealed class WatchCameras(RegistryDb db, IEntries entries, CameraLine line, IOptions<CameraOptions> options, LiveSignals live) : IRecurring
 {
     private const int AtOnce = 16;

@@ -25,6 +25,9 @@ public interface IDivisions
 
     /// <summary>Chinese name of an industry code (one letter to four digits); the code itself when it is unknown.</summary>
     string IndustryName(string code);
+
+    /// <summary>Codes of all industries, in the order of the standard.</summary>
+    IEnumerable<string> IndustryCodes { get; }
 }
 
 /// <summary>One division.</summary>

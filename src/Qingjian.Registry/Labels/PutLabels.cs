@@ -8,6 +8,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.Labels;
 
 /// <summary>Puts labels on the sources that meet their condition and takes them off the others: each hour, and as soon as a label is made.</summary>
+[Job("更新污染源标签")]
 internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals live) : IRecurring
 {
     public async Task Run(CancellationToken stop)

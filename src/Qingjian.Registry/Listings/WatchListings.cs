@@ -7,6 +7,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.Listings;
 
 /// <summary>Removes sources whose time on a list is over, whose conditions no longer hold, or who stand on it twice since two files were merged.</summary>
+[Job("污染源名单到期移出")]
 internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds, Desk<Listing> desk) : IRecurring
 {
     /// <summary>Why whoever was on a list for all its time left it.</summary>

@@ -110,4 +110,6 @@ internal sealed class Divisions : IDivisions
     }
 
     public string IndustryName(string code) => Industries.NameOf(code);
+
+    public IEnumerable<string> IndustryCodes => Industries.All.Select(industry => industry.Code);
 }

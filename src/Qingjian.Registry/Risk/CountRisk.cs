@@ -11,6 +11,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.Risk;
 
 /// <summary>Works out the risk of every source and writes what has changed.</summary>
+[Job("污染源风险计分")]
 internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct> rooms, LiveSignals live) : IRecurring
 {
     public async Task Run(CancellationToken stop)

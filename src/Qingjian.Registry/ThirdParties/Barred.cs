@@ -8,6 +8,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.ThirdParties;
 
 /// <summary>Who can be named today and who is barred; ends a bar whose time is over.</summary>
+[Job("第三方机构禁用期满解除")]
 internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParties, IRecurring
 {
     public async Task<Bars> Now(CancellationToken stop)

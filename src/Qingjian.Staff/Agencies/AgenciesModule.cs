@@ -1,23 +1,28 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Staff.Agencies.ModelUnits;
 
 namespace Qingjian.Staff.Agencies;
 
 /// <summary>Posts of the agencies, and the people who fill them.</summary>
 internal static class AgenciesModule
 {
-    public static void AddAgencies(this IServiceCollection services) =>
-        services
-            .AddSingleton<IssuingNames>()
-            .AddScoped<ListStaff>()
-            .AddScoped<IDataset, OfficerSet>()
-            .AddScoped<IDataset, AgencySet>()
-            .AddScoped<IDataset, TownshipSet>();
+    public static void AddAgencies(this IServiceCollection services)
+    {
+        services.AddSingleton<IssuingNames>().AddScoped<ListStaff>();
+        services.AddScoped<IDataset, OfficerSet>().AddScoped<IDataset, AgencySet>().AddScoped<IDataset, TownshipSet>();
+        services.AddSingleton<ModelUnitLaw>().AddScoped<UnitGauges>().AddLife<StaffDb, ModelUnitReview>(ModelUnitLife.Table);
+    }
+
+    public static void Map(ModelBuilder model) => model.Entity<ModelUnitReview>().Property(review => review.Lines).AsJson();
 
     public static void MapAgencies(this IEndpointRouteBuilder app)
     {
@@ -26,5 +31,11 @@ internal static class AgenciesModule
         staff.MapGet("/staff-files/export", ListStaff.Export).Requires(Duty.ReadPeople);
         staff.MapGet("/establishments", ReadAgencies.Handle).Requires(Duty.ReadPeople);
         staff.MapPost("/establishments/{id}", SetEstablishment.Handle).Requires(Duty.KeepStaffFiles);
+
+        var units = app.MapGroup("/api/model-units").WithTags("staff");
+        units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Duty.KeepStaffFiles);
+        units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Duty.KeepStaffFiles);
+        units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Duty.ReadPeople);
+        units.MapLife(ModelUnitLife.Table, ListModelUnits.Register);
     }
 }

@@ -8,6 +8,7 @@ namespace Qingjian.Staff.Examining;
 
 /// <summary>Hands in the papers whose time is up, whether their page is open or not, and then closes the examinations that are over. One at a time, so that a
 /// thousand certificates in the same minute leave room for everybody else.</summary>
+[Job("考试到时收卷")]
 internal sealed class WatchExams(StaffDb db, Desk<Sitting> sittings, Desk<Exam> exams) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -12,7 +12,7 @@ public sealed class FolderTests
     private static readonly Dictionary<string, string[]> Wings = new()
     {
         ["Monitoring"] = ["Contract", "Line", "Devices", "Judging", "Counting", "Supervision", "Checking"],
-        ["Cases"] = ["Ordinary", "Weighing", "Measures", "Transfers", "Collection", "Redress", "Summary", "Special", "Quality", "Binding"],
+        ["Cases"] = ["Ordinary", "Weighing", "Measures", "Transfers", "Collection", "Redress", "Summary", "Special", "Quality", "Oversight", "Binding"],
         ["Matters"] =
         [
             "Contract",

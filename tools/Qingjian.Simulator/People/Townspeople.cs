@@ -58,6 +58,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
                 return true;
             });
         all &= await Done("Storeroom", () => new Storeroom(As, clock).Fill(stop));
+        all &= await Done("Inspectorate", () => new Inspectorate(As, clock).Inspect(stop));
         return all;
     }
 

@@ -10,6 +10,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Cases.Collection.Ledger;
 
 /// <summary>Posts the cases that changed without an act on their money: those of older builds, and those whose last day moved with a calendar.</summary>
+[Job("补记罚款台账")]
 internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Desk<Case> desk, LiveSignals live) : IRecurring
 {
     private const int AtOnce = 500;

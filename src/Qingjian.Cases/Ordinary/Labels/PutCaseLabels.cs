@@ -6,6 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>Puts labels on the cases that meet their condition and takes them off the others: each hour, and as soon as a label is made.</summary>
+[Job("更新案件标签")]
 internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Checks;
-using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Draws;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
@@ -29,7 +28,7 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
     {
         thing.Value = EnterValue.Plain(ask.Value);
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
-        foreach (var (place, pick) in Drawing.Run(pool.Text, Convert.FromHexString(secrets.Open(pool.SealedSecret)), thing.Value).Index())
+        foreach (var (place, pick) in pool.Draw(thing.Value, secrets).Index())
         {
             // The list is sealed: what stands on it is drawn, whoever types the value.
             var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Stop);

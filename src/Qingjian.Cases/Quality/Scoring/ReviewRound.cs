@@ -1,5 +1,7 @@
+using Qingjian.Evidence.Draws;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Secrets;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Scoring;
@@ -64,7 +66,17 @@ internal sealed class ReviewPool
     /// <summary>That of the round.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Text of a <see cref="Evidence.Draws.DrawPool"/>: a class for each county.</summary>
+    /// <summary>Text of a <see cref="DrawPool"/>.</summary>
     public required string Text { get; init; }
     public required string SealedSecret { get; init; }
+
+    public static ReviewPool Of(string id, string text, byte[] secret, SecretBox secrets) =>
+        new()
+        {
+            Id = id,
+            Text = text,
+            SealedSecret = secrets.Seal(Convert.ToHexStringLower(secret)),
+        };
+
+    public IReadOnlyList<DrawPick> Draw(string value, SecretBox secrets) => Drawing.Run(Text, Convert.FromHexString(secrets.Open(SealedSecret)), value);
 }

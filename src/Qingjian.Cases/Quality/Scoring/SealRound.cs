@@ -84,14 +84,7 @@ internal static class SealRound
             ValueOn = request.ValueOn,
             SealedAt = db.Now,
         };
-        db.Add(
-            new ReviewPool
-            {
-                Id = id,
-                Text = pool,
-                SealedSecret = secrets.Seal(Convert.ToHexStringLower(secret)),
-            }
-        );
+        db.Add(ReviewPool.Of(id, pool, secret, secrets));
         await desk.Keep(
             round,
             desk.Begin(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", stop).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })

@@ -5,6 +5,7 @@ using Qingjian.Platform.Schedule;
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>Finds the scorings whose time for objections is over.</summary>
+[Job("案卷评查异议期满")]
 internal sealed class SettleScores(MattersDb db, Desk<FileReview> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

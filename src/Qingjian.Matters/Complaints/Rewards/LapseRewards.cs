@@ -6,6 +6,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>Ends rewards that nobody fetched in time.</summary>
+[Job("举报奖励逾期未领")]
 internal sealed class LapseRewards(MattersDb db, Desk<Reward> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

@@ -6,6 +6,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The clock of tasks: tells when a step has used up 80, 100 or 150 per cent of its time.</summary>
+[Job("任务超时提醒")]
 internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Desk<FieldTask> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

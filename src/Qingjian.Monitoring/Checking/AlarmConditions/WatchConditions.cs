@@ -49,6 +49,7 @@ internal sealed class WatchConditions(
 }
 
 /// <summary>Looks again by the clock: momentary values, which no list of changes names, silences, and what only time moves.</summary>
+[Job("按时检查报警条件")]
 internal sealed class TickConditions(FollowConditions follow, AlarmTurn turn) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);

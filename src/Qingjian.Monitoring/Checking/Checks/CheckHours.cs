@@ -12,6 +12,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 
 /// <summary>夜间核查: once a day is over, every outlet is checked over its hours; days that late data or corrections touched are checked again with
 /// the next run. Positions are kept, so a missed night is made up for.</summary>
+[Job("夜间核查小时数据")]
 internal sealed class CheckHours(
     MonitoringDb db,
     LookAtOutlet look,

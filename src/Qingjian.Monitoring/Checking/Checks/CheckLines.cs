@@ -31,6 +31,7 @@ internal sealed class LineCounts
 }
 
 /// <summary>联网核查: each hour every line is checked: wrong CRC and passwords, clock, addresses, silence, labels.</summary>
+[Job("联网核查")]
 internal sealed class CheckLines(
     KeepFindings keep,
     ISources sources,

@@ -9,6 +9,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 namespace Qingjian.Monitoring.Checking.Checks;
 
 /// <summary>逐时核查: once an hour is over, its minute values are checked against one another and against the realtime values.</summary>
+[Job("逐时核查分钟数据")]
 internal sealed class CheckMinutes(
     MonitoringDb db,
     KeepFindings keep,

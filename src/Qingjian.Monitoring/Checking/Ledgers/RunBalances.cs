@@ -11,6 +11,7 @@ namespace Qingjian.Monitoring.Checking.Ledgers;
 
 /// <summary>物料衡算 (P19): balances each outlet and closed day once its amounts are counted, and again exactly the days whose ledger, inlet or amounts changed
 /// since. A result that comes out otherwise is a further row; the finding that rested on the earlier one is kept and said to be gone.</summary>
+[Job("物料衡算")]
 internal sealed class RunBalances(
     MonitoringDb db,
     GatherBalances gather,

@@ -10,6 +10,7 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 
 /// <summary>排放量日结: takes the amounts of each day that is over, and of each that late data, marks or reviews touch, and substitutes what is missing in the
 /// quarters they belong to. Earlier results are kept.</summary>
+[Job("排放量日结")]
 internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, TouchedDays touched, Rulebook book, LiveSignals live, TimeProvider clock)
     : IRecurring
 {

@@ -12,6 +12,7 @@ namespace Qingjian.Monitoring.Counting.Means;
 
 /// <summary>均值日结: works out the means of each day that is over, and again of exactly those outlets and days that late or changed data, marks or reviews touch.
 /// Earlier results are kept.</summary>
+[Job("均值日结")]
 internal sealed class CloseMeans(
     MonitoringDb db,
     MeasureMeans measure,

@@ -15,6 +15,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>留样跟踪: sends orders to the loggers, follows the conversations to the bottle number, and notes samples that are past keeping.</summary>
+[Job("留样跟踪")]
 internal sealed partial class FollowSampling(
     MonitoringDb db,
     GatewayDb gateway,

@@ -33,8 +33,13 @@ internal static class RuleEndpoints
         string? ConfirmedPost,
         DateTimeOffset? ConfirmedAt,
         string? ConfirmedSource,
-        string? ConfirmedNote
+        string? ConfirmedNote,
+        int Edition,
+        LawStanding Standing
     );
+
+    /// <param name="KindWord">Kind of file, in Chinese as the rows have it.</param>
+    internal sealed record Filter(string? KindWord = null, Word<LawStanding>? Standing = null, Word<Trust>? Trust = null);
 
     internal sealed record RuleFile(RuleRow Rule, string Origin, string? Note, string Text);
 
@@ -57,6 +62,8 @@ internal static class RuleEndpoints
             12
         ),
         ["kindWord"] = new("种类", row => row.KindWord, 14),
+        ["edition"] = new("版次", row => row.Edition, 8),
+        ["standing"] = new("效力", row => row.Standing.InChinese(), 10),
         ["issuer"] = new("发布机关", row => row.Issuer, 20),
         ["document"] = new("文号、标准号", row => row.Document, 34),
         ["clause"] = new("条款", row => row.Clause, 28),
@@ -75,14 +82,22 @@ internal static class RuleEndpoints
         var rules = app.MapGroup("/api/rules").WithTags("rules");
         rules.MapGet("/", List).Requires(Duty.SignedIn);
         rules.MapGet("/export", Export).Requires(Duty.SignedIn);
+        rules.MapGet("/kinds", (Rulebook book) => TypedResults.Ok(book.Rules.Select(rule => KindWord(rule.Kind)).Distinct().ToList())).Requires(Duty.SignedIn);
         ListOwnRules.Map(rules);
         rules.MapGet("/{digest}", Read).Requires(Duty.SignedIn);
         rules.MapPost("/{digest}/confirm", Confirm).Requires(Duty.ConfirmRules);
     }
 
-    private static async Task<Ok<Page<RuleRow>>> List([AsParameters] ListQuery query, Rulebook book, RuleConfirmations confirmations, CancellationToken stop)
+    private static async Task<Ok<Page<RuleRow>>> List(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        MonitoringDb db,
+        Rulebook book,
+        RuleConfirmations confirmations,
+        CancellationToken stop
+    )
     {
-        var rows = Found(query, book, await confirmations.All(stop));
+        var rows = Found(query, filter, db, book, await confirmations.All(stop));
         var counts = rows.GroupBy(row => row.State).ToDictionary(group => group.Key, group => group.Count());
         var shown = InState(rows, query);
         return TypedResults.Ok(shown.ToPage(query, counts));
@@ -90,6 +105,7 @@ internal static class RuleEndpoints
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
         [AsParameters] SheetRequest sheet,
         MonitoringDb db,
         Rulebook book,
@@ -97,13 +113,18 @@ internal static class RuleEndpoints
         CancellationToken stop
     )
     {
-        var rows = InState(Found(query, book, await confirmations.All(stop)), query);
+        var rows = InState(Found(query, filter, db, book, await confirmations.All(stop)), query);
         return await sheet.Answer("规则确认", query, Columns, rows, new Act("rule.export", "list", "rules", $"导出规则 {rows.Count} 条"), stop);
     }
 
-    private static List<RuleRow> Found(ListQuery query, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> known)
+    private static List<RuleRow> Found(ListQuery query, Filter filter, MonitoringDb db, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> known)
     {
-        var rows = book.Rules.Select(rule => Row(rule, known));
+        var editions = Editions(db, book);
+        var rows = book
+            .Rules.Select(rule => Row(rule, known, editions))
+            .Where(row => string.IsNullOrEmpty(filter.KindWord) || row.KindWord == filter.KindWord)
+            .Where(row => filter.Trust is not { Value: var trust } || row.Trust == trust)
+            .Where(row => filter.Standing is not { Value: var standing } || row.Standing == standing);
         if (query.Text is { } text)
             rows = rows.Where(row =>
                 row.Title.Contains(text, StringComparison.OrdinalIgnoreCase)
@@ -134,13 +155,14 @@ internal static class RuleEndpoints
 
     private static async Task<Results<Ok<RuleFile>, ProblemHttpResult>> Read(
         string digest,
+        MonitoringDb db,
         Rulebook book,
         LawInForce law,
         RuleConfirmations confirmations,
         CancellationToken stop
     ) =>
         book.Find(digest) is { } rule
-            ? TypedResults.Ok(new RuleFile(Row(rule, await confirmations.All(stop)), rule.Origin, rule.Note, law.TextOf(rule)))
+            ? TypedResults.Ok(new RuleFile(Row(rule, await confirmations.All(stop), Editions(db, book)), rule.Origin, rule.Note, law.TextOf(rule)))
             : Problems.NotFound();
 
     private static async Task<Results<Ok<RuleRow>, ProblemHttpResult>> Confirm(
@@ -196,10 +218,12 @@ internal static class RuleEndpoints
         );
         live.Raise("rules");
         live.Raise("inbox");
-        return TypedResults.Ok(Row(rule, await confirmations.All(stop)));
+        return TypedResults.Ok(Row(rule, await confirmations.All(stop), Editions(db, book)));
     }
 
-    private static RuleRow Row(Rule rule, IReadOnlyDictionary<string, RuleConfirmation> known)
+    private static LawEditions Editions(MonitoringDb db, Rulebook book) => new(book, BeijingTime.DayOf(db.Now));
+
+    private static RuleRow Row(Rule rule, IReadOnlyDictionary<string, RuleConfirmation> known, LawEditions editions)
     {
         var confirmed = known.GetValueOrDefault(rule.Digest);
         var state =
@@ -223,7 +247,9 @@ internal static class RuleEndpoints
             confirmed?.Post,
             confirmed?.ConfirmedAt,
             confirmed?.Source,
-            confirmed?.Note
+            confirmed?.Note,
+            editions.NumberOf(rule),
+            editions.StandingOf(rule)
         );
     }
 
@@ -252,6 +278,21 @@ internal static class RuleEndpoints
             "post-training" => "岗位培训",
             "uniforms" => "制式服装",
             "heads" => "集体讨论",
+            "model-unit" => "示范单位",
+            "calculators" => "现场计算",
+            "clue-priority" => "线索优先级",
+            "comparison" => "比对监测",
+            "control" => "校准校验",
+            "enforcement-matters" => "执法事项",
+            "file-review" => "案卷评查",
+            "leniency" => "从轻免罚",
+            "means" => "均值计算",
+            "persistence" => "多次超标",
+            "summary-procedure" => "当场处罚",
+            "texts" => "法律原文",
+            "totals" => "许可排放量",
+            "triggers" => "督办触发",
+            "violation-elements" => "证明要件",
             "approval-items" => "审核事项",
             "measures" => "配套措施",
             "recording-rules" => "音像记录",

@@ -13,6 +13,7 @@ namespace Qingjian.Monitoring.Judging.Spans;
 /// <summary>Keeps the verdicts on spans of days in step with what is stored: a new one is told, one that changed or fell away with later data is superseded and
 /// stays. What changed since the last run is followed, however old the days are, and exactly the spans that hang on it are compared with what is kept: the
 /// order in which data came does not matter.</summary>
+[Job("多日累计判定")]
 internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue due, Rulebook book, JudgingTurn turn, LiveSignals live) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);

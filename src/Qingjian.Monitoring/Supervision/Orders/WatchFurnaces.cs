@@ -10,6 +10,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Looks at every furnace while its day goes on: low five-minute means as they arrive, and accounts as marks use them up. The sixth low mean of a day
 /// is a breach whatever the rest of the day brings, so the bureau is told at once; the verdict follows with the close of the day, when its marks are
 /// known.</summary>
+[Job("焚烧炉温监视")]
 internal sealed class WatchFurnaces(
     Rulebook book,
     ISources sources,

@@ -27,6 +27,7 @@ internal sealed class ListeningSince(TimeProvider clock) : IHostedService
 }
 
 /// <summary>断线监视: a logger that has said nothing for the time of the supervision rules is told of, once for each silence.</summary>
+[Job("断线监视")]
 internal sealed class WatchLinks(
     MonitoringDb db,
     Rulebook book,

@@ -9,6 +9,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>数据缺失: a logger that speaks but left recent hours without a value. A silent one is the matter of <see cref="WatchLinks"/>.</summary>
+[Job("数据缺失监视")]
 internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations stations, IReadings readings, ListeningSince listening, TimeProvider clock)
     : IRecurring
 {

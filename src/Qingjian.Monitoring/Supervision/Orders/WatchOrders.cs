@@ -7,6 +7,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>The clock of orders: answers and checks that are late climb, early warnings end when their time is over.</summary>
+[Job("督办单逾期升级")]
 internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<SupervisionOrder> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

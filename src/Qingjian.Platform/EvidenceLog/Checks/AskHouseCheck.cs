@@ -62,6 +62,7 @@ internal static class AskHouseCheck
 }
 
 /// <summary>Runs the checks that were asked for: they may take hours, and one that a restart cut off begins again.</summary>
+[Job("执行存证全面核验")]
 internal sealed class RunHouseChecks(PlatformDb db, CheckHouse house, HouseLog log, LiveSignals live) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);

@@ -51,6 +51,7 @@ internal static class AccountEndpoints
         accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Duty.ManagePeople);
         accounts.MapPost("/{id}/disabled", Disable).Requires(Duty.ManagePeople);
         accounts.MapPost("/{id}/password", SetPassword).Requires(Duty.ManagePeople);
+        app.MapGet("/api/roles", RoleMatrix.Handle).Requires(Duty.ReadSettings).WithTags("accounts");
     }
 
     // An administrator of a city sees and gives only posts within the city; accounts with any post outside are not his to change.

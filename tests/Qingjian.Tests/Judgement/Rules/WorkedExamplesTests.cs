@@ -141,6 +141,7 @@ public class WorkedExamplesTests
             or "calculators"
             or "complaint-rewards"
             or "crime-triggers"
+            or "model-unit"
             or "source-entries"
             or "source-lists"
             or "credit-scoring"

@@ -15,6 +15,7 @@ namespace Qingjian.Monitoring.Checking.Checks.Trends;
 
 /// <summary>苗头性问题提醒: when the newest hour of an outlet has come, looks for trends towards a limit and tells the enterprise, once a day for each.
 /// The position in the list of changes is kept, so that an hour that comes while the house sleeps is looked at after it.</summary>
+[Job("苗头性问题提醒")]
 internal sealed class RemindTrends(
     MonitoringDb db,
     GatherSeries gather,

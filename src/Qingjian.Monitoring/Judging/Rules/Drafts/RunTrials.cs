@@ -20,6 +20,7 @@ internal sealed class TrialProgress
 }
 
 /// <summary>Carries out the trials that were asked for, one after the other, oldest first.</summary>
+[Job("规则草案试算")]
 internal sealed class RunTrials(MonitoringDb db, ILawInForce law, CompareDraft compare, CompareSpans spans, TrialProgress progress, Desk<RuleDraft> desk)
     : IRecurring
 {

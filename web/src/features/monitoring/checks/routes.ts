@@ -5,5 +5,6 @@ export default [
   { path: '/findings/:id', component: () => import('./FindingFile.vue'), meta: { title: '异常发现', duty: 'readClues' } },
   { path: '/reminders', component: () => import('./ReminderList.vue'), meta: { title: '苗头提醒', menu: '督办', order: 20, duty: 'readOrders' } },
   { path: '/self-check', component: () => import('./SelfCheck.vue'), meta: { title: '数据自查', menu: '数据质量', order: 40, duty: 'readVerdicts' } },
-  { path: '/checks', component: () => import('./CheckList.vue'), meta: { title: '核查目录', menu: '系统', order: 40, duty: 'readVerdicts' } },
+  { path: '/checks', component: () => import('./CheckList.vue'),
+    meta: { title: '核查目录', menu: '系统', section: '法规和规则', order: 40, duty: 'readVerdicts' } },
 ] satisfies FeatureRoutes

@@ -12,6 +12,7 @@ export const ruleWords: Readonly<Record<string, string>> = {
   copy_to: '抄送', recipient: '送达对象', after: '之后', before: '之前', from: '自', after_hours: '多少小时后', percent: '百分比（%）', share: '比例', multiple: '倍数',
   multiples: '倍数', count: '次数', times: '次数', reached: '达到', above: '高于', below: '低于', over: '超过', beyond: '超出', least: '至少', allowed: '允许',
   reasons: '事由', reason: '理由', when: '何时', baseline: '基准', quota_hours: '额度（小时）', quota_period: '额度周期', proof: '证明材料', review: '审核',
+  pass_points: '认定分数线',
   legality_points: '合法性评查分', form_points: '规范性评查分', defects: '重大问题', sheets: '评查表', ordinal: '序号', worth: '分值', paper: '文书', papers: '文书',
   absent: '案卷中没有时', holds: '对照的材料', repeated: '自第二份起', bonus: '加分项', criteria: '评分细则', general: '通用要件', sets: '分类清单',
   counts_as: '视同', waits_for: '等待', colour: '颜色', colours: '颜色', follows: '其后可接', standards: '标准', options: '选项', choices: '选项', alternatives: '候选',
@@ -116,6 +117,7 @@ export const headOfRule = new Set([
 
 const said: Readonly<Record<string, string>> = {
   true: '是', false: '否', null: '无', hour: '小时', day: '日', month: '月', year: '年', air: '废气', water: '废水', text: '文字', yes_no_na: '是、否、不适用',
+  posts: '编制使用', presence: '在岗', certificates: '持证', training: '岗位培训', schooling: '学历', majors: '专业', equipment: '标配装备',
   zero: '得0分', skip: '不参与评查', either: '由评查人判断',
   choice: '选择', number: '数值', photo: '照片', video: '录像', minute: '分钟', quarter: '季度',
   persons: '按人数', agency: '每个机构', office: '每间办公室', demand: '按需要',

@@ -1,5 +1,7 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import type { Schemas } from '@/api/served'
+import { kinds } from '@/api/words'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column } from '@/ui/list/columns'
@@ -17,24 +19,52 @@ const columns: Column<AuditRow>[] = [
   { key: 'address', label: '来自', width: 130, none: '未记录' },
   { key: 'position', label: '序号', kind: 'number', sort: true, hidden: true },
 ]
+const spans = { 1: '今天', 7: '近7天', 30: '近30天', 365: '近一年', 0: '全部（较慢）' }
+const list = ref<{ filter: Record<string, string | undefined> }>()
+
+/** Shows the records that share something with one, and nothing else is asked. One thing has an index of its own, so all its days are quick. */
+function narrow(to: Record<string, string>, close: () => void) {
+  const filter = list.value!.filter
+  Object.assign(filter, { q: '', person: '', objectType: '', objectId: '', kind: '' }, to.objectId && { days: '0', from: '', to: '' }, to)
+  close()
+}
 </script>
 
 <template>
-  <ListPage name="audit" title="审计记录" path="/api/audit" row-key="position" :columns="columns" sort="-position" :by-division="false"
+  <ListPage ref="list" name="audit" title="审计记录" path="/api/audit" row-key="position" :columns="columns" sort="-position" :by-division="false"
     :states="[{ key: 'done', word: '成功' }, { key: 'refused', word: '拒绝' }]" search-for="人员、事项、对象编号" :row-title="row => row.title"
-    :empty="{ title: '还没有审计记录', detail: '每一次改动和每一次被拒绝的操作都会记在这里，只能查阅，不能修改。' }">
-    <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
-    <template #drawer="{ row }">
+    :initial="{ days: '30' }" :behind="['from', 'objectId', 'kind']"
+    :empty="{ title: '近30天没有审计记录', detail: '每一次改动和每一次被拒绝的操作都会记在这里，只能查阅，不能修改。' }">
+    <template #filters="{ filter }">
+      <el-input v-model="filter.person" clearable placeholder="人员" aria-label="人员" class="short" />
+      <el-select v-model="filter.objectType" clearable filterable placeholder="对象种类" aria-label="对象种类">
+        <el-option v-for="(word, key) in kinds" :key="key" :value="key" :label="word" />
+      </el-select>
+      <el-select v-if="!filter.from" v-model="filter.days" aria-label="时段">
+        <el-option v-for="(word, days) in spans" :key="days" :value="String(days)" :label="word" />
+      </el-select>
+    </template>
+    <template #more="{ filter }">
+      <DayRange v-model:from="filter.from" v-model:to="filter.to" />
+      <el-input v-model="filter.objectId" clearable placeholder="对象编号" aria-label="对象编号" class="long" />
+      <el-input v-model="filter.kind" clearable placeholder="操作代号" aria-label="操作代号" class="long" />
+    </template>
+    <template #drawer="{ row, close }">
       <dl>
         <dt>序号</dt><dd>{{ row.position }}</dd>
         <dt>时间</dt><dd>{{ fullText(row.at) }}</dd>
         <dt>人员与岗位</dt><dd>{{ plainText(row.person) }} · {{ plainText(row.post) || '无' }}</dd>
         <dt>来自</dt><dd>{{ row.address ?? '未记录' }}</dd>
         <dt>事项</dt><dd>{{ plainText(row.title) }} <span class="code">{{ row.kind }}</span></dd>
-        <dt>对象</dt><dd class="code">{{ row.objectType }} {{ row.objectId }}</dd>
+        <dt>对象</dt><dd>{{ kinds[row.objectType] }} <span class="code">{{ row.objectType }} {{ row.objectId }}</span></dd>
         <dt>结果</dt><dd>{{ row.result === 'refused' ? '拒绝' : '成功' }}</dd>
         <dt>理由</dt><dd>{{ plainText(row.reason ?? '') || '无' }}</dd>
       </dl>
+      <p class="same">
+        <el-button @click="narrow({ objectId: row.objectId }, close)">这个对象的全部记录</el-button>
+        <el-button @click="narrow({ person: row.person }, close)">这个人的记录</el-button>
+        <el-button @click="narrow({ kind: row.kind }, close)">同一种操作</el-button>
+      </p>
     </template>
   </ListPage>
 </template>
@@ -42,4 +72,6 @@ const columns: Column<AuditRow>[] = [
 <style scoped>
 dl { display: grid; grid-template-columns: 100px 1fr; gap: 8px 12px; margin: 0; }
 dt { color: var(--ink-2); } dd { margin: 0; overflow-wrap: anywhere; }
+.short { width: 110px; } .long { width: 240px; }
+.same { margin-top: var(--gap-4); }
 </style>

@@ -1,0 +1,145 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Evidence.Draws;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>The work of an agency: the cases and inspections in its area that one of its people did. What lies under a seal is left out for everybody, because
+/// the agency and all who draw again read the list.</summary>
+internal sealed class AgencyWork(MattersDb db, IOfficers officers)
+{
+    private readonly Dictionary<string, string?> employers = [];
+
+    /// <summary>Cases decided and inspections begun in its period, as objects of a draw whose classes are their kinds.</summary>
+    public async Task<List<DrawObject>> Listed(OversightRound round, CancellationToken stop)
+    {
+        var (word, since, until) = (round.Keyword, BeijingTime.StartOf(round.PeriodFrom), BeijingTime.EndOf(round.PeriodTo));
+        var decided = db.Set<CaseTally>().Where(tally => tally.DecidedOn >= round.PeriodFrom && tally.DecidedOn <= round.PeriodTo);
+        var cases = Cases(round).Where(file => decided.Any(tally => tally.Id == file.Id));
+        var records = Records(round).Where(record => record.StartedAt >= since && record.StartedAt <= until);
+        if (word is not null)
+        {
+            cases = cases.Where(file => file.Title.Contains(word) || file.CauseName.Contains(word));
+            records = records.Where(record => db.Tasks.Any(task => task.Id == record.TaskId && (task.Title.Contains(word) || task.Facts.Contains(word))));
+        }
+        List<DrawObject> listed = [];
+        foreach (
+            var file in await cases
+                .Select(each => new
+                {
+                    each.Id,
+                    each.Division,
+                    each.Number,
+                    each.Roles,
+                })
+                .ToListAsync(stop)
+        )
+            if (await IsOf(round, Handlers(file.Roles), stop))
+                listed.Add(new(ClassOf(OversightSampleKind.Case), file.Id, file.Division, file.Number));
+        foreach (
+            var record in await records
+                .Select(each => new
+                {
+                    each.Id,
+                    each.Division,
+                    each.Number,
+                    each.LeadPersonId,
+                    each.SecondPersonId,
+                })
+                .ToListAsync(stop)
+        )
+            if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], stop))
+                listed.Add(new(ClassOf(OversightSampleKind.Inspection), record.Id, record.Division, record.Number));
+        return listed;
+    }
+
+    /// <summary>A case in any state or a sealed record, by its number as people type it; null where the agency has none.</summary>
+    public async Task<(OversightSampleKind Kind, string Id)?> Named(OversightRound round, string typed, CancellationToken stop)
+    {
+        var pattern = Platform.Edge.Listing.Pattern(Typed.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
+        foreach (var file in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(stop))
+            if (await IsOf(round, Handlers(file.Roles), stop))
+                return (OversightSampleKind.Case, file.Id);
+        foreach (var record in await Records(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(stop))
+            if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], stop))
+                return (OversightSampleKind.Inspection, record.Id);
+        return null;
+    }
+
+    /// <summary>Lays one before the team, whoever asks: the list was sealed before.</summary>
+    public async Task<OversightSample> Take(OversightRound round, OversightSampleKind kind, string id, int place, bool drawn, CancellationToken stop)
+    {
+        var (number, title, owners, named) = kind == OversightSampleKind.Case ? await OfCase(id, stop) : await OfRecord(id, stop);
+        var acted = await db
+            .Steps.IgnoreQueryFilters()
+            .Where(step => owners.Contains(step.ObjectId))
+            .Select(step => step.PersonId)
+            .Distinct()
+            .ToListAsync(stop);
+        var sample = new OversightSample
+        {
+            Id = NewId.Make(),
+            Division = round.Division,
+            RoundId = round.Id,
+            Place = place,
+            Drawn = drawn,
+            Kind = kind,
+            ObjectId = id,
+            Number = number,
+            Title = title,
+            Involved = [.. named.Union(acted)],
+        };
+        db.Add(sample);
+        return sample;
+    }
+
+    public static string ClassOf(OversightSampleKind kind) => kind.ToString().ToLowerInvariant();
+
+    private async Task<(string, string, List<string>, IEnumerable<string>)> OfCase(string id, CancellationToken stop)
+    {
+        var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        return (file.Number, file.Title, file.Owners(), file.Roles.Select(role => role.PersonId));
+    }
+
+    private async Task<(string, string, List<string>, IEnumerable<string>)> OfRecord(string id, CancellationToken stop)
+    {
+        var record = await db.Inspections.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        return (record.Number, record.Target, [id, record.TaskId], record.Crew.Select(member => member.PersonId));
+    }
+
+    private IQueryable<Case> Cases(OversightRound round)
+    {
+        var area = DivisionScope.Prefix(round.Division);
+        return db.Set<Case>().AsNoTracking().Where(file => file.Division.StartsWith(area) && !db.CaseSeals.Any(seal => seal.ObjectId == file.Id));
+    }
+
+    private IQueryable<Inspection> Records(OversightRound round)
+    {
+        var area = DivisionScope.Prefix(round.Division);
+        return db
+            .Inspections.AsNoTracking()
+            .Where(record => record.State == InspectionState.Sealed && record.Division.StartsWith(area))
+            .Where(record => !db.CaseSeals.Any(seal => seal.ObjectId == record.Id));
+    }
+
+    private static IEnumerable<string> Handlers(List<CaseRole> roles) =>
+        roles.Where(role => role.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator).Select(role => role.PersonId);
+
+    private async Task<bool> IsOf(OversightRound round, IEnumerable<string> people, CancellationToken stop)
+    {
+        foreach (var person in people)
+        {
+            if (!employers.TryGetValue(person, out var employer))
+                employers[person] = employer = (await officers.Person(person, stop))?.Organisation.Id;
+            if (round.Units.Contains(employer))
+                return true;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,33 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>明确责任人: the agency says who puts it right, how and by when. It cannot move the day that it was given.</summary>
+internal sealed class AssignFinding(IPersonnel personnel) : ActOn<OversightFinding, AssignFinding.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("整改责任人")] string OwnerId,
+        [Asks("整改措施", Most = 1000)] string Measures,
+        [Asks("计划完成日期", Hint = "不晚于整改期限")] DateOnly DueOn
+    ) : IAsk;
+
+    public override Task<Refusal?> Not(OversightFinding thing, Work work) => Task.FromResult(thing.NotInspected(work.Caller));
+
+    public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
+    {
+        if (await personnel.Find(ask.OwnerId, work.Stop) is not { Left: false } owner || !thing.Units.Contains(owner.OrganisationId))
+            return Refusal.OfField("oversight-owner", "ownerId", "责任人须是本单位的在岗人员，请重新选择。");
+        var last = thing.MendBy!.Value;
+        if (last >= work.Today && (ask.DueOn < work.Today || ask.DueOn > last))
+            return Refusal.OfField("oversight-due", "dueOn", $"请选今天到整改期限{BeijingTime.InChinese(last)}之间的一天。");
+        if (last >= work.Today)
+            thing.DueOn(ask.DueOn);
+        (thing.OwnerId, thing.OwnerName, thing.Measures, thing.ActedAt) = (owner.Id, owner.Name, Typed.Text(ask.Measures), work.Now);
+        work.Say($"明确责任人{owner.Name}，{(last >= work.Today ? $"计划{BeijingTime.InChinese(ask.DueOn)}完成" : "已过整改期限")}").Because(thing.Measures);
+        return null;
+    }
+}

@@ -1,0 +1,33 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>提交稽查意见, once every file is examined.</summary>
+internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOversight.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("总体评价", Most = 2000, Hint = "各项问题由系统列入稽查意见书，不必重复")] string Opinion,
+        [Asks("整改期限", Optional = true)] DateOnly? MendBy = null
+    ) : IAsk;
+
+    public override async Task<Refusal?> Not(OversightRound thing, Work work)
+    {
+        if (await base.Not(thing, work) is { } refused)
+            return refused;
+        var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == thing.Id && each.ExaminedBy == null, work.Stop);
+        return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
+    }
+
+    protected override Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    {
+        (round.Opinion, round.MendBy) = (Typed.Text(ask.Opinion), round.Unmended > 0 ? ask.MendBy : null);
+        return Task.FromResult(round.Unmended > 0 ? UnfitDay(ask.MendBy, work.Today) : null);
+    }
+
+    public static Refusal? UnfitDay(DateOnly? mendBy, DateOnly today) =>
+        mendBy > today && mendBy <= today.AddYears(1) ? null : Refusal.OfField("oversight-mend-by", "mendBy", "请选择整改期限，须在明天起一年之内。");
+}

@@ -1,0 +1,34 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Quality.Scoring;
+using Qingjian.Matters.Draws;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Secrets;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>抽取 as the files of 案卷评查 are drawn.</summary>
+internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox secrets) : ByInspector<DrawSamples.Request>
+{
+    internal sealed record Request(long Version, [Asks("公开数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IAsk;
+
+    public override async Task<Refusal?> Not(OversightRound thing, Work work) =>
+        await base.Not(thing, work)
+        ?? (
+            thing.Draw is { } draw && work.Today < draw.ValueOn
+                ? Refusal.Of("round-value-unknown", $"{draw.ValueName}在{BeijingTime.InChinese(draw.ValueOn)}公布，到时再抽取。")
+                : null
+        );
+
+    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    {
+        var value = EnterValue.Plain(ask.Value);
+        round.Draw = round.Draw! with { Value = value };
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == round.Id, work.Stop);
+        foreach (var (place, pick) in pool.Draw(value, secrets).Index())
+            await agencyWork.Take(round, Enum.Parse<OversightSampleKind>(pick.Class, ignoreCase: true), pick.Id, place, drawn: true, work.Stop);
+        work.Say($"以{round.Draw.ValueName}（{value}）抽取{round.Draw.Picked}件");
+        return null;
+    }
+}

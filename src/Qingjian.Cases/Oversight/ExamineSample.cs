@@ -1,0 +1,31 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>查毕: a member has been through one file.</summary>
+internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Request>
+{
+    internal sealed record Request(long Version, string SampleId, [Asks("查阅情况", Optional = true, Most = 500)] string? Note = null) : IAsk;
+
+    /// <summary>A file of this oversight in which the caller had no hand.</summary>
+    public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, Work work)
+    {
+        if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Stop) is not { } sample)
+            return Refusal.Of("oversight-sample-unknown", "这次稽查没有这一件，请刷新页面。");
+        return sample.Involved.Contains(work.Caller.PersonId) ? OversightSides.OwnWork : sample;
+    }
+
+    public override Task<Refusal?> Not(OversightRound thing, Work work) => Task.FromResult(thing.NotMember(work.Caller));
+
+    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    {
+        if (!(await Open(db, round, ask.SampleId, work)).Try(out var sample, out var why))
+            return why;
+        (sample.ExaminedBy, sample.Note) = (work.Caller.Name, Typed.Text(ask.Note));
+        work.Say($"查毕{sample.Number}");
+        return null;
+    }
+}

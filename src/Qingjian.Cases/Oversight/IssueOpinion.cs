@@ -1,0 +1,46 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Messages;
+using Qingjian.Platform.Papers;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>签发稽查意见书: its findings go to the agency; without any the oversight ends.</summary>
+[Issues("OVERSIGHT-OPINION")]
+internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers officers) : ByInspector<Plain>
+{
+    public const string Notice = "oversight.issued";
+
+    public override async Task<Refusal?> Not(OversightRound thing, Work work) =>
+        await base.Not(thing, work)
+        ?? (thing.Unmended > 0 && thing.MendBy <= work.Today ? Refusal.Of("oversight-mend-by", "拟定的整改期限已到，请退回稽查组重新确定。") : null);
+
+    protected override async Task<Refusal?> Change(OversightRound round, Plain ask, Work work)
+    {
+        var findings = await db.Noted(round).ToListAsync(work.Stop);
+        var examined = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id && each.ExaminedBy != null).ToListAsync(work.Stop);
+        var addressee = (await officers.Organisation(round.OrganisationId, work.Stop))?.Name ?? round.OrganisationName;
+        var bureau = await agencies.For(round.ByDivision, work.Stop);
+        await work.Issue("OVERSIGHT-OPINION", head => OversightOpinion.Blocks(head, addressee, round, examined, findings), bureau);
+        foreach (var finding in findings)
+            if (await work.Along<OversightFinding, HandOverFinding, DateOnly>(finding, round.MendBy!.Value) is { } refused)
+                return refused;
+        if (findings.Count == 0)
+            round.State = OversightState.Closed;
+        work.Tell(new OutsideNotice(Notice, "", round.Number, round.Division, null, ["county", "city"]) { Path = $"/oversights/{round.Id}" });
+        return null;
+    }
+}
+
+/// <summary>A finding goes to the agency with the opinion.</summary>
+internal sealed class HandOverFinding : ActOn<OversightFinding, DateOnly>
+{
+    public override Task<Refusal?> Do(OversightFinding thing, DateOnly ask, Work work)
+    {
+        (thing.MendBy, thing.ActedAt) = (ask, work.Now);
+        thing.DueOn(ask);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,35 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>增加成员: somebody whose organisation covers the agency's area, and who is not of the agency.</summary>
+internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOversight.Request>
+{
+    internal sealed record Request(long Version, [Asks("稽查人员")] string MemberId) : IAsk;
+
+    public async Task<Refusal?> Add(OversightRound round, string personId, CancellationToken stop)
+    {
+        if (await personnel.Find(personId, stop) is not { Left: false } person)
+            return Refusal.OfField("oversight-member-unknown", "memberId", "没有这名在岗人员，请重新选择。");
+        if (round.Units.Contains(person.OrganisationId))
+            return Refusal.OfField("oversight-own-agency", "memberId", $"{person.Name}是被稽查单位的人员，不能参加稽查，请另选一人。");
+        if (!round.Division.StartsWith(DivisionScope.Prefix(person.Division), StringComparison.Ordinal))
+            return Refusal.OfField("oversight-member-elsewhere", "memberId", $"{person.Name}看不到被稽查单位的案卷，请选上级机关的人员。");
+        if (round.TeamIds().Contains(person.Id))
+            return Refusal.OfField("oversight-member-twice", "memberId", $"{person.Name}已经在稽查组里，请另选一人。");
+        round.Team = [.. round.Team, new(person.Id, person.Name)];
+        return null;
+    }
+
+    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    {
+        if (await Add(round, ask.MemberId, work.Stop) is { } refused)
+            return refused;
+        work.Say($"增加成员{round.Team[^1].Name}");
+        return null;
+    }
+}

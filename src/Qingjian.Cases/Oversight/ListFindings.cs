@@ -1,0 +1,161 @@
+using System.Linq.Expressions;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Overview;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>稽查问题 of all oversights, and how they spread.</summary>
+internal static class ListFindings
+{
+    internal sealed record Row(
+        string Id,
+        string Division,
+        OversightFindingState State,
+        string RoundId,
+        string Number,
+        string OrganisationName,
+        IReadOnlyList<string> Units,
+        string? SampleId,
+        string? About,
+        OversightFault Sort,
+        string Facts,
+        string Basis,
+        string Demand,
+        DateOnly? MendBy,
+        DateTimeOffset? DueAt,
+        string? OwnerName,
+        string? Measures,
+        string? Report,
+        IReadOnlyList<string> Files,
+        DateTimeOffset FoundAt
+    )
+    {
+        public static Row Of(OversightFinding f) =>
+            new(
+                f.Id,
+                f.Division,
+                f.State,
+                f.RoundId,
+                f.Number,
+                f.OrganisationName,
+                f.Units,
+                f.SampleId,
+                f.About,
+                f.Sort,
+                f.Facts,
+                f.Basis,
+                f.Demand,
+                f.MendBy,
+                f.DueAt,
+                f.OwnerName,
+                f.Measures,
+                f.Report,
+                f.Files,
+                f.FoundAt
+            );
+    }
+
+    internal sealed record Filter(string? Organisation = null, Word<OversightFault>? Fault = null);
+
+    internal sealed record Share(string Name, Figure Upheld, Figure Accepted, Figure Late);
+
+    internal sealed record Spread(IReadOnlyList<Share> ByFault, IReadOnlyList<Share> ByAgency);
+
+    private static readonly Orders<OversightFinding> Order = new("-foundAt")
+    {
+        ["foundAt"] = f => f.FoundAt,
+        ["dueAt"] = f => f.DueAt,
+        ["organisationName"] = f => f.OrganisationName,
+    };
+
+    private static readonly SheetColumns<Row> Columns = new()
+    {
+        ["facts"] = new("问题", f => f.Facts, 50),
+        ["state"] = new("状态", f => f.State.InChinese(), 10),
+        ["organisationName"] = new("被稽查单位", f => f.OrganisationName),
+        ["sort"] = new("类别", f => f.Sort.InChinese()),
+        ["ownerName"] = new("责任人", f => f.OwnerName, 12),
+        ["dueAt"] = new("应完成", f => f.DueAt, 20),
+        ["number"] = new("编号", f => f.Number, 22),
+        ["about"] = new("所在案卷", f => f.About, 24),
+        ["foundAt"] = new("记录时间", f => f.FoundAt, 20),
+    };
+
+    public static void Map(RouteGroupBuilder findings)
+    {
+        findings.MapGet("/", Handle).Requires(Duty.ReadCases);
+        findings.MapGet("/export", Export).Requires(Duty.ReadCases);
+        findings.MapGet("/spread", Count).Requires(Duty.ReadCases);
+    }
+
+    /// <summary>The agency owes it, and its day has passed.</summary>
+    public static Expression<Func<OversightFinding, bool>> Late(DateTimeOffset now) =>
+        f => (f.State == OversightFindingState.Open || f.State == OversightFindingState.Mending) && f.DueAt < now;
+
+    /// <summary>What an oversight has noted and not handed over, to be changed.</summary>
+    public static IQueryable<OversightFinding> Noted(this MattersDb db, OversightRound round) =>
+        db.Set<OversightFinding>().Where(f => f.RoundId == round.Id && f.State == OversightFindingState.Noted).OrderBy(f => f.Place);
+
+    private static Expression<Func<OversightFinding, bool>> Upheld => f => f.State != OversightFindingState.Noted && f.State != OversightFindingState.Dropped;
+
+    private static Tabs<OversightFinding, OversightFindingState> TabsOf(MattersDb db) => new(f => f.State) { ["late"] = Late(db.Now), ["upheld"] = Upheld };
+
+    private static IQueryable<OversightFinding> Found(MattersDb db, ListQuery query, Filter filter) =>
+        db.Set<OversightFinding>()
+            .AsNoTracking()
+            .Saying(query, f => f.Facts, f => f.Number, f => f.OrganisationName, f => f.About, f => f.OwnerName)
+            .In(query.Division)
+            .Between(query, f => f.FoundAt)
+            .Being(f => f.OrganisationId, filter.Organisation)
+            .Being(f => f.Sort, filter.Fault);
+
+    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, [AsParameters] Filter filter, MattersDb db, CancellationToken stop) =>
+        TypedResults.Ok((await Found(db, query, filter).ToPage(query, Order, TabsOf(db), stop)).As(Row.Of));
+
+    private static async Task<FileStreamHttpResult> Export(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        [AsParameters] SheetRequest sheet,
+        MattersDb db,
+        CancellationToken stop
+    )
+    {
+        var all = await Found(db, query, filter).ToAll(query, Order, TabsOf(db), stop);
+        var act = new Act("oversight-finding.export", "oversight-finding", "list", $"导出稽查问题 {all.Count} 个");
+        return await sheet.Answer("稽查问题", query, Columns, all.Select(Row.Of), act, stop);
+    }
+
+    private static async Task<Ok<Spread>> Count(string? division, MattersDb db, CancellationToken stop)
+    {
+        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().In(division).Where(Upheld).ToListAsync(stop), Late(db.Now).Compile());
+        var area = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
+        return TypedResults.Ok(
+            new Spread(
+                Shares(f => $"fault={new Word<OversightFault>(f.Sort)}", f => f.Sort.InChinese()),
+                Shares(f => $"organisation={f.OrganisationId}", f => f.OrganisationName)
+            )
+        );
+
+        List<Share> Shares(Func<OversightFinding, string> filter, Func<OversightFinding, string> name) =>
+            [
+                .. from same in rows.GroupBy(filter)
+                let path = $"/oversight-findings?{same.Key}{area}&state="
+                orderby same.Count() descending, same.Key
+                select new Share(
+                    name(same.First()),
+                    new("已认定", same.Count(), "个", "列入稽查意见书、没有被撤销的问题。", path + "upheld"),
+                    new("已销号", same.Count(f => f.State == OversightFindingState.Accepted), "个", "整改通过验收的问题。", path + "accepted"),
+                    new("逾期", same.Count(isLate), "个", "过了应完成的日期还没有报告整改的问题。", path + "late")
+                ),
+            ];
+    }
+}

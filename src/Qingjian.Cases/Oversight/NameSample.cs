@@ -1,0 +1,27 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>指定案卷: what a directed oversight is about, or what another one came upon.</summary>
+internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : ByInspector<NameSample.Request>
+{
+    internal sealed record Request(long Version, [Asks("立案文号或者检查笔录编号", Most = 60, Hint = "须是被稽查单位的人员办理的")] string Number) : IAsk;
+
+    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    {
+        if (await agencyWork.Named(round, ask.Number, work.Stop) is not var (kind, id))
+            return Refusal.OfField("oversight-sample-unknown", "number", $"{round.OrganisationName}没有这个编号的案件或者已封存的笔录，请核对编号。");
+        var taken = await db.Set<OversightSample>()
+            .IgnoreQueryFilters()
+            .Where(each => each.RoundId == round.Id)
+            .Select(each => each.ObjectId)
+            .ToListAsync(work.Stop);
+        if (taken.Contains(id))
+            return Refusal.OfField("oversight-sample-twice", "number", "这一件已经在稽查范围里。");
+        work.Say($"指定{kind.InChinese()}{(await agencyWork.Take(round, kind, id, taken.Count, drawn: false, work.Stop)).Number}");
+        return null;
+    }
+}

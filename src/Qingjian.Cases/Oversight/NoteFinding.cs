@@ -1,0 +1,54 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>记录问题, of one file or of the agency as a whole.</summary>
+internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("问题类别")] OversightFault Sort,
+        [Asks("问题", Most = 1000, Hint = "写事实，将印在稽查意见书上")] string Facts,
+        [Asks("违反的规定", Example = "例如：《中华人民共和国行政处罚法》第四十二条")] string Basis,
+        [Asks("整改要求", Most = 500)] string Demand,
+        string? SampleId = null
+    ) : IAsk;
+
+    public override Task<Refusal?> Not(OversightRound thing, Work work) => Task.FromResult(thing.NotMember(work.Caller));
+
+    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    {
+        OversightSample? sample = null;
+        if (ask.SampleId is { } id && !(await ExamineSample.Open(db, round, id, work)).Try(out sample, out var why))
+            return why;
+        sample?.ExaminedBy ??= work.Caller.Name;
+        (round.Findings, round.Unmended) = (round.Findings + 1, round.Unmended + 1);
+        var finding = new OversightFinding
+        {
+            Id = NewId.Make(),
+            Division = round.Division,
+            RoundId = round.Id,
+            Place = round.Findings,
+            Number = $"{round.Number}-{round.Findings}",
+            OrganisationId = round.OrganisationId,
+            OrganisationName = round.OrganisationName,
+            Units = round.Units,
+            ByDivision = round.ByDivision,
+            Team = round.TeamIds(),
+            Involved = sample?.Involved ?? [],
+            SampleId = sample?.Id,
+            About = sample?.Number,
+            Sort = ask.Sort,
+            Facts = Typed.Text(ask.Facts),
+            Basis = Typed.Line(ask.Basis),
+            Demand = Typed.Text(ask.Demand),
+            FoundAt = work.Now,
+            ActedAt = work.Now,
+        };
+        work.Begins(finding, "note", "记录问题").Say($"记录问题{finding.Place}：{finding.Sort.InChinese()}").At($"/oversight-findings/{finding.Id}");
+        return null;
+    }
+}

@@ -1,0 +1,140 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+internal enum OversightFault
+{
+    [Says("执法主体和资格")]
+    Standing,
+
+    [Says("执法程序")]
+    Procedure,
+
+    [Says("事实和证据")]
+    Evidence,
+
+    [Says("法律适用")]
+    Law,
+
+    [Says("自由裁量")]
+    Discretion,
+
+    [Says("文书和记录")]
+    Papers,
+
+    [Says("不履行职责")]
+    Omission,
+
+    [Says("作风和纪律")]
+    Conduct,
+}
+
+internal enum OversightFindingState
+{
+    [Says("待认定")]
+    Noted,
+
+    [Says("待分工", Tone.Near)]
+    Open,
+
+    [Says("整改中", Tone.Accent)]
+    Mending,
+
+    [Says("待验收", Tone.Blue)]
+    Reported,
+
+    [Says("已销号", Tone.Good)]
+    Accepted,
+
+    [Says("已撤销", Tone.Paused)]
+    Dropped,
+}
+
+/// <summary>稽查问题: what an agency did wrong, until it is put right.</summary>
+internal sealed class OversightFinding : ILiving<OversightFindingState>, IOverseen
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public OversightFindingState State { get; set; }
+    public long Version { get; set; }
+    public required string RoundId { get; init; }
+
+    /// <summary>From 1 within its oversight.</summary>
+    public int Place { get; init; }
+    public required string Number { get; init; }
+    public required string OrganisationId { get; init; }
+    public required string OrganisationName { get; init; }
+    public required IReadOnlyList<string> Units { get; init; }
+    public required string ByDivision { get; init; }
+
+    /// <summary>Ids of the team, and of those who had a hand in the file that it is about.</summary>
+    public required IReadOnlyList<string> Team { get; init; }
+    public required IReadOnlyList<string> Involved { get; init; }
+
+    /// <summary>The file in which it was found, and its number; null for what concerns the agency as a whole.</summary>
+    public string? SampleId { get; init; }
+    public string? About { get; init; }
+    public OversightFault Sort { get; init; }
+    public required string Facts { get; init; }
+    public required string Basis { get; init; }
+    public required string Demand { get; init; }
+
+    /// <summary>The last day that the inspecting side allows.</summary>
+    public DateOnly? MendBy { get; set; }
+
+    /// <summary>Its end, or that of an earlier day which the agency set itself.</summary>
+    public DateTimeOffset? DueAt { get; private set; }
+    public string? OwnerId { get; set; }
+    public string? OwnerName { get; set; }
+    public string? Measures { get; set; }
+    public string? Report { get; set; }
+    public IReadOnlyList<string> Files { get; set; } = [];
+
+    /// <summary>The agency was reminded that this day has passed.</summary>
+    public bool Reminded { get; set; }
+    public DateTimeOffset FoundAt { get; init; }
+    public DateTimeOffset ActedAt { get; set; }
+
+    public void DueOn(DateOnly day) => (DueAt, Reminded) = (BeijingTime.EndOf(day), false);
+
+    /// <summary>Why the caller may not judge it, or null.</summary>
+    public Refusal? Partial(Caller caller) =>
+        this.NotInspecting(caller) ?? (Involved.Contains(caller.PersonId) || OwnerId == caller.PersonId ? OversightSides.OwnWork : null);
+
+    public Standing Standing() =>
+        new("oversight-finding", "稽查整改", $"{Number} {Sort.InChinese()}", OrganisationName, State.InChinese(), $"/oversight-findings/{Id}", Turns());
+
+    private Turn[] Turns() =>
+        State switch
+        {
+            OversightFindingState.Open => [.. Heads("明确责任人"), Late()],
+            OversightFindingState.Mending => [Owed("报告整改") with { Of = Duty.HandleTasks, People = [OwnerId ?? ""] }, .. Heads("报告整改"), Late()],
+            OversightFindingState.Reported =>
+            [
+                new("验收", ActedAt)
+                {
+                    Of = Duty.ScoreFiles,
+                    In = ByDivision,
+                    Except = [.. Involved, OwnerId ?? ""],
+                },
+            ],
+            _ => [],
+        };
+
+    private Turn Owed(string step) => new(step, ActedAt) { Due = DueAt, Urges = true };
+
+    private IEnumerable<Turn> Heads(string step) =>
+        Units.DefaultIfEmpty(OrganisationId).Select(unit => Owed(step) with { Of = Duty.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
+
+    private Turn Late() =>
+        new("整改逾期", DueAt ?? ActedAt)
+        {
+            Box = InboxBox.Urged,
+            Of = Duty.ReadCases,
+            People = Team,
+            Due = DueAt,
+            ShowsFrom = DueAt,
+        };
+}

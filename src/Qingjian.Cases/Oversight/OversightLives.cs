@@ -1,0 +1,34 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using static Qingjian.Platform.Lives.Way;
+using Finding = Qingjian.Cases.Oversight.OversightFindingState;
+using Round = Qingjian.Cases.Oversight.OversightState;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>The acts on an oversight and on each of its findings. Whoever reads cases may serve on a team; the acts ask whether he does.</summary>
+internal static class OversightLives
+{
+    public static readonly Life<OversightRound, Round> OfRound = new Life<OversightRound, Round>("oversight", "执法稽查")
+        .Act<DrawSamples, DrawSamples.Request>("draw", "抽取", Duty.ScoreFiles, From(Round.Planned).To(Round.Examining))
+        .Act<ExamineSample, ExamineSample.Request>("examine", "查毕", Duty.ReadCases, From(Round.Examining))
+        .Act<NoteFinding, NoteFinding.Request>("find", "记录问题", Duty.ReadCases, From(Round.Examining))
+        .Act<ConcludeOversight, ConcludeOversight.Request>("conclude", "提交稽查意见", Duty.ScoreFiles, From(Round.Examining).To(Round.Concluded))
+        .Act<NameSample, NameSample.Request>("name-sample", "指定案卷", Duty.ScoreFiles, From(Round.Examining))
+        .Act<JoinOversight, JoinOversight.Request>("add-member", "增加成员", Duty.ScoreFiles, From(Round.Planned, Round.Examining))
+        .Act<IssueOpinion, Plain>("issue", "签发稽查意见书", Duty.DecideCases, From(Round.Concluded).To(Round.Mending).Or(Round.Closed))
+        .Act<Reasoned>("send-back", "退回", Duty.DecideCases, From(Round.Concluded).To(Round.Examining), not: (round, caller) => round.NotInspecting(caller))
+        .Act<VoidOversight, Reasoned>("void", "撤销", Duty.ScoreFiles, From(Round.Planned, Round.Examining).To(Round.Void))
+        .House<Moves<OversightRound, Plain>, Plain>("close", "问题全部了结，稽查办结", From(Round.Mending).To(Round.Closed));
+
+    public static readonly Life<OversightFinding, Finding> OfFinding = new Life<OversightFinding, Finding>("oversight-finding", "稽查问题")
+        .Act<AssignFinding, AssignFinding.Request>("assign", "明确责任人", Duty.DispatchTasks, From(Finding.Open, Finding.Mending).To(Finding.Mending))
+        .Act<ReportMending, ReportMending.Request>("report", "报告整改", Duty.HandleTasks, From(Finding.Mending).To(Finding.Reported))
+        .Act<EndFinding, Reasoned>("accept", "验收销号", Duty.ScoreFiles, From(Finding.Reported).To(Finding.Accepted))
+        .Act<ReturnFinding, ReturnFinding.Request>("send-back", "退回整改", Duty.ScoreFiles, From(Finding.Reported).To(Finding.Mending))
+        .Act<Reasoned>("contest", "陈述申辩", Duty.DispatchTasks, From(Finding.Noted, Finding.Open), not: (finding, caller) => finding.NotInspected(caller))
+        .Act<EndFinding, Reasoned>("drop", "撤销", Duty.ScoreFiles, From(Finding.Noted, Finding.Open, Finding.Mending).To(Finding.Dropped))
+        .House<HandOverFinding, DateOnly>("hand-over", "列入稽查意见书，交办整改", From(Finding.Noted).To(Finding.Open))
+        .House<Moves<OversightFinding, Plain>, Plain>("void", "随稽查撤销", From(Finding.Noted).To(Finding.Dropped))
+        .House<RemindOfFinding, Plain>("remind", "逾期没有完成整改，已催办", From(Finding.Open, Finding.Mending));
+}

@@ -1,0 +1,154 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+internal enum OversightKind
+{
+    [Says("全面稽查")]
+    Full,
+
+    [Says("专项稽查")]
+    Special,
+
+    [Says("定向稽查")]
+    Directed,
+}
+
+internal enum OversightState
+{
+    [Says("待抽取", Tone.Near)]
+    Planned,
+
+    [Says("稽查中", Tone.Accent)]
+    Examining,
+
+    [Says("待签发", Tone.Near)]
+    Concluded,
+
+    [Says("整改中", Tone.Blue)]
+    Mending,
+
+    [Says("已办结", Tone.Good)]
+    Closed,
+
+    [Says("已撤销", Tone.Paused)]
+    Void,
+}
+
+/// <summary>What an oversight and its findings both know: who is looked at, and from where.</summary>
+internal interface IOverseen
+{
+    /// <summary>Ids of the organisations that make up the agency: a branch has its team and its townships.</summary>
+    IReadOnlyList<string> Units { get; }
+
+    /// <summary>Area of the post that planned it.</summary>
+    string ByDivision { get; }
+}
+
+/// <summary>The two sides of an oversight.</summary>
+internal static class OversightSides
+{
+    public static bool IsOfAgency(this IOverseen thing, Caller caller) => thing.Units.Contains(caller.OrganisationId);
+
+    /// <summary>Why the caller may not act for those who inspect, or null.</summary>
+    public static Refusal? NotInspecting(this IOverseen thing, Caller caller) =>
+        !thing.IsOfAgency(caller) && thing.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
+            ? null
+            : Refusal.Of("oversight-own-agency", "这一步由组织稽查的机关办理，被稽查单位的人员不能办理。") with
+            {
+                OfPerson = true,
+            };
+
+    /// <summary>Why the caller may not act for the agency, or null.</summary>
+    public static Refusal? NotInspected(this IOverseen thing, Caller caller) =>
+        thing.IsOfAgency(caller) ? null : Refusal.Of("oversight-other-agency", "这一步由被稽查单位办理。") with { OfPerson = true };
+
+    public static Refusal OwnWork => Refusal.Of("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。") with { OfPerson = true };
+}
+
+/// <summary>执法稽查 of one agency, in whose area it lies: from the plan to the last finding that is put right.</summary>
+internal sealed class OversightRound : ILiving<OversightState>, IOverseen
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public OversightState State { get; set; }
+    public long Version { get; set; }
+    public string Number { get; set; } = "";
+    public OversightKind Kind { get; init; }
+    public required string OrganisationId { get; init; }
+    public required string OrganisationName { get; init; }
+    public required IReadOnlyList<string> Units { get; init; }
+    public required string ByDivision { get; init; }
+
+    /// <summary>First and last Beijing day of the work that is looked at.</summary>
+    public DateOnly PeriodFrom { get; init; }
+    public DateOnly PeriodTo { get; init; }
+    public required string Subject { get; init; }
+
+    /// <summary>What narrows the list of a special one.</summary>
+    public string? Keyword { get; init; }
+
+    /// <summary>Its head first.</summary>
+    public required IReadOnlyList<OversightMember> Team { get; set; }
+    public DateOnly FinishBy { get; init; }
+
+    /// <summary>Null for a directed one, whose files are named.</summary>
+    public OversightDraw? Draw { get; set; }
+
+    /// <summary>Findings that were noted, and those of them that have not ended.</summary>
+    public int Findings { get; set; }
+    public int Unmended { get; set; }
+    public string? Opinion { get; set; }
+    public DateOnly? MendBy { get; set; }
+    public DateTimeOffset PlannedAt { get; init; }
+    public DateTimeOffset ActedAt { get; set; }
+
+    public List<string> TeamIds() => [.. Team.Select(member => member.PersonId)];
+
+    /// <summary>Why the caller may not examine for it, or null.</summary>
+    public Refusal? NotMember(Caller caller) =>
+        TeamIds().Contains(caller.PersonId)
+            ? this.NotInspecting(caller)
+            : Refusal.Of("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。") with
+            {
+                OfPerson = true,
+            };
+
+    public Standing Standing() =>
+        new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", Turns());
+
+    private Turn[] Turns()
+    {
+        var team = new Turn("稽查", ActedAt)
+        {
+            People = TeamIds(),
+            Due = BeijingTime.EndOf(FinishBy),
+            Urges = true,
+        };
+        return State switch
+        {
+            OversightState.Planned => [team with { Step = "抽取", Of = Duty.ScoreFiles, ShowsFrom = Draw is null ? null : BeijingTime.StartOf(Draw.ValueOn) }],
+            OversightState.Examining => [team with { Of = Duty.ReadCases }],
+            OversightState.Concluded => [new("签发稽查意见书", ActedAt) { Of = Duty.DecideCases, In = ByDivision }],
+            _ => [],
+        };
+    }
+}
+
+internal sealed record OversightMember(string PersonId, string Name);
+
+/// <summary>The sealed list and what is drawn from it; its text and secret lie in a <see cref="Quality.Scoring.ReviewPool"/>.</summary>
+/// <param name="Cases">On the list, as <paramref name="Inspections"/>.</param>
+/// <param name="Value">The public value, once it is known.</param>
+internal sealed record OversightDraw(
+    int Cases,
+    int Inspections,
+    int Picked,
+    string PoolDigest,
+    string SecretDigest,
+    string ValueName,
+    DateOnly ValueOn,
+    string? Value
+);

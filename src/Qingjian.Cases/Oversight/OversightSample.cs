@@ -1,0 +1,38 @@
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+internal enum OversightSampleKind
+{
+    [Says("案件")]
+    Case,
+
+    [Says("现场检查")]
+    Inspection,
+}
+
+/// <summary>A case or a record of inspection that an oversight looks at.</summary>
+internal sealed class OversightSample : IScoped
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string RoundId { get; init; }
+
+    /// <summary>From 0; those that were drawn stand first, in the order drawn.</summary>
+    public int Place { get; init; }
+    public bool Drawn { get; init; }
+    public OversightSampleKind Kind { get; init; }
+
+    [UnderSeal]
+    public required string ObjectId { get; init; }
+    public required string Number { get; init; }
+    public required string Title { get; init; }
+
+    /// <summary>Ids of everybody who had a hand in it.</summary>
+    public required IReadOnlyList<string> Involved { get; init; }
+
+    /// <summary>Name of who examined it; null until then.</summary>
+    public string? ExaminedBy { get; set; }
+    public string? Note { get; set; }
+}

@@ -1,0 +1,150 @@
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Cases.Quality.Scoring;
+using Qingjian.Evidence.Draws;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>制定稽查计划. Whoever plans heads the team. Unless it is directed, the agency's work is listed and the list is sealed.</summary>
+internal static class PlanOversight
+{
+    private const int MostPicked = 200;
+
+    internal sealed record Request(
+        OversightKind Kind,
+        [Asks("被稽查单位")] string OrganisationId,
+        [Asks("稽查事项", Most = 500, Example = "例如：现场检查和行政处罚是否规范")] string Subject,
+        [Asks("稽查时段自")] DateOnly PeriodFrom,
+        [Asks("稽查时段至")] DateOnly PeriodTo,
+        [Asks("另一名稽查人员", Hint = "您任组长；其他成员可以以后增加")] string MemberId,
+        [Asks("计划完成日期")] DateOnly FinishBy,
+        [Asks("案由或者检查事项含有", Optional = true, Most = 20, Example = "例如：排污许可")] string? Keyword = null,
+        [Asks("抽取案件数", Optional = true, Hint = "从时段内作出决定的案件中抽取，不足的全部抽取")] int? Cases = null,
+        [Asks("抽取现场检查数", Optional = true)] int? Inspections = null,
+        [Asks("公开数", Optional = true, Most = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")]
+            string? ValueName = null,
+        [Asks("公开数的公布日期", Optional = true)] DateOnly? ValueOn = null
+    );
+
+    internal sealed record Planned(string Id);
+
+    public static async Task<Results<Ok<Planned>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        Desk<OversightRound> desk,
+        IPersonnel personnel,
+        JoinOversight joining,
+        AgencyWork agencyWork,
+        SecretBox secrets,
+        CancellationToken stop
+    )
+    {
+        var (caller, today) = (db.Caller, BeijingTime.DayOf(db.Now));
+        if ((AskedFields.Fault(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
+            return fault.ToProblem();
+        var all = (await personnel.Employers(stop)).Select(each => each.Card).ToList();
+        if (all.Find(card => card.Id == request.OrganisationId) is not { } agency)
+            return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有这个单位，请重新选择。").ToProblem();
+        var units = UnitsOf(agency, all);
+        if (units.Contains(caller.OrganisationId!) || units.Contains((await personnel.Find(caller.PersonId, stop))?.OrganisationId!))
+            return Refusal.OfField("oversight-own-agency", "organisationId", "不能稽查自己所在的单位，请由上级机关组织。").ToProblem();
+        var round = new OversightRound
+        {
+            Id = NewId.Make(),
+            Division = agency.Division,
+            State = request.Kind == OversightKind.Directed ? OversightState.Examining : OversightState.Planned,
+            Kind = request.Kind,
+            OrganisationId = agency.Id,
+            OrganisationName = agency.ShortName,
+            Units = units,
+            ByDivision = caller.DivisionCode,
+            PeriodFrom = request.PeriodFrom,
+            PeriodTo = request.PeriodTo,
+            Subject = Typed.Text(request.Subject),
+            Keyword = request.Kind == OversightKind.Special ? Typed.Line(request.Keyword) : null,
+            Team = [new(caller.PersonId, caller.Name)],
+            FinishBy = request.FinishBy,
+            PlannedAt = db.Now,
+            ActedAt = db.Now,
+        };
+        if ((await joining.Add(round, request.MemberId, stop) ?? await Seal(round, request, db, agencyWork, secrets, stop)) is { } refused)
+            return refused.ToProblem();
+        // Last: whoever else wants a number waits from here on.
+        round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, stop)}号";
+        var work = desk.Begin(round, "plan", $"制定计划：{round.Kind.InChinese()}", stop);
+        if (round.Draw is { } draw)
+            work.Say($"{work.Act.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
+                .Fixed(draw.PoolDigest)
+                .Keep(new { draw.SecretDigest });
+        await desk.Keep(round, work);
+        return TypedResults.Ok(new Planned(round.Id));
+    }
+
+    /// <summary>A bureau or branch answers for the organisations of its own place; any other for itself.</summary>
+    public static List<string> UnitsOf(OrganisationCard agency, IEnumerable<OrganisationCard> all) =>
+        agency.Kind is OrganisationKind.Bureau or OrganisationKind.Branch
+            ? [.. all.Where(card => card.Division.StartsWith(agency.Division, StringComparison.Ordinal)).Select(card => card.Id)]
+            : [agency.Id];
+
+    private static async Task<Refusal?> Seal(OversightRound round, Request request, MattersDb db, AgencyWork work, SecretBox secrets, CancellationToken stop)
+    {
+        if (round.Kind == OversightKind.Directed)
+            return null;
+        var objects = await work.Listed(round, stop);
+        var (cases, inspections) = (Class(OversightSampleKind.Case, request.Cases), Class(OversightSampleKind.Inspection, request.Inspections));
+        var picked = cases.Drawn.Count + inspections.Drawn.Count;
+        if (picked == 0)
+            return Refusal.OfField(
+                "oversight-empty",
+                "periodFrom",
+                $"{round.OrganisationName}这段时间没有可以抽取的案件和检查。请换一个时段，或者改做定向稽查。"
+            );
+        var secret = RandomNumberGenerator.GetBytes(Drawing.SecretBytes);
+        var pool = new DrawPool(round.Id, Team: 0, MostVisits: 0, [cases.Drawn, inspections.Drawn], objects, [], []).Write();
+        db.Add(ReviewPool.Of(round.Id, pool, secret, secrets));
+        round.Draw = new(
+            cases.Listed,
+            inspections.Listed,
+            picked,
+            Convert.ToHexStringLower(Drawing.DigestOf(pool)),
+            Convert.ToHexStringLower(SHA256.HashData(secret)),
+            Typed.Line(request.ValueName),
+            request.ValueOn!.Value,
+            null
+        );
+        return null;
+
+        (int Listed, DrawClass Drawn) Class(OversightSampleKind kind, int? wanted)
+        {
+            var code = AgencyWork.ClassOf(kind);
+            var listed = objects.Count(each => each.Class == code);
+            return (listed, new(code, Math.Min(listed, wanted ?? 0)));
+        }
+    }
+
+    private static Refusal? Unfit(Request request, DateOnly today) =>
+        request.PeriodTo < request.PeriodFrom || request.PeriodTo > today
+            ? Refusal.OfField("oversight-period", "periodTo", "时段的截止日期须在开始日期和今天之间。")
+        : request.PeriodFrom.Year < 2000 ? Refusal.OfField("oversight-period", "periodFrom", "开始日期的年份不对，请改正。")
+        : request.FinishBy < today || request.FinishBy > today.AddYears(1)
+            ? Refusal.OfField("oversight-finish", "finishBy", "计划完成日期须在今天以后一年之内。")
+        : request.Kind == OversightKind.Special && Typed.Line(request.Keyword).Length == 0
+            ? Refusal.OfField("oversight-keyword", "keyword", "专项稽查只抽取与专项有关的案件和检查，请填写它们含有的词。")
+        : null;
+
+    private static Refusal? UnfitDraw(Request request, DateOnly today) =>
+        request.Kind == OversightKind.Directed ? null
+        : request.Cases is < 0 or > MostPicked || request.Inspections is < 0 or > MostPicked || (request.Cases ?? 0) + (request.Inspections ?? 0) == 0
+            ? Refusal.OfField("oversight-count", "cases", $"案件和现场检查各抽取0到{MostPicked}件，合计至少1件。")
+        : Typed.Line(request.ValueName).Length == 0 ? Refusal.OfField("oversight-value", "valueName", "请写明用哪个公开数抽取。")
+        : !(request.ValueOn > today && request.ValueOn <= request.FinishBy)
+            ? Refusal.OfField("round-value-known", "valueOn", "公开数须在名单封存以后才公布，请选明天到计划完成日期之间的一天。")
+        : null;
+}

@@ -1,0 +1,104 @@
+using System.Text;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Quality.Scoring;
+using Qingjian.Evidence.Draws;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Secrets;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>What the page of an oversight reads beside its row.</summary>
+internal static class ReadOversight
+{
+    /// <param name="Examines">The caller may examine now.</param>
+    internal sealed record Papers(long Version, bool Examines, IReadOnlyList<Sample> Samples, IReadOnlyList<ListFindings.Row> Findings);
+
+    /// <param name="Own">The caller had a hand in it.</param>
+    internal sealed record Sample(
+        string Id,
+        OversightSampleKind Kind,
+        string Path,
+        string Number,
+        string Title,
+        bool Drawn,
+        bool Own,
+        string? ExaminedBy,
+        string? Note
+    );
+
+    /// <param name="Agencies">Those that the caller may inspect.</param>
+    /// <param name="People">Of his area.</param>
+    internal sealed record Choices(IReadOnlyList<Unit> Agencies, IReadOnlyList<Colleague> People);
+
+    internal sealed record Unit(string Id, string Name);
+
+    /// <param name="Above">His organisation covers the caller's whole area: he may serve on a team.</param>
+    internal sealed record Colleague(string Id, string Name, string OrganisationId, bool Above);
+
+    public static void Map(RouteGroupBuilder oversights)
+    {
+        oversights.MapGet("/choices", Offer).Requires(Duty.ReadPeople);
+        oversights.MapGet("/{id}/samples", Read).Requires(Duty.ReadCases);
+        oversights.MapGet("/{id}/file", Download).Requires(Duty.ReadCases);
+    }
+
+    private static async Task<Ok<Choices>> Offer(IPersonnel personnel, CallerContext context, CancellationToken stop)
+    {
+        var (caller, all) = (context.Current, (await personnel.Employers(stop)).Select(each => each.Card).ToList());
+        return TypedResults.Ok(
+            new Choices(
+                [
+                    .. from card in all
+                    where card.Kind != OrganisationKind.Station && !PlanOversight.UnitsOf(card, all).Contains(caller.OrganisationId!)
+                    select new Unit(card.Id, card.ShortName),
+                ],
+                [
+                    .. from person in await personnel.Present(stop)
+                    let above = person.Division == caller.DivisionCode && person.Id != caller.PersonId
+                    select new Colleague(person.Id, $"{person.Name}（{person.Organisation}）", person.OrganisationId, above),
+                ]
+            )
+        );
+    }
+
+    private static async Task<Results<Ok<Papers>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken stop)
+    {
+        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } round)
+            return Problems.NotFound();
+        var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(stop);
+        var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(stop);
+        var examines = round.State == OversightState.Examining && round.NotMember(db.Caller) is null;
+        return TypedResults.Ok(new Papers(round.Version, examines, samples.ConvertAll(Show), findings.ConvertAll(ListFindings.Row.Of)));
+
+        Sample Show(OversightSample s) =>
+            new(
+                s.Id,
+                s.Kind,
+                $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}",
+                s.Number,
+                s.Title,
+                s.Drawn,
+                s.Involved.Contains(db.Caller.PersonId),
+                s.ExaminedBy,
+                s.Note
+            );
+    }
+
+    // The picks are those that lie before the team, not what the method would give: that is what a reader compares them with.
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken stop)
+    {
+        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { Draw: { Value: { } value } draw } round)
+            return Problems.NotFound();
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var drawn = db.Set<OversightSample>().IgnoreQueryFilters().AsNoTracking().Where(each => each.RoundId == id && each.Drawn).OrderBy(each => each.Place);
+        var picks = (await drawn.ToListAsync(stop)).ConvertAll(each => new DrawPick(AgencyWork.ClassOf(each.Kind), each.ObjectId, []));
+        var file = new DrawFile(pool.Text, draw.PoolDigest, draw.SecretDigest, secrets.Open(pool.SealedSecret), value, picks);
+        return TypedResults.File(Encoding.UTF8.GetBytes(file.Write()), "text/plain; charset=utf-8", $"{round.Number}.txt");
+    }
+}

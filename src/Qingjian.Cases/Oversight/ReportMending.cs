@@ -1,0 +1,37 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>报告整改, by its owner or a head of the agency.</summary>
+internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, ReportMending.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("整改情况", Most = 2000)] string Report,
+        [Asks("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
+    ) : IAsk;
+
+    public override Task<Refusal?> Not(OversightFinding thing, Work work) =>
+        Task.FromResult(
+            thing.OwnerId == work.Caller.PersonId || (thing.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
+                ? null
+                : Refusal.Of("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。") with
+                {
+                    OfPerson = true,
+                }
+        );
+
+    public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
+    {
+        List<string> files = [.. (ask.Files ?? []).Distinct()];
+        if ((await store.Find(files, work.Stop)).Count < files.Count)
+            return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
+        (thing.Report, thing.Files, thing.ActedAt) = (Typed.Text(ask.Report), [.. thing.Files.Union(files)], work.Now);
+        work.Say(work.Today > thing.MendBy ? "逾期报告整改" : "报告整改").Because(thing.Report);
+        return null;
+    }
+}

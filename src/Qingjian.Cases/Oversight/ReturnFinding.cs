@@ -1,0 +1,23 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>退回整改, with a new last day.</summary>
+internal sealed class ReturnFinding : ActOn<OversightFinding, ReturnFinding.Request>
+{
+    internal sealed record Request(long Version, [Asks("还缺什么", Most = 500)] string Reason, [Asks("新的整改期限")] DateOnly MendBy) : IAsk, IReasoned;
+
+    public override Task<Refusal?> Not(OversightFinding thing, Work work) => Task.FromResult(thing.Partial(work.Caller));
+
+    public override Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
+    {
+        if (ConcludeOversight.UnfitDay(ask.MendBy, work.Today) is { } unfit)
+            return Task.FromResult<Refusal?>(unfit);
+        (thing.MendBy, thing.ActedAt) = (ask.MendBy, work.Now);
+        thing.DueOn(ask.MendBy);
+        work.Say($"退回整改，限{BeijingTime.InChinese(ask.MendBy)}前完成");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

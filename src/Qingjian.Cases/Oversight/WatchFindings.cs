@@ -1,0 +1,31 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Messages;
+using Qingjian.Platform.Schedule;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Oversight;
+
+/// <summary>Reminds once of each day that a finding has missed.</summary>
+[Job("稽查整改逾期催办")]
+internal sealed class WatchFindings(MattersDb db, Desk<OversightFinding> desk) : IRecurring
+{
+    public async Task Run(CancellationToken stop)
+    {
+        var late = await db.Set<OversightFinding>().Where(ListFindings.Late(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(stop);
+        await desk.Each<RemindOfFinding, Plain>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), stop);
+    }
+}
+
+/// <summary>The reminder: a line on the time line, and a message to those who subscribed.</summary>
+internal sealed class RemindOfFinding : ActOn<OversightFinding, Plain>
+{
+    public const string Notice = "oversight.late";
+
+    public override Task<Refusal?> Do(OversightFinding thing, Plain ask, Work work)
+    {
+        thing.Reminded = true;
+        work.Tell(new OutsideNotice(Notice, "yellow", thing.Number, thing.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{thing.Id}" });
+        return Task.FromResult<Refusal?>(null);
+    }
+}

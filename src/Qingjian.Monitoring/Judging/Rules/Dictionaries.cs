@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Qingjian.Judgement;
+using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Judging.Rules;
+
+/// <summary>Who may change a code list.</summary>
+internal enum CodeKeeper
+{
+    [Says("国家规定", Tone.Blue)]
+    Nation,
+
+    [Says("本单位可改", Tone.Accent)]
+    Bureau,
+}
+
+/// <param name="Origin">Where it comes from.</param>
+/// <param name="Change">How it is changed.</param>
+/// <param name="Digest">Of the law file that holds it; null for a shipped table.</param>
+internal sealed record CodeList(string Key, string Name, CodeKeeper Keeper, string Origin, string Change, string? Digest, IReadOnlyList<CodeWord> Words);
+
+internal sealed record CodeWord(string Code, string Name, string? Note);
+
+/// <summary>数据字典: the code lists as they hold today, read from where the house itself reads them.</summary>
+internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerContext caller, TimeProvider clock)
+{
+    /// <param name="Kind">Kind of law file.</param>
+    /// <param name="Field">The list in it.</param>
+    /// <param name="Note">The field of a line that tells more.</param>
+    private sealed record InLaw(string Name, CodeKeeper Keeper, string Kind, string Field, string Note = "");
+
+    private static readonly InLaw[] Lists =
+    [
+        new("污染因子", CodeKeeper.Nation, "factors", "factors", "unit"),
+        new("违法行为", CodeKeeper.Nation, "causes", "causes", "penalty_article_zh"),
+        new("装备种类", CodeKeeper.Nation, "equipment-standard", "equipment", "category"),
+        new("制式服装", CodeKeeper.Nation, "uniforms", "garments", "unit"),
+        new("披露事项", CodeKeeper.Nation, "disclosure-items", "items"),
+        new("文书种类", CodeKeeper.Bureau, "documents", "documents", "source"),
+        new("线索来源", CodeKeeper.Bureau, "clue-sources", "sources"),
+        new("环境要素", CodeKeeper.Bureau, "clue-sources", "elements"),
+        new("执法事项", CodeKeeper.Bureau, "enforcement-matters", "matters", "body"),
+        new("污染源种类", CodeKeeper.Bureau, "source-entries", "sources"),
+        new("档案内容", CodeKeeper.Bureau, "source-entries", "entries", "group"),
+        new("污染源名单", CodeKeeper.Bureau, "source-lists", "lists", "short"),
+        new("信用扣分项", CodeKeeper.Bureau, "credit-scoring", "deductions", "group"),
+    ];
+
+    private DateOnly Today => BeijingTime.DayOf(clock.GetUtcNow());
+
+    public List<CodeList> All()
+    {
+        var editions = new LawEditions(law.Book, Today);
+        return [Areas(), Industries(), .. Lists.Select(list => Read(list, [.. editions.InForce(list.Kind)])).OfType<CodeList>()];
+    }
+
+    private CodeList Areas()
+    {
+        var own = divisions.Find(caller.Current.DivisionCode);
+        var areas = own is null ? divisions.Below(null).SelectMany(Within) : Within(own);
+        return new(
+            "divisions",
+            "行政区划",
+            CodeKeeper.Nation,
+            "国家统计局统计用区划代码（2023年），只列本岗位的辖区",
+            "代码随程序升级。名称与本地习惯不同的，由系统管理员在设置 Registry:DivisionNames 里改名。",
+            null,
+            [.. areas.Select(area => new CodeWord(area.Code, area.Name, area.Parent is { } above ? divisions.NameOf(above) : null))]
+        );
+    }
+
+    private IEnumerable<Division> Within(Division area) => divisions.Below(area.Code).SelectMany(Within).Prepend(area);
+
+    private CodeList Industries() =>
+        new(
+            "industries",
+            "行业类别",
+            CodeKeeper.Nation,
+            "《国民经济行业分类》（GB/T 4754-2017）及第1号修改单",
+            "随程序升级，本单位不能修改。需要自己的分类时，给企业加标签。",
+            null,
+            [.. divisions.IndustryCodes.Select(code => new CodeWord(code, divisions.IndustryName(code), null))]
+        );
+
+    private CodeList? Read(InLaw list, List<Rule> files)
+    {
+        if (files is not [.., var newest])
+            return null;
+        var words = files
+            .SelectMany(file => JsonNode.Parse(law.TextOf(file))![list.Field]?.AsArray() ?? [])
+            .Where(line => !(DayOf(line!["valid_from"]) > Today || DayOf(line["valid_to"]) < Today))
+            .Select(line => new CodeWord($"{line!["code"]}", $"{line["name_zh"] ?? line["name"]}", line[list.Note]?.ToString()))
+            .GroupBy(word => word.Code, (_, same) => same.Last());
+        var how = $"照现行的规则文件写一份施行日期更晚的，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
+        return new(
+            $"{list.Kind}-{list.Field}",
+            list.Name,
+            list.Keeper,
+            files.Count > 1 ? $"{files.Count} 份规则文件，各条的出处见说明" : $"{newest.Title}（{newest.Document}）；{newest.Trust.InChinese()}",
+            list.Keeper == CodeKeeper.Bureau ? how : $"随程序升级。国家调整而程序尚未升级时，{how}",
+            newest.Digest,
+            [.. words]
+        );
+    }
+
+    // A violation has a line for each law under which it stood.
+    private static DateOnly? DayOf(JsonNode? field) => DateOnly.TryParse(field?.ToString(), CultureInfo.InvariantCulture, out var day) ? day : null;
+}

@@ -1,0 +1,153 @@
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Qingjian.Judgement;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Judging.Rules;
+
+internal enum LimitOwner
+{
+    [Says("机关办理")]
+    Agency,
+
+    [Says("当事人")]
+    Party,
+
+    [Says("权力行使")]
+    Power,
+
+    [Says("其他机关")]
+    Outside,
+
+    [Says("工作时限")]
+    Work,
+}
+
+/// <summary>时限: the limits of the law that hold today, and those of the bureau's own work, each with its source.</summary>
+internal static class ListTimeLimits
+{
+    /// <param name="Digest">Of the law file that holds it.</param>
+    /// <param name="Further">Ways to lengthen it, and times that do not count.</param>
+    internal sealed record Row(
+        string Key,
+        string Name,
+        LimitOwner Owner,
+        string Limit,
+        string From,
+        string Source,
+        Trust Trust,
+        string Digest,
+        string? Until,
+        string? OnExpiry,
+        IReadOnlyList<string> Further
+    );
+
+    private static readonly SheetColumns<Row> Columns = new()
+    {
+        ["name"] = new("事项", row => row.Name, 30),
+        ["limit"] = new("时限", row => row.Limit),
+        ["from"] = new("起算", row => row.From, 30),
+        ["source"] = new("依据", row => row.Source, 40),
+        ["trust"] = new("可信度", row => row.Trust.InChinese(), 18),
+        ["owner"] = new("类别", row => row.Owner.InChinese(), 10),
+        ["onExpiry"] = new("届满后果", row => row.OnExpiry, 40),
+    };
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        var limits = app.MapGroup("/api/time-limits").WithTags("rules");
+        limits.MapGet("/", List).Requires(Duty.ReadSettings);
+        limits.MapGet("/export", Export).Requires(Duty.ReadSettings);
+    }
+
+    private static Ok<Page<Row>> List([AsParameters] ListQuery query, LawInForce law, TimeProvider clock)
+    {
+        var rows = Found(query, law, clock);
+        return TypedResults.Ok(Under(rows, query).ToPage(query, rows.CountBy(TabOf).ToDictionary()));
+    }
+
+    private static async Task<FileStreamHttpResult> Export(
+        [AsParameters] ListQuery query,
+        [AsParameters] SheetRequest sheet,
+        LawInForce law,
+        TimeProvider clock,
+        CancellationToken stop
+    )
+    {
+        var rows = Under(Found(query, law, clock), query);
+        return await sheet.Answer("时限一览", query, Columns, rows, new Act("time-limit.export", "list", "time-limits", $"导出时限 {rows.Count} 条"), stop);
+    }
+
+    private static string TabOf(Row row) => new Word<LimitOwner>(row.Owner).ToString();
+
+    private static List<Row> Under(List<Row> rows, ListQuery query) => rows.FindAll(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
+
+    private static List<Row> Found(ListQuery query, LawInForce law, TimeProvider clock)
+    {
+        var today = BeijingTime.DayOf(clock.GetUtcNow());
+        var (table, editions) = (law.Book.DeadlinesOn(today), new LawEditions(law.Book, today));
+        IEnumerable<Row> rows =
+        [
+            .. table?.All.Select(limit => Statutory(limit, table.Rule)) ?? [],
+            .. Own("supervision", Orders),
+            .. Own("task-steps", Tasks),
+            .. Own("problem-steps", Problems),
+            .. Own("emergency-steps", Emergencies),
+        ];
+        return [.. rows.Where(row => query.Says(row.Name, row.From, row.Source, row.Limit))];
+
+        IEnumerable<Row> Own(string kind, Func<JsonNode, IEnumerable<(string Name, string Limit, string From)>> read) =>
+            from file in editions.InForce(kind).TakeLast(1)
+            from line in read(JsonNode.Parse(law.TextOf(file))!)
+            select new Row(line.Name, line.Name, LimitOwner.Work, line.Limit, line.From, file.Document, file.Trust, file.Digest, null, null, []);
+    }
+
+    private static Row Statutory(DeadlineRule limit, Rule file) =>
+        new(
+            limit.Key,
+            limit.Name,
+            Enum.Parse<LimitOwner>(limit.Side.ToString()),
+            limit.LimitInChinese,
+            limit.Backwards ? $"{limit.EventFrom}（向前倒算）" : limit.EventFrom,
+            limit.Source,
+            limit.Trust,
+            file.Digest,
+            limit.EventTo,
+            limit.OnExpiry,
+            [.. limit.Extensions.Select(Lengthening), .. limit.Pauses.Select(pause => $"{pause.Name}不计入（{pause.Source}）")]
+        );
+
+    private static string Lengthening(ExtensionRule rule)
+    {
+        var how = rule.Kind switch
+        {
+            "extend" => "可以延长",
+            "restart" => "重新计算",
+            _ => "改为",
+        };
+        return $"{rule.Condition}：{(rule.Approver.Length > 0 ? $"经{rule.Approver}同意，" : "")}{how}{rule.LimitInChinese}（{rule.Source}）";
+    }
+
+    private static IEnumerable<(string, string, string)> Orders(JsonNode file) =>
+        from line in file["classes"]!.AsArray()
+        where (line["answer_hours"] ?? line["answer_working_days"]) is not null
+        select ($"电子督办：{line["name"]}的反馈", line["answer_hours"] is { } hours ? $"{hours}小时" : $"{line["answer_working_days"]}个工作日", "下发督办单");
+
+    private static IEnumerable<(string, string, string)> Tasks(JsonNode file) =>
+        file["steps"]!.AsArray().Select(line => ($"任务：{line!["waits_for"]}", $"{line["hours"]}小时", "上一环节完成；紧急任务按比例缩短"));
+
+    private static IEnumerable<(string, string, string)> Problems(JsonNode file) =>
+        new[] { (Word: "督办", Field: "urge_after"), (Word: "约谈", Field: "summon_after"), (Word: "移交", Field: "hand_over_after") }.Select(step =>
+            ($"问题清单：逾期{step.Word}", $"{file[step.Field]}日", "整改期限届满")
+        );
+
+    private static IEnumerable<(string, string, string)> Emergencies(JsonNode file) =>
+        file["steps"]!.AsArray().Select(line => ($"应急：{line!["name"]}", $"{line["minutes"]}分钟", $"接报；重大事件为{line["major_minutes"]}分钟"));
+}

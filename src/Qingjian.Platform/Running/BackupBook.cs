@@ -1,0 +1,70 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Running;
+
+/// <summary>A backup that was made or tried.</summary>
+public sealed class BackupNote
+{
+    /// <summary>Object id.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>When it began.</summary>
+    public DateTimeOffset At { get; init; }
+
+    /// <summary>Who asked for it.</summary>
+    public required string MadeBy { get; init; }
+
+    /// <summary>Where it was put; a path of the machine, for the system administrator alone.</summary>
+    public required string Folder { get; init; }
+
+    /// <summary>Its size; null where it failed.</summary>
+    public long? Bytes { get; init; }
+
+    /// <summary>How long it took.</summary>
+    public int Seconds { get; init; }
+
+    /// <summary>Why it failed; null where it did not.</summary>
+    public string? Fault { get; init; }
+
+    /// <summary>When every byte of it was last checked.</summary>
+    public DateTimeOffset? CheckedAt { get; set; }
+
+    /// <summary>What that check found wrong; null for nothing.</summary>
+    public string? Mismatch { get; set; }
+}
+
+/// <summary>The list of backups. Each line is an act in the audit trail: a backup holds all data and all keys.</summary>
+public sealed class BackupBook
+{
+    private readonly PlatformDb db;
+
+    internal BackupBook(PlatformDb db) => this.db = db;
+
+    private IQueryable<BackupNote> Newest => db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.At).ThenByDescending(note => note.Id);
+
+    /// <summary>The newest, newest first.</summary>
+    public Task<List<BackupNote>> Latest(int most, CancellationToken stop) => Newest.Take(most).ToListAsync(stop);
+
+    /// <summary>The newest that was made whole and not found damaged; null for none.</summary>
+    public Task<BackupNote?> LastGood(CancellationToken stop) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, stop);
+
+    /// <summary>One of them, or null.</summary>
+    public Task<BackupNote?> Find(string id, CancellationToken stop) => db.Set<BackupNote>().AsNoTracking().SingleOrDefaultAsync(note => note.Id == id, stop);
+
+    /// <summary>Enters one.</summary>
+    public Task Add(BackupNote note, CancellationToken stop)
+    {
+        ArgumentNullException.ThrowIfNull(note);
+        db.Add(note);
+        return db.Commit(new Act("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), stop);
+    }
+
+    /// <summary>Enters what a check found.</summary>
+    public async Task Checked(string id, string? mismatch, CancellationToken stop)
+    {
+        var note = await db.Set<BackupNote>().SingleAsync(each => each.Id == id, stop);
+        (note.CheckedAt, note.Mismatch) = (db.Now, mismatch);
+        await db.Commit(new Act("backup.checked", "backup", id, $"备份核验结束：{(mismatch is null ? "全部相符" : "不符")}"), stop);
+    }
+}

@@ -1,0 +1,151 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Running;
+
+internal enum JobState
+{
+    [Says("失败", Tone.Bad)]
+    Failed,
+
+    [Says("运行中", Tone.Blue)]
+    Running,
+
+    [Says("正常", Tone.Good)]
+    Done,
+
+    [Says("尚未运行", Tone.Paused)]
+    Idle,
+}
+
+/// <summary>定时任务: every recurring job over all programs.</summary>
+internal static class JobEndpoints
+{
+    /// <param name="Machine">Where it last ran, or fails; null while there is one program.</param>
+    /// <param name="Runs">Since the programs started, as <paramref name="Failures"/>.</param>
+    internal sealed record Row(
+        string Key,
+        string Title,
+        JobState State,
+        int EverySeconds,
+        DateTimeOffset? StartedAt,
+        long? Millis,
+        DateTimeOffset? NextAt,
+        int Runs,
+        int Failures,
+        DateTimeOffset? FaultAt,
+        string? Fault,
+        string? Machine
+    );
+
+    private static readonly SheetColumns<Row> Columns = new()
+    {
+        ["title"] = new("任务", row => row.Title, 30),
+        ["state"] = new("状态", row => row.State.InChinese(), 10),
+        ["everySeconds"] = new("间隔（秒）", row => row.EverySeconds, 10),
+        ["startedAt"] = new("上次运行", row => row.StartedAt, 20),
+        ["millis"] = new("用时（毫秒）", row => row.Millis, 12),
+        ["nextAt"] = new("下次运行", row => row.NextAt, 20),
+        ["runs"] = new("运行（次）", row => row.Runs, 10),
+        ["failures"] = new("失败（次）", row => row.Failures, 10),
+        ["faultAt"] = new("最近失败", row => row.FaultAt, 20),
+        ["fault"] = new("失败原因", row => row.Fault, 60),
+    };
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        var jobs = app.MapGroup("/api/jobs").WithTags("running");
+        jobs.MapGet("/", List).Requires(Duty.ManageSettings);
+        jobs.MapGet("/export", Export).Requires(Duty.ManageSettings);
+        jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings);
+    }
+
+    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, Jobs jobs, Pulse pulse, PlatformDb db, CancellationToken stop)
+    {
+        var rows = await Found(query, jobs, pulse, db, stop);
+        return TypedResults.Ok(Shown(rows, query).ToPage(query, rows.CountBy(TabOf).ToDictionary()));
+    }
+
+    private static async Task<FileStreamHttpResult> Export(
+        [AsParameters] ListQuery query,
+        [AsParameters] SheetRequest sheet,
+        Jobs jobs,
+        Pulse pulse,
+        PlatformDb db,
+        CancellationToken stop
+    )
+    {
+        var rows = Shown(await Found(query, jobs, pulse, db, stop), query);
+        return await sheet.Answer("定时任务", query, Columns, rows, new Act("job.export", "list", "jobs", $"导出定时任务 {rows.Count} 项"), stop);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken stop)
+    {
+        if (jobs.Kinds.FirstOrDefault(kind => kind.Key == key) is not { } job)
+            return Problems.NotFound();
+        if (jobs.Runs.Exists(run => run.Key == key && run.Running))
+            return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。").ToProblem();
+        await db.Commit(new Act("job.run", "job", key, $"立即运行：{job.Title}"), stop);
+        jobs.Ask(job.Type);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, Pulse pulse, PlatformDb db, CancellationToken stop)
+    {
+        var others = (await pulse.Others(db, stop)).FindAll(report => report.At >= db.Now - Pulse.Silent);
+        var runs = jobs
+            .Runs.Select(run => (Run: run, Machine: Environment.MachineName))
+            .Concat(others.SelectMany(report => report.Jobs.Select(run => (Run: run, report.Machine))))
+            .ToLookup(each => each.Run.Key);
+        return
+        [
+            .. from kind in jobs.Kinds
+            let all = runs[kind.Key].Select(each => each.Run).ToList()
+            let last = runs[kind.Key].MaxBy(each => (each.Run.Failing > 0, each.Run.StartedAt))
+            let fault = all.MaxBy(run => run.FaultAt)!
+            where query.Says(kind.Title, kind.Key, fault.Fault)
+            select new Row(
+                kind.Key,
+                kind.Title,
+                StateOf(last.Run),
+                (int)kind.Every.TotalSeconds,
+                last.Run.StartedAt,
+                last.Run.Millis,
+                all.Min(run => run.NextAt),
+                all.Sum(run => run.Runs),
+                all.Sum(run => run.Failures),
+                fault.FaultAt,
+                fault.Fault,
+                others.Count > 0 ? last.Machine : null
+            ),
+        ];
+    }
+
+    private static JobState StateOf(JobRun run) =>
+        run switch
+        {
+            { Failing: > 0 } => JobState.Failed,
+            { Running: true } => JobState.Running,
+            { StartedAt: null } => JobState.Idle,
+            _ => JobState.Done,
+        };
+
+    private static string TabOf(Row row) => new Word<JobState>(row.State).ToString();
+
+    // Unasked, what fails stands first and the others keep their places.
+    private static List<Row> Shown(List<Row> rows, ListQuery query)
+    {
+        var under = rows.Where(row => string.IsNullOrEmpty(query.State) || TabOf(row) == query.State);
+        if (query.Sort is not { } sort || !Columns.TryGetValue(sort.TrimStart('-'), out var column))
+            return [.. under.OrderBy(row => row.State != JobState.Failed)];
+        return [.. sort.StartsWith('-') ? under.OrderByDescending(column.Value) : under.OrderBy(column.Value)];
+    }
+}

@@ -1,0 +1,63 @@
+using Microsoft.Extensions.Configuration;
+using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+using static Qingjian.Platform.Running.Soundness;
+
+namespace Qingjian.Platform.Running;
+
+/// <summary>What each program has for itself: its disk, its hold on the evidence log, its jobs.</summary>
+internal sealed class MachineHealth(HouseStore house, HouseLog log, Jobs jobs, IConfiguration settings) : IHealthSource
+{
+    private const int TightPercent = 85,
+        FullPercent = 95;
+
+    // A job that fails once is tried again, and mostly that is the end of it.
+    private const int FailuresInRow = 3;
+
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) => Task.FromResult<IReadOnlyList<HealthPart>>([Disk(), Log(), Schedule()]);
+
+    private HealthPart Disk()
+    {
+        var disk = new DriveInfo(Path.GetFullPath(house.Folder));
+        var (free, used) = (disk.AvailableFreeSpace, disk.TotalSize - disk.TotalFreeSpace);
+        var percent = (int)(100 * used / Math.Max(1, used + free));
+        return new HealthPart("磁盘", Sound, $"剩余 {HealthPart.Size(free)}", $"数据目录所在的磁盘已用 {HealthPart.Size(used)}，占可用容量的 {percent}%。")
+        {
+            Percent = percent,
+        }
+            .Unless(percent >= TightPercent, Doubtful, "请安排扩容，或者把这块磁盘上的备份等其他文件移走。")
+            .Unless(percent >= FullPercent, Faulty, "磁盘写满后报文和文件都不能保存。请立即扩容或者移走其他文件，不要删除数据目录里的文件。");
+    }
+
+    private HealthPart Log() =>
+        log.State switch
+        {
+            LogState.Open => new("存证日志", Sound, "正在写入", "存证由这个程序写入日志并签名。"),
+            LogState.Waiting => new("存证日志", Sound, "备用", "这个程序现在不写日志；多个程序共用数据库时只有一个在写。"),
+            _ => new("存证日志", Faulty, "已停写", $"{log.Why}")
+            {
+                Advice = "业务照常，新的存证在数据库里等候。请不要改动日志目录，排除磁盘故障后重启；仍不恢复的，请审计管理员做全面核验。",
+            },
+        };
+
+    private HealthPart Schedule()
+    {
+        var runs = jobs.Runs;
+        var failing = runs.FindAll(run => run.Failing > 0);
+        var on = settings.GetValue("Schedule:Enabled", true);
+        var figure = failing.Count > 0 ? $"{failing.Count} 项失败" : $"{runs.Count} 项";
+        return new HealthPart(
+            "定时任务",
+            Sound,
+            on ? figure : "已关闭",
+            $"启动以来运行 {runs.Sum(run => run.Runs)} 次，失败 {runs.Sum(run => run.Failures)} 次。"
+        )
+        {
+            Path = "/jobs",
+        }
+            .Unless(!on, Doubtful, "这个程序不做日终判定和逾期提醒。正式运行的系统，至少要有一个程序开启设置 Schedule:Enabled。")
+            .Unless(failing.Count > 0, Doubtful, "失败的任务到时会再运行。请打开定时任务查看原因。")
+            .Unless(failing.Exists(run => run.Failing >= FailuresInRow), Faulty, "有任务连续失败。请打开定时任务查看原因，排除后点“立即运行”。");
+    }
+}

@@ -1,0 +1,45 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.People.SignIn;
+
+/// <summary>角色权限: the table that the guards ask, in words, and who holds each role today.</summary>
+internal static class RoleMatrix
+{
+    // Enterprises have thousands of accounts; the list of accounts has them all.
+    private const int MostNamed = 200;
+
+    internal sealed record View(IReadOnlyList<Column> Roles, IReadOnlyList<Line> Duties);
+
+    /// <param name="Posts">Held today in the caller's area by accounts that are not disabled; null for a caller who may not know.</param>
+    /// <param name="Holders">The first of them.</param>
+    internal sealed record Column(Role Role, int? Posts, IReadOnlyList<Holder> Holders);
+
+    internal sealed record Holder(string Name, string Title, string Organisation, string DivisionName, DateOnly? Until);
+
+    internal sealed record Line(string Group, string Words, IReadOnlyList<Role> Roles);
+
+    public static async Task<Ok<View>> Handle(SignInDb db, CancellationToken stop)
+    {
+        var (today, scope, roles) = (BeijingTime.DayOf(db.Now), db.ScopeOfCaller, Enum.GetValues<Role>());
+        var knows = db.Caller.May(Duty.ManagePeople) || db.Caller.May(Duty.ReadAudit);
+        var held =
+            from post in db.Posts
+            join account in db.Accounts on post.PersonId equals account.PersonId
+            where !account.Disabled && post.Division.StartsWith(scope) && post.Since <= today && (post.Until == null || post.Until >= today)
+            orderby post.Division, account.DisplayName
+            select new { post, account.DisplayName };
+        List<Column> columns = [];
+        foreach (var role in roles)
+        {
+            var own = held.Where(each => each.post.Role == role);
+            var named = own.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
+            columns.Add(knows ? new(role, await own.CountAsync(stop), await named.Take(MostNamed).ToListAsync(stop)) : new(role, null, []));
+        }
+        var lines = DutyWords.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Duties.Of(role).Contains(each.Duty))]));
+        return TypedResults.Ok(new View(columns, [.. lines]));
+    }
+}

@@ -1,0 +1,86 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+/// <summary>申报, for the organisation of one's post, with its own score.</summary>
+internal static class ApplyAsModelUnit
+{
+    internal sealed record Request([Asks("建设情况", Most = 2000)] string Statement, IReadOnlyList<ModelUnitMark> Marks);
+
+    internal sealed record Applied(string Id);
+
+    /// <summary>The caller's organisation, or why it cannot apply now.</summary>
+    public static async Task<Outcome<OrganisationCard>> Applicant(StaffDb db, IPersonnel personnel, CancellationToken stop)
+    {
+        var unit = (await personnel.Employers(stop)).FirstOrDefault(each => each.Card.Id == db.Caller.OrganisationId)?.Card;
+        if (unit is null || unit.Kind == OrganisationKind.Station)
+            return Refusal.Of("model-unit-no-agency", "当前岗位不属于本辖区的执法机构，请切换到申报单位的岗位。");
+        var standing = db.Set<ModelUnitReview>()
+            .Where(each => each.State == ModelUnitState.Applied || each.State == ModelUnitState.Scored || each.State == ModelUnitState.Accepted);
+        return await standing.AnyAsync(each => each.OrganisationId == unit.Id, stop) ? Twice(unit) : unit;
+    }
+
+    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(
+        Request request,
+        StaffDb db,
+        Desk<ModelUnitReview> desk,
+        IPersonnel personnel,
+        ModelUnitLaw law,
+        CancellationToken stop
+    )
+    {
+        var sheet = law.On(BeijingTime.DayOf(db.Now));
+        if (AskedFields.Fault(request) is { } fault)
+            return fault.ToProblem();
+        if (!(await Applicant(db, personnel, stop)).Try(out var unit, out var why))
+            return why.ToProblem();
+        if (!ModelUnitMark.For(sheet.Body.Items, request.Marks, explained: false).Try(out var marks, out why))
+            return why.ToProblem();
+        var review = new ModelUnitReview
+        {
+            Id = NewId.Make(),
+            Division = unit.Division,
+            OrganisationId = unit.Id,
+            OrganisationName = unit.ShortName,
+            ReviewedIn = Above(unit),
+            ApplicantId = db.Caller.PersonId,
+            Statement = Typed.Text(request.Statement),
+            Lines = [.. sheet.Body.Items.Zip(marks, (item, mark) => new ModelUnitLine(item, mark.Points, mark.Note!))],
+            PassPoints = sheet.Body.PassPoints,
+            OwnPoints = marks.Sum(mark => mark.Points),
+            AppliedAt = db.Now,
+            ActedAt = db.Now,
+        };
+        try
+        {
+            await desk.Keep(review, desk.Begin(review, "apply", $"申报，自评{review.OwnPoints}分", stop).Keep(new { Sheet = sheet.Sha256, marks }));
+        }
+        catch (DbUpdateException)
+        {
+            // Sent twice at once: the store lets one stand.
+            await db.Forget();
+            if ((await Applicant(db, personnel, stop)).Try(out _, out why))
+                throw;
+            return why.ToProblem();
+        }
+        return TypedResults.Ok(new Applied(review.Id));
+    }
+
+    private static Refusal Twice(OrganisationCard unit) => Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");
+
+    // The city reviews its counties and its own team; the province its cities' bureaus.
+    private static string Above(OrganisationCard unit) =>
+        (AgencyTree.LevelOf(unit), unit.Kind) switch
+        {
+            (AgencyLevel.Province, OrganisationKind.Bureau) => "000000",
+            (AgencyLevel.City, OrganisationKind.Bureau) => $"{unit.Division[..2]}0000",
+            _ => $"{unit.Division[..4]}00",
+        };
+}

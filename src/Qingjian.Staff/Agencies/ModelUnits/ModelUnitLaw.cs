@@ -1,0 +1,45 @@
+using Microsoft.Extensions.Options;
+using Qingjian.Platform.Law;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+/// <summary>The versions of <c>law/model-unit</c>.</summary>
+internal sealed class ModelUnitLaw(IOptions<HouseOptions> house)
+{
+    private readonly LawTable<ModelUnitSheet> sheets = new(house.Value, "model-unit");
+
+    public LawVersion<ModelUnitSheet> On(DateOnly day) => sheets.On(day);
+}
+
+internal sealed record ModelUnitSheet(int PassPoints, IReadOnlyList<ModelUnitItem> Items);
+
+/// <summary>What the house can count for an item.</summary>
+internal enum UnitGauge
+{
+    Posts,
+    Presence,
+    Certificates,
+    Training,
+    Schooling,
+    Majors,
+    Equipment,
+}
+
+/// <param name="How">What the points are given for.</param>
+/// <param name="Key">With no points for it nobody is accepted.</param>
+/// <param name="Percent">What its gauge has to reach for full points.</param>
+internal sealed record ModelUnitItem(
+    string Code,
+    string Group,
+    string Name,
+    int Worth,
+    string How,
+    bool Key = false,
+    UnitGauge? Measure = null,
+    int? Percent = null
+)
+{
+    /// <summary>Points in the ratio of what is reached to what is asked, rounded down.</summary>
+    public int? Suggest(int part, int whole) => Percent is > 0 && whole > 0 ? (int)Math.Min(Worth, 100L * Worth * part / ((long)whole * Percent.Value)) : null;
+}

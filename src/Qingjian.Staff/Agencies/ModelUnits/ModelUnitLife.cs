@@ -1,0 +1,20 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+using static Qingjian.Platform.Lives.Way;
+using static Qingjian.Staff.Agencies.ModelUnits.ModelUnitState;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+/// <summary>The agency applies, the bureau above scores, its leader decides.</summary>
+internal static class ModelUnitLife
+{
+    public static readonly Life<ModelUnitReview, ModelUnitState> Table = new Life<ModelUnitReview, ModelUnitState>("model-unit", "示范单位申报")
+        .Act<AcceptModelUnit, Plain>("accept", "认定", Duty.DecideCases, From(Scored).To(Accepted))
+        .Act<ScoreModelUnit, ScoreModelUnit.Request>("score", "评审", Duty.KeepStaffFiles, From(Applied, Scored).To(Scored))
+        .Act<Reasoned>("refuse", "不予认定", Duty.DecideCases, From(Applied, Scored).To(Refused), not: (review, caller) => review.Partial(caller))
+        .Act<Plain>("take-back", "撤回申报", Duty.KeepStaffFiles, From(Applied, Scored).To(TakenBack), not: (review, caller) =>
+            review.OrganisationId == caller.OrganisationId ? null : Refusal.Of("model-unit-other", "申报只能由申报单位撤回。") with { OfPerson = true }
+        )
+        .Act<WithdrawModelUnit, Reasoned>("withdraw", "撤销称号", Duty.DecideCases, From(Accepted).To(Withdrawn));
+}

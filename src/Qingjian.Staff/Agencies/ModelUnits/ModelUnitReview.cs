@@ -1,0 +1,125 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+internal enum ModelUnitState
+{
+    [Says("待评审", Tone.Near)]
+    Applied,
+
+    [Says("待认定", Tone.Blue)]
+    Scored,
+
+    [Says("示范单位", Tone.Good)]
+    Accepted,
+
+    [Says("未通过", Tone.Bad)]
+    Refused,
+
+    [Says("已撤回", Tone.Paused)]
+    TakenBack,
+
+    [Says("已撤销称号", Tone.Bad)]
+    Withdrawn,
+}
+
+/// <summary>An agency's bid to be a 示范单位, and the title that may come of it. It is one on the days from <see cref="AcceptedOn"/> to the day before
+/// <see cref="WithdrawnOn"/>.</summary>
+internal sealed class ModelUnitReview : ILiving<ModelUnitState>
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public ModelUnitState State { get; set; }
+    public long Version { get; set; }
+    public required string OrganisationId { get; init; }
+    public required string OrganisationName { get; init; }
+
+    /// <summary>Area of the bureau that reviews it.</summary>
+    public required string ReviewedIn { get; init; }
+    public required string ApplicantId { get; init; }
+    public required string Statement { get; init; }
+
+    /// <summary>The sheet as it was on the day of the application, with what was made of each item.</summary>
+    public required IReadOnlyList<ModelUnitLine> Lines { get; set; }
+    public int PassPoints { get; init; }
+    public int OwnPoints { get; init; }
+    public int? Points { get; set; }
+    public string? ReviewerName { get; set; }
+    public DateTimeOffset AppliedAt { get; init; }
+    public DateTimeOffset ActedAt { get; set; }
+    public DateOnly? AcceptedOn { get; set; }
+    public DateOnly? WithdrawnOn { get; set; }
+
+    /// <summary>Why the caller may not judge it, or null.</summary>
+    public Refusal? Partial(Caller caller) =>
+        ReviewedIn.StartsWith(caller.Division, StringComparison.Ordinal) && caller.OrganisationId != OrganisationId && caller.PersonId != ApplicantId
+            ? null
+            : Refusal.Of("model-unit-own", "示范单位由上一级机关评审和认定，申报单位的人员不能办理。") with
+            {
+                OfPerson = true,
+            };
+
+    /// <summary>Why its score does not make it a model unit, or null.</summary>
+    public Refusal? Shortfall() =>
+        Lines.FirstOrDefault(line => line is { Item.Key: true, Points: 0 }) is { } failed
+            ? Refusal.Of("model-unit-key", $"关键项“{failed.Item.Name}”没有得分，不能认定。")
+        : Points < PassPoints ? Refusal.Of("model-unit-points", $"评审得分{Points}分，不到{PassPoints}分，不能认定。")
+        : null;
+
+    public Standing Standing() => new("model-unit", "示范单位", OrganisationName, "", State.InChinese(), $"/model-units/{Id}", Turns());
+
+    private Turn[] Turns() =>
+        State switch
+        {
+            ModelUnitState.Applied =>
+            [
+                new("评审", ActedAt)
+                {
+                    Of = Duty.KeepStaffFiles,
+                    In = ReviewedIn,
+                    Except = [ApplicantId],
+                },
+            ],
+            ModelUnitState.Scored =>
+            [
+                new("认定", ActedAt)
+                {
+                    Of = Duty.DecideCases,
+                    In = ReviewedIn,
+                    Except = [ApplicantId],
+                },
+            ],
+            _ => [],
+        };
+}
+
+/// <param name="Own">The agency's own score, with what it rests on.</param>
+/// <param name="Points">The reviewer's; null until then.</param>
+/// <param name="Seen">What the house counted when he gave them.</param>
+internal sealed record ModelUnitLine(ModelUnitItem Item, int Own, string OwnNote, int? Points = null, string? Note = null, string? Seen = null);
+
+/// <summary>Points for one item, as they are sent.</summary>
+internal sealed record ModelUnitMark(string Code, int Points, string? Note = null)
+{
+    private const int LongestNote = 300;
+
+    /// <summary>One mark for each item, in their order; what is wrong stands beside the code of its item.</summary>
+    public static Outcome<List<ModelUnitMark>> For(IReadOnlyList<ModelUnitItem> items, IReadOnlyList<ModelUnitMark> marks, bool explained)
+    {
+        List<ModelUnitMark> taken = [];
+        foreach (var item in items)
+        {
+            if (marks.Where(each => each?.Code == item.Code).ToList() is not [var mark] || mark.Points < 0 || mark.Points > item.Worth)
+                return Refusal.OfField("model-unit-mark", item.Code, $"“{item.Name}”请给一个0到{item.Worth}的分数。");
+            var note = Typed.Text(mark.Note);
+            if (note.Length > LongestNote)
+                return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”的说明不超过{LongestNote}个字。");
+            if (explained && mark.Points < item.Worth && note.Length == 0)
+                return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”没有给满分，请写明扣分的理由。");
+            taken.Add(mark with { Note = note });
+        }
+        return taken;
+    }
+}

@@ -1,0 +1,42 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+/// <summary>The score sheet with today's figures beside its items: empty for who applies, or that of a review.</summary>
+internal static class ReadUnitSheet
+{
+    /// <param name="Source">Where the sheet comes from.</param>
+    /// <param name="Digest">Of its law file.</param>
+    internal sealed record Sheet(string OrganisationName, string Source, string Digest, int PassPoints, IReadOnlyList<Line> Lines);
+
+    internal sealed record Line(ModelUnitItem Item, GaugeReading? Reading, int? Own, string? OwnNote, int? Points, string? Note, string? Seen);
+
+    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Empty(
+        StaffDb db,
+        IPersonnel personnel,
+        ModelUnitLaw law,
+        UnitGauges gauges,
+        CancellationToken stop
+    )
+    {
+        if (!(await ApplyAsModelUnit.Applicant(db, personnel, stop)).Try(out var unit, out var why))
+            return why.ToProblem();
+        var (sheet, read) = (law.On(BeijingTime.DayOf(db.Now)), await gauges.Of(unit.Id, stop));
+        var lines = sheet.Body.Items.Select(item => new Line(item, read(item), null, null, null, null, null));
+        return TypedResults.Ok(new Sheet(unit.ShortName, sheet.Document, sheet.Sha256, sheet.Body.PassPoints, [.. lines]));
+    }
+
+    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Filled(string id, StaffDb db, ModelUnitLaw law, UnitGauges gauges, CancellationToken stop)
+    {
+        if (await db.Set<ModelUnitReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } review)
+            return Problems.NotFound();
+        var (sheet, read) = (law.On(BeijingTime.DayOf(review.AppliedAt)), await gauges.Of(review.OrganisationId, stop));
+        var lines = review.Lines.Select(line => new Line(line.Item, read(line.Item), line.Own, line.OwnNote, line.Points, line.Note, line.Seen));
+        return TypedResults.Ok(new Sheet(review.OrganisationName, sheet.Document, sheet.Sha256, review.PassPoints, [.. lines]));
+    }
+}

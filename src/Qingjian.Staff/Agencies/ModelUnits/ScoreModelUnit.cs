@@ -1,0 +1,26 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+/// <summary>评审, item by item. The figures of the day are kept with the points, since they move on.</summary>
+internal sealed class ScoreModelUnit(UnitGauges gauges) : ActOn<ModelUnitReview, ScoreModelUnit.Request>
+{
+    internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IAsk;
+
+    public override Task<Refusal?> Not(ModelUnitReview thing, Work work) => Task.FromResult(thing.Partial(work.Caller));
+
+    public override async Task<Refusal?> Do(ModelUnitReview thing, Request ask, Work work)
+    {
+        if (!ModelUnitMark.For([.. thing.Lines.Select(line => line.Item)], ask.Marks, explained: true).Try(out var marks, out var why))
+            return why;
+        var read = await gauges.Of(thing.OrganisationId, work.Stop);
+        foreach (var (line, mark) in thing.Lines.Zip(marks))
+            if (mark.Points > read(line.Item)?.Suggested && mark.Note is "")
+                return Refusal.OfField("model-unit-note", mark.Code, $"“{line.Item.Name}”的得分高于按数据算出的建议分，请写明理由。");
+        thing.Lines = [.. thing.Lines.Zip(marks, (line, mark) => line with { Points = mark.Points, Note = mark.Note, Seen = read(line.Item)?.Words })];
+        (thing.Points, thing.ReviewerName, thing.ActedAt) = (marks.Sum(mark => mark.Points), work.Caller.Name, work.Now);
+        work.Say($"评审得分{thing.Points}分").Keep(new { marks });
+        return null;
+    }
+}

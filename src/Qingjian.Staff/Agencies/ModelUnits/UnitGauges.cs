@@ -1,0 +1,109 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Careers;
+using Qingjian.Staff.Equipment.Gaps;
+using Qingjian.Staff.Qualifying;
+
+namespace Qingjian.Staff.Agencies.ModelUnits;
+
+/// <summary>What the house counts for an item today.</summary>
+/// <param name="Percent">Rounded down; null where there is nothing to count from, and so is <paramref name="Suggested"/>.</param>
+/// <param name="Path">The rows behind it.</param>
+internal sealed record GaugeReading(int? Percent, int? Suggested, string Words, string Path);
+
+/// <summary>Counts an agency from its posts, files and equipment: a county's with all below it, any other by itself.</summary>
+internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff staff, CountGaps gaps)
+{
+    public async Task<Func<ModelUnitItem, GaugeReading?>> Of(string organisationId, CancellationToken stop)
+    {
+        var employers = await personnel.Employers(stop);
+        if (employers.FirstOrDefault(each => each.Card.Id == organisationId)?.Card is not { } unit)
+            return _ => null;
+        var whole = AgencyTree.LevelOf(unit) >= AgencyLevel.County;
+        List<string> units = whole ? [.. new AgencyTree(employers).Within(unit.Id)] : [unit.Id];
+        var people = (await staff.Rows(new ListQuery(Division: unit.Division), stop)).FindAll(row => units.Contains(row.OrganisationId));
+        var quotas = await db
+            .Establishments.Where(plan => units.Contains(plan.Id) && plan.Quota != null)
+            .ToDictionaryAsync(plan => plan.Id, plan => plan.Quota!.Value, stop);
+        var lines = (await gaps.In(unit.Division, stop)).Where(each => units.Contains(each.Holder.Card.Id)).SelectMany(each => each.Lines).ToList();
+        var (present, established) = (Under("onPost", people), Under("established", people));
+        var enforcing = present.FindAll(row => row.Certified || row.Work == StaffWork.Enforcement);
+        var (filed, list) = (people.TrueForAll(row => row.Tenure is not null), $"/staff-files?agency={unit.Id}{(whole ? "" : "&own=true")}&state=");
+        return item => item.Measure is { } gauge ? Read(item, Count(gauge)) : null;
+
+        Counted Count(UnitGauge gauge) =>
+            gauge switch
+            {
+                UnitGauge.Posts or UnitGauge.Presence when !filed => new(0, 0, (_, _) => "", "有人员没有建档", list + "unfiled"),
+                UnitGauge.Posts => new(
+                    established.Count(row => quotas.ContainsKey(row.OrganisationId)),
+                    quotas.Values.Sum(),
+                    (part, all) => $"核定编制{all}名，在编{part}人",
+                    "没有登记编制",
+                    list + "established"
+                ),
+                UnitGauge.Presence => new(
+                    Under("onPost", established).Count,
+                    established.Count,
+                    (part, all) => $"在编{all}人，其中在岗{part}人",
+                    "没有在编人员",
+                    list + "established"
+                ),
+                UnitGauge.Certificates => new(
+                    enforcing.Count(row => row.Certified),
+                    enforcing.Count,
+                    (part, all) => $"在岗执法人员{all}人，持证{part}人",
+                    "没有执法人员",
+                    list + "certified"
+                ),
+                UnitGauge.Training => Known(
+                    enforcing,
+                    row => row.Training,
+                    row => row.Training is QualificationStanding.Valid or QualificationStanding.Expiring,
+                    "岗位培训",
+                    "在期内"
+                ),
+                UnitGauge.Schooling => Known(present, row => row.Schooling, row => row.Schooling >= Schooling.College, "学历", "大专以上"),
+                UnitGauge.Majors => Known(
+                    present,
+                    row => row.MajorField,
+                    row => row.MajorField is MajorField.Law or MajorField.Environment,
+                    "专业",
+                    "为法律或者环境类"
+                ),
+                _ => new(
+                    lines.Sum(line => line.Need - line.Gap ?? 0),
+                    lines.Sum(line => line.Need ?? 0),
+                    (part, all) => $"标配应配{all}件，已配{part}件",
+                    "不适用装备标准",
+                    $"/equipment-gaps?division={unit.Division}"
+                ),
+            };
+
+        // Of whom nothing is on record counts as not meeting it; of nobody, there is no figure.
+        Counted Known(List<ListStaff.Row> rows, Func<ListStaff.Row, object?> fact, Predicate<ListStaff.Row> meets, string what, string how)
+        {
+            var unknown = rows.Count(row => fact(row) is null);
+            var rest = unknown > 0 ? $"，{unknown}人未登记" : "";
+            return new(
+                rows.FindAll(meets).Count,
+                unknown == rows.Count ? 0 : rows.Count,
+                (part, all) => $"{all}人中{what}{how}{part}人{rest}",
+                $"没有登记{what}",
+                list + "onPost"
+            );
+        }
+    }
+
+    private static List<ListStaff.Row> Under(string tab, List<ListStaff.Row> rows) => rows.FindAll(row => ListStaff.Tabs(row).Contains(tab));
+
+    private static GaugeReading Read(ModelUnitItem item, Counted counted) =>
+        counted.Whole == 0
+            ? new(null, null, counted.Otherwise, counted.Path)
+            : new(100 * counted.Part / counted.Whole, item.Suggest(counted.Part, counted.Whole), counted.Words(counted.Part, counted.Whole), counted.Path);
+
+    /// <param name="Words">Says part and whole.</param>
+    /// <param name="Otherwise">Said where the whole is nought.</param>
+    private sealed record Counted(int Part, int Whole, Func<int, int, string> Words, string Otherwise, string Path);
+}

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { useRoute } from 'vue-router'
+import { get } from '@/api/client'
+import type { RowOf } from '@/api/served'
+import { words } from '@/api/words'
+import FileLinks from '@/ui/FileLinks.vue'
+import LifePage from '@/ui/LifePage.vue'
+import { useLoad } from '@/ui/useLoad'
+import { dateText, plainText } from '@/ui/words'
+import { useChoices } from './choices'
+
+type Finding = RowOf<'/api/oversight-findings'>
+
+const id = String(useRoute().params.id)
+const { owner } = useChoices()
+const { data } = useLoad(() => get(`/api/oversight-findings/${id}`))
+const given = (finding: Finding, act: string) => (act === 'assign' ? { measures: finding.measures ?? '', dueOn: finding.mendBy } : {})
+const textsOf = (finding: Finding) => ({
+  问题: finding.facts, 违反的规定: finding.basis, 整改要求: finding.demand, 整改措施: finding.measures, 整改情况: finding.report,
+})
+</script>
+
+<template>
+  <LifePage v-slot="{ thing }" :path="`/api/oversight-findings/${id}`" topic="oversight-findings" :title="finding => finding.number"
+    :subtitle="finding => finding.organisationName" :state="finding => words.OversightFindingState[finding.state]"
+    :due="finding => finding.state === 'reported' ? undefined : finding.dueAt" :given="given" :fit="() => ({ ownerId: owner(data?.thing?.units ?? []) })"
+    :looks="{ report: { primary: true }, accept: { primary: true }, drop: { danger: true } }"
+    :facts="finding => [
+      ['类别', words.OversightFault[finding.sort].word], ['所在案卷', finding.about ?? '不针对某一案卷'], ['整改期限', finding.mendBy],
+      ['责任人', finding.ownerName], ['计划完成', finding.ownerName && finding.dueAt && dateText(finding.dueAt)],
+    ]">
+    <template v-for="(text, name) in textsOf(thing)" :key="name">
+      <template v-if="text"><h3>{{ name }}</h3><p class="text">{{ plainText(text) }}</p></template>
+    </template>
+    <template v-if="thing.files.length"><h3>证明材料</h3><FileLinks :ids="thing.files" /></template>
+    <p class="back"><RouterLink :to="`/oversights/${thing.roundId}`">所属的稽查和意见书 ›</RouterLink></p>
+  </LifePage>
+</template>
+
+<style scoped>
+h3 { margin: var(--gap-4) 0 var(--gap-1); }
+.text { white-space: pre-line; overflow-wrap: anywhere; }
+.back { margin-top: var(--gap-4); }
+</style>

@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { get } from '@/api/client'
+import type { RowOf, Schemas } from '@/api/served'
+import { words } from '@/api/words'
+import { useDivisions } from '@/frame/divisions'
+import ListPage from '@/ui/ListPage.vue'
+import { tabsOf, type Column, type StateTab } from '@/ui/list/columns'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import BarRows from '../quality/BarRows.vue'
+
+const columns: Column<RowOf<'/api/oversight-findings'>>[] = [
+  { key: 'facts', label: '问题', minWidth: 300 },
+  { key: 'state', label: '状态', kind: 'state', words: words.OversightFindingState },
+  { key: 'organisationName', label: '被稽查单位', minWidth: 130, sort: true },
+  { key: 'sort', label: '类别', width: 124, words: words.OversightFault },
+  { key: 'ownerName', label: '责任人', width: 90, none: '未定' },
+  { key: 'dueAt', label: '应完成', kind: 'due', sort: true, none: '未交办', done: row => ['reported', 'accepted', 'dropped'].includes(row.state) },
+  { key: 'number', label: '编号', minWidth: 160 },
+  { key: 'about', label: '所在案卷', minWidth: 180, hidden: true },
+  { key: 'foundAt', label: '记录时间', kind: 'time', sort: true, hidden: true },
+]
+const states: StateTab[] = [...tabsOf(words.OversightFindingState), { key: 'upheld', word: '已认定', across: true }, { key: 'late', word: '逾期', across: true }]
+
+const divisions = useDivisions()
+const spread = useLoad(() => get('/api/oversight-findings/spread', { division: divisions.scope.division }))
+watch(() => divisions.scope.division, () => void spread.reload())
+useLive('oversight-findings', () => void spread.reload())
+const heads = ['已认定', '已销号', '逾期']
+const barsOf = (shares: readonly Schemas['ListFindingsShare'][]) =>
+  shares.map(({ name, upheld, accepted, late }) => ({ name, value: accepted.value, behind: upheld.value, figures: [upheld, accepted, late] }))
+</script>
+
+<template>
+  <ListPage name="oversight-findings" title="稽查问题" path="/api/oversight-findings" topic="oversight-findings" :columns="columns" :states="states"
+    search-for="问题、编号、单位、责任人" :row-path="row => `/oversight-findings/${row.id}`"
+    :empty="{ title: '还没有稽查问题', detail: '稽查组记录的问题列在这里；稽查意见书签发后，由被稽查单位整改。' }">
+    <template #filters="{ filter }">
+      <el-select v-model="filter.fault" clearable placeholder="类别" aria-label="类别">
+        <el-option v-for="({ word }, key) in words.OversightFault" :key="key" :value="key" :label="word" />
+      </el-select>
+    </template>
+    <template #above>
+      <div v-if="spread.data.value?.byFault.length" class="spread">
+        <section><h2>按类别 <span class="hint">深色为已销号</span></h2><BarRows label="按类别" :heads="heads" :bars="barsOf(spread.data.value.byFault)" /></section>
+        <section><h2>按单位</h2><BarRows label="按单位" :heads="heads" :bars="barsOf(spread.data.value.byAgency)" /></section>
+      </div>
+    </template>
+  </ListPage>
+</template>
+
+<style scoped>
+.spread {
+  display: grid; flex: none; grid-template-columns: repeat(auto-fit, minmax(min(320px, 100%), 1fr)); gap: var(--gap-2) 40px;
+  max-height: 30vh; padding: var(--gap-3) var(--gap-4); overflow: auto;
+}
+h2 { font-size: 14px; } h2 .hint { margin-left: var(--gap-2); font-weight: 400; }
+</style>

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRouter } from 'vue-router'
+import type { Schemas } from '@/api/served'
+import { words } from '@/api/words'
+import AskForm from '@/ui/AskForm.vue'
+import type { Fit } from '@/ui/asked'
+import { thisYear, today } from '@/ui/words'
+import { useChoices } from './choices'
+
+type Kind = Schemas['OversightKind']
+
+const about: Record<Kind, string> = { full: '从全部案件和检查中随机抽取', special: '从某一类案件和检查中随机抽取', directed: '针对具体问题，指定案卷' }
+const router = useRouter()
+const { agency, member } = useChoices()
+const kind = ref<Kind>('full')
+const open = ref(false)
+const needed = { required: true }
+const fit = computed<Fit>(() => ({
+  organisationId: agency.value,
+  memberId: member.value,
+  keyword: kind.value === 'special' ? needed : null,
+  ...kind.value === 'directed'
+    ? { cases: null, inspections: null, valueName: null, valueOn: null }
+    : { cases: needed, inspections: needed, valueName: needed, valueOn: needed },
+}))
+const given = computed(() => ({ periodFrom: `${thisYear()}-01-01`, periodTo: today(), finishBy: today(30), cases: 5, inspections: 10 }))
+
+function begin(chosen: Kind) {
+  [kind.value, open.value] = [chosen, true]
+}
+</script>
+
+<template>
+  <el-dropdown trigger="click" @command="begin">
+    <el-button type="primary">制定稽查计划</el-button>
+    <template #dropdown>
+      <el-dropdown-menu>
+        <el-dropdown-item v-for="(text, key) in about" :key="key" :command="key">
+          {{ words.OversightKind[key].word }}<span class="hint about">{{ text }}</span>
+        </el-dropdown-item>
+      </el-dropdown-menu>
+    </template>
+  </el-dropdown>
+  <AskForm v-model:open="open" path="/api/oversights" :title="`${words.OversightKind[kind].word}计划`" verb="制定计划" :fit="fit" :given="given" :along="{ kind }"
+    :next="kind === 'directed' ? '随后指定案卷。' : '名单随即封存，公开数公布后抽取。'" @done="made => router.push(`/oversights/${(made as { id: string }).id}`)" />
+</template>
+
+<style scoped>
+.about { margin-left: var(--gap-3); }
+</style>

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRoute } from 'vue-router'
+import { call, get } from '@/api/client'
+import { words } from '@/api/words'
+import ActDialog from '@/ui/ActDialog.vue'
+import LifePage from '@/ui/LifePage.vue'
+import TableColumn from '@/ui/TableColumn.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { dateText, plainText } from '@/ui/words'
+import GaugeBar from './GaugeBar.vue'
+import MarkFields from './MarkFields.vue'
+import { firstMarks, toSend, unscored, type Marks } from './marks'
+
+const id = String(useRoute().params.id)
+const page = ref<{ reload: () => Promise<void> }>()
+const { data: sheet, reload } = useLoad(() => get(`/api/model-units/${id}/sheet`))
+useLive('model-units', () => void reload())
+const lines = computed(() => sheet.value?.lines ?? [])
+
+const marks = ref<Marks>({})
+const scoring = ref(false)
+let version = 0
+async function begin(seen: number) {
+  await reload()
+  ;[version, marks.value, scoring.value] = [seen, firstMarks(lines.value), true]
+}
+const save = () => call('POST', `/api/model-units/${id}/score`, { version, marks: toSend(marks.value) })
+const scored = () => Promise.all([reload(), page.value?.reload()])
+</script>
+
+<template>
+  <LifePage ref="page" v-slot="{ thing }" :path="`/api/model-units/${id}`" topic="model-units" :title="review => review.organisationName"
+    :subtitle="() => '执法机构规范化建设示范单位申报'" :state="review => words.ModelUnitState[review.state]"
+    :looks="{ accept: { primary: true, confirm: '认定后从今天起计为示范单位。' }, takeBack: { confirm: '撤回后要重新申报。' }, withdraw: { danger: true } }"
+    :facts="review => [
+      ['自评', `${review.ownPoints} 分`], ['评审', review.points === null ? '未评审' : `${review.points} 分（${review.reviewerName}）`],
+      ['认定分数线', `${review.passPoints} 分`], ['申报日期', dateText(review.appliedAt)], ['认定日期', review.acceptedOn], ['撤销日期', review.withdrawnOn],
+    ]" @act="(_, file) => begin(file.version)">
+    <h3>建设情况</h3>
+    <p class="statement">{{ plainText(thing.statement) }}</p>
+    <template v-if="sheet">
+      <h3>评分表 <RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink></h3>
+      <el-table :data="lines" size="small">
+        <TableColumn v-slot="{ row }" :of="lines" label="项目" min-width="260">
+          <b>{{ row.item.group }} · {{ row.item.name }}</b>{{ row.item.key ? '（关键项）' : '' }} <span class="hint">{{ row.item.how }}</span>
+          <p v-if="row.ownNote">自评：{{ plainText(row.ownNote) }}</p>
+          <p v-if="row.note">评审：{{ plainText(row.note) }}</p>
+        </TableColumn>
+        <TableColumn v-slot="{ row }" :of="lines" label="今天的数据" min-width="210">
+          <GaugeBar :line="row" />
+          <p v-if="row.seen && row.seen !== row.reading?.words" class="hint">评审时：{{ row.seen }}</p>
+        </TableColumn>
+        <TableColumn v-slot="{ row }" :of="lines" label="分值" width="56" align="right">{{ row.item.worth }}</TableColumn>
+        <TableColumn v-slot="{ row }" :of="lines" label="自评" width="56" align="right">{{ row.own }}</TableColumn>
+        <TableColumn v-slot="{ row }" :of="lines" label="评审" width="56" align="right">
+          <b :class="{ less: row.points !== null && row.points < row.item.worth }">{{ row.points ?? '未评' }}</b>
+        </TableColumn>
+      </el-table>
+    </template>
+  </LifePage>
+  <ActDialog v-if="sheet" v-model="marks" v-model:open="scoring" wide :title="`评审：${sheet.organisationName}`" verb="提交评审" next="交局领导认定。" :save="save"
+    :check="now => unscored(lines, now)" @done="scored">
+    <MarkFields v-model="marks" :lines="lines" :pass-points="sheet.passPoints" note-word="扣分或者高于建议分的理由" />
+  </ActDialog>
+</template>
+
+<style scoped>
+h3 { margin: var(--gap-4) 0 var(--gap-2); } h3 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
+.statement { white-space: pre-line; overflow-wrap: anywhere; }
+.less { color: var(--near-text); }
+</style>
