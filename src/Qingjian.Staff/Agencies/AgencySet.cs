@@ -1,12 +1,14 @@
+using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
+using Qingjian.Staff.Agencies.ModelUnits;
 using Qingjian.Staff.Equipment.Gaps;
 
 namespace Qingjian.Staff.Agencies;
 
 /// <summary>The agencies that enforce, as they stand today.</summary>
-internal sealed class AgencySet(CountGaps gaps) : IDataset
+internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, bool? Equipped, bool ModelUnit) : CountedRow(Title, Path, Division, null);
 
@@ -24,7 +26,10 @@ internal sealed class AgencySet(CountGaps gaps) : IDataset
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        HashSet<string> models = [];
+        var models = await db.Set<ModelUnitReview>()
+            .Where(review => review.AcceptedOn != null && review.WithdrawnOn == null)
+            .Select(review => review.OrganisationId)
+            .ToHashSetAsync(stop);
         return
         [
             .. from agency in await gaps.In(slice.Division, stop)

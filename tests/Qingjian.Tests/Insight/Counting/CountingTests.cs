@@ -49,7 +49,7 @@ public abstract class CountingTests(ReleasedHost host)
             .ShouldBe(
                 new Dictionary<string, (decimal?, decimal?, string)>
                 {
-                    ["agency_demo_rate"] = (0, 2, "short"),
+                    ["agency_demo_rate"] = (1, 2, "short"),
                     // Of two cars, the team's three people need one.
                     ["equipment_std_rate"] = (1, Number(needs, "need"), "short"),
                     // On post: 甲, 乙, 丁 and 戊. 丙 is lent, and the certificate of 戊 is over.

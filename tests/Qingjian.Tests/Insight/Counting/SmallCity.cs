@@ -18,6 +18,7 @@ using Qingjian.Registry.Entries;
 using Qingjian.Registry.People;
 using Qingjian.Registry.Sources;
 using Qingjian.Staff;
+using Qingjian.Staff.Agencies.ModelUnits;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Careers.Uniforms;
 using Qingjian.Staff.Equipment;
@@ -191,6 +192,21 @@ internal static class SmallCity
                 Issuer = "省厅",
                 ValidFrom = Day(day),
                 WithdrawnFor = withdrawn,
+            };
+        foreach (var (unit, division, withdrawn) in new (string, string, DateOnly?)[] { ("支队", Code, null), ("分局", County, new(2026, 6, 1)) })
+            yield return new ModelUnitReview
+            {
+                Id = unit,
+                Division = division,
+                OrganisationId = unit,
+                OrganisationName = unit,
+                ReviewedIn = Code,
+                ApplicantId = "甲",
+                Statement = "",
+                Lines = [],
+                AcceptedOn = new(2026, 1, 1),
+                WithdrawnOn = withdrawn,
+                State = withdrawn is null ? ModelUnitState.Accepted : ModelUnitState.Withdrawn,
             };
         foreach (var car in new[] { "一号车", "二号车" })
             yield return new Device
