@@ -1,5 +1,6 @@
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
@@ -36,22 +37,17 @@ internal static class RecordsWithFiles
         var films = db.Set<Recording>().Where(file => file.Kind == RecorderKind.BodyCamera && file.Form == RecordingForm.Film && file.WithdrawnFor == null);
         var notes = db.Set<RecordingNote>().AsQueryable();
         // A film of another time is none of this visit.
-        return state switch
+        Expression<Func<Inspection, bool>> filmed = record =>
+            films.Any(file =>
+                file.InspectionId == record.Id && (file.StartedAt == null || (file.StartedAt <= record.EndedAt && file.EndedAt >= record.StartedAt))
+            );
+        Expression<Func<Inspection, bool, bool>> being = state switch
         {
-            FilmingState.Filmed => record =>
-                films.Any(file =>
-                    file.InspectionId == record.Id && (file.StartedAt == null || (file.StartedAt <= record.EndedAt && file.EndedAt >= record.StartedAt))
-                ),
-            FilmingState.Explained => record =>
-                notes.Any(note => note.InspectionId == record.Id)
-                && !films.Any(file =>
-                    file.InspectionId == record.Id && (file.StartedAt == null || (file.StartedAt <= record.EndedAt && file.EndedAt >= record.StartedAt))
-                ),
-            _ => record =>
-                !films.Any(file =>
-                    file.InspectionId == record.Id && (file.StartedAt == null || (file.StartedAt <= record.EndedAt && file.EndedAt >= record.StartedAt))
-                ) && !notes.Any(note => note.InspectionId == record.Id),
+            FilmingState.Filmed => (_, isFilmed) => isFilmed,
+            FilmingState.Explained => (record, isFilmed) => notes.Any(note => note.InspectionId == record.Id) && !isFilmed,
+            _ => (record, isFilmed) => !isFilmed && !notes.Any(note => note.InspectionId == record.Id),
         };
+        return filmed.Update(new ReplacingExpressionVisitor(being.Parameters, [filmed.Parameters[0], filmed.Body]).Visit(being.Body), filmed.Parameters);
     }
 
     public static FilmingState StateOf(Inspection record, IEnumerable<Recording> files, IEnumerable<RecordingNote> notes) =>
