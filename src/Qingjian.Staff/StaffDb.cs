@@ -11,7 +11,9 @@ using Qingjian.Staff.Examining;
 using Qingjian.Staff.Examining.Bank;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Examining.Sittings;
+using Qingjian.Staff.Experts;
 using Qingjian.Staff.Library;
+using Qingjian.Staff.Practice;
 using Qingjian.Staff.Qualifying;
 using Qingjian.Staff.Training;
 using Qingjian.Staff.Training.Courses;
@@ -51,6 +53,8 @@ internal sealed class StaffDb(DbContextOptions<StaffDb> options, CallerContext c
         ExaminingModule.Map(modelBuilder);
         modelBuilder.MapEquipment();
         modelBuilder.MapLibrary();
+        modelBuilder.MapExperts();
+        modelBuilder.MapPractice();
         modelBuilder.Entity<Mentoring>().Property(m => m.Goals).AsJson();
         base.OnModelCreating(modelBuilder);
         modelBuilder.Entity<Exemption>().HasQueryFilter(e => e.Division.StartsWith(Caller.Division) && (SeesAllExemptions || e.PersonId == Caller.PersonId));

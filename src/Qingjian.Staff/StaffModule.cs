@@ -9,7 +9,9 @@ using Qingjian.Staff.Agencies;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Equipment;
 using Qingjian.Staff.Examining;
+using Qingjian.Staff.Experts;
 using Qingjian.Staff.Library;
+using Qingjian.Staff.Practice;
 using Qingjian.Staff.Qualifying;
 using Qingjian.Staff.Standard;
 using Qingjian.Staff.Training;
@@ -23,12 +25,13 @@ public static class StaffModule
     public static IServiceCollection AddStaff(this IServiceCollection services)
     {
         services.AddModuleDb<StaffDb>("staff");
-        services.AddSingleton<EquipmentLaw>();
+        services.AddSingleton<EquipmentLaw>().AddScoped<Colleagues>();
         services.AddTraining().AddExamining();
         services.AddEquipment().AddLibrary();
         services.AddQualifying();
         services.AddCareers();
         services.AddAgencies();
+        services.AddExperts().AddPractice();
         return services;
     }
 
@@ -43,5 +46,7 @@ public static class StaffModule
         app.MapQualifying();
         app.MapCareers();
         app.MapAgencies();
+        app.MapExperts();
+        app.MapPractice();
     }
 }

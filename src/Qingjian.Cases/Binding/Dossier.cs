@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Assistance;
+using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;
 using Qingjian.Platform.EvidenceLog;
@@ -32,10 +33,13 @@ internal sealed record DossierItem(DossierPart Part, string Title, string? Numbe
 
     /// <summary>It lies in the record of the visit, whose sheets show it.</summary>
     public bool InRecord { get; init; }
+
+    /// <summary>The page that opens its file, where that may have been uploaded in another area.</summary>
+    public string? Path { get; init; }
 }
 
 /// <summary>案卷: everything of a case in the order in which it is bound.</summary>
-internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord printed, RecordSheets sheets)
+internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord printed, RecordSheets sheets, IExpertAdvice advice)
 {
     private const string Complaint = "public_complaint";
 
@@ -59,6 +63,8 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         var visits = await Visits(file, stop);
         var asked = await db.Set<AssistRequest>().Where(each => each.ClueId == file.ClueId).Select(each => each.Id).ToListAsync(stop);
         List<string> owners = [file.ClueId, .. file.Owners(), .. asked, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
+        var opinions = await advice.On(owners, stop);
+        owners.AddRange(opinions.Select(each => each.Id));
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null)
@@ -70,6 +76,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         foreach (var visit in visits)
             groups.Add(await Visit(file, visit, stop));
         groups.AddRange((await Files(file, papers, stop)).Select(item => new List<DossierItem> { item }));
+        groups.AddRange(await Enclosures(opinions, stop));
         // The report on the investigation sums up the evidence before it; the approval of a visit stands before its record.
         return
         [
@@ -80,6 +87,24 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
                 .SelectMany(group => group)
                 .DistinctBy(item => item.File?.Sha256 ?? new object()),
         ];
+    }
+
+    // An expert advises the agency and proves nothing: like the paper of his opinion, what he enclosed lies in the 副卷.
+    private async Task<IEnumerable<List<DossierItem>>> Enclosures(IReadOnlyList<ExpertAdvice> opinions, CancellationToken stop)
+    {
+        var stored = await files.FindNamed([.. opinions.SelectMany(each => each.EnclosureIds)], stop);
+        return opinions.Select(Of).Where(group => group.Count > 0);
+
+        List<DossierItem> Of(ExpertAdvice opinion) =>
+            [
+                .. from each in stored
+                where opinion.EnclosureIds.Contains(each.Id)
+                select new DossierItem(DossierPart.Inner, $"专家意见附件：{NameOf(each)}", null, opinion.Expert, BeijingTime.DayOf(each.At))
+                {
+                    File = each,
+                    Path = opinion.Path,
+                },
+            ];
     }
 
     // Papers of another case that are evidence here, as the orders behind a daily fine. They are copies: the log of that case stays with it.

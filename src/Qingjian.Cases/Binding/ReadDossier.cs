@@ -17,7 +17,17 @@ internal static class ReadDossier
     /// <param name="Whole">No step differs from the log, and none is lost.</param>
     internal sealed record Contents(string Title, string Number, IReadOnlyList<Item> Items, IReadOnlyList<Line> Steps, string Finding, bool Whole);
 
-    internal sealed record Item(bool Side, DossierPart Part, string Title, string? Number, string By, DateOnly Day, string? PaperId, string? FileId);
+    internal sealed record Item(
+        bool Side,
+        DossierPart Part,
+        string Title,
+        string? Number,
+        string By,
+        DateOnly Day,
+        string? PaperId,
+        string? FileId,
+        string? Path
+    );
 
     internal sealed record Line(string Id, DateTimeOffset At, string Title, string PersonName, long? LogIndex, StepProof Proof);
 
@@ -39,7 +49,7 @@ internal static class ReadDossier
             new Contents(
                 file.Title,
                 file.Number,
-                [.. items.Select(item => new Item(item.Side, item.Part, item.Title, item.Number, item.By, item.Day, item.Paper?.Id, item.File?.Id))],
+                [.. items.Select(item => new Item(item.Side, item.Part, item.Title, item.Number, item.By, item.Day, item.Paper?.Id, item.File?.Id, item.Path))],
                 [.. line.Steps.Select(each => new Line(each.Step.Id, each.Step.At, each.Step.Title, each.Step.PersonName, each.LogIndex, each.Proof))],
                 ProvedSteps.Finding(line),
                 line.Lost == 0 && line.Steps.All(each => each.Proof != StepProof.Differs)

@@ -1,6 +1,7 @@
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
@@ -18,7 +19,8 @@ internal sealed class CaseOffice(
     SideTracks tracks,
     Quotation quotation,
     IStandIns standIns,
-    Approvals approvals
+    Approvals approvals,
+    IExpertAdvice advice
 )
 {
     private readonly Dictionary<string, Refusal?> certified = [];
@@ -31,6 +33,7 @@ internal sealed class CaseOffice(
 
     public IStandIns StandIns => standIns;
     public Approvals Approvals => approvals;
+    public IExpertAdvice Advice => advice;
 
     /// <summary>Before a paper is made: articles and remedies as they are registered now, not as they stood when the case began.</summary>
     public async Task Refresh(Case file, CancellationToken stop)

@@ -26,6 +26,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public DateTimeOffset Now => work.Now;
     public DateOnly Today => work.Today;
     public Clocks Clocks => office.Clocks;
+    public IExpertAdvice Advice => office.Advice;
 
     /// <summary>The statutory limits of today, as a paper made now tells them.</summary>
     public DeadlineTable Limits => Clocks.Limits(Today);

@@ -37,7 +37,7 @@ internal static class OrdinaryModule
         services.AddScoped<ISourceHappenings, CaseHappenings>().AddScoped<IConduct, CaseConduct>().AddScoped<CourtWindow>();
         services.AddScoped<CaseOffice>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();
         services.AddScoped<IInboxSource, AwaitedRuleInbox>();
-        services.AddScoped<Mandates>();
+        services.AddScoped<Mandates>().AddScoped<IAdvisable, AdvisedCases>();
         services.AddSingleton<ApprovalLaw>().AddScoped<Approvals>().AddScoped<FileMaterials>();
         services.AddSingleton<Heads>().AddScoped<HeadsMeeting>();
         services.AddSingleton<IssuingPowers>().AddScoped<Successor>().AddScoped<IAfterVisit, ReturnToCase>();

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 
@@ -31,7 +32,9 @@ internal static class Sealing
         var evidence = await work.Db.Set<CaseEvidence>().AsNoTracking().Where(piece => piece.CaseId == file.Id).ToListAsync(work.Stop);
         List<object> rows = [.. evidence, .. await work.Tracks(), .. visits.Rows];
         var ids = rows.OfType<ILiving>().Select(thing => thing.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
-        foreach (var id in file.Owners().Concat(ids).Except(laid.Select(seal => seal.ObjectId)))
+        var advice = await work.Advice.On([file.Id, .. rows.OfType<FieldTask>().Select(task => task.Id)], work.Stop);
+        var advised = advice.SelectMany(each => each.MaterialIds.Concat(each.EnclosureIds).Append(each.Id));
+        foreach (var id in file.Owners().Concat(ids).Concat(advised).Except(laid.Select(seal => seal.ObjectId)))
             work.Db.Add(
                 new CaseSeal
                 {

@@ -118,6 +118,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
             or "issuing-powers"
             or "post-training"
             or "uniforms"
+            or "talent-goals"
             or "heads"
             or "model-unit"
             or "measures"

@@ -49,7 +49,7 @@ internal static class InquiryModule
             .Hears<LabelRenamed, FollowLabel>()
             .AddScoped<WhatCanBeSeen>()
             .AddScoped<ReadLinkage>();
-        services.AddScoped<IPatrolFindings, CountPatrolFindings>();
+        services.AddScoped<IPatrolFindings, CountPatrolFindings>().AddScoped<IAdvisable, AdvisedTasks>();
         services.AddScoped<IMapLayer, CluesOnMap>().AddScoped<IMapLayer, TasksOnMap>().AddScoped<IMapLayer, OfficersOnMap>();
         services.AddRecurring<EscalateTasks>(TimeSpan.FromMinutes(2));
         return services

@@ -113,6 +113,10 @@ public sealed class FileStore
     public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken stop) =>
         await db.Files.AsNoTracking().Where(f => ids.Contains(f.Id)).ToListAsync(stop);
 
+    /// <summary>Files that the caller may see through a thing that names them, wherever they were uploaded; oldest first.</summary>
+    public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken stop) =>
+        await db.Files.IgnoreQueryFilters().AsNoTracking().Where(f => ids.Contains(f.Id)).OrderBy(f => f.At).ToListAsync(stop);
+
     /// <summary>Files that acts on some objects entered into the evidence log, each with the id of its object; those the caller may see only.</summary>
     public async Task<IReadOnlyList<(string ObjectId, StoredFile File)>> EnteredBy(
         IReadOnlyCollection<(string Type, string Id)> objects,
@@ -146,9 +150,7 @@ public sealed class FileStore
 
     /// <summary>Answers a file that the caller may see through a thing that names it, wherever it was uploaded; the route has checked the thing.</summary>
     public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken stop) =>
-        await db.Files.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(file => file.Id == id, stop) is { } found
-            ? Show(found, http)
-            : Edge.Problems.NotFound();
+        await FindNamed([id], stop) is [var found] ? Show(found, http) : Edge.Problems.NotFound();
 
     // Whatever a file holds, it runs nothing under the address of the house.
     internal FileStreamHttpResult Show(StoredFile file, HttpContext http)

@@ -47,6 +47,7 @@ internal static class EquipmentModule
         ReadDevice.Map(equipment);
         Holders.Map(equipment);
         UnfitValues.Map(equipment);
+        equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Duty.KeepEquipment);
         equipment.MapPost("/", RegisterDevice.Handle).Requires(Duty.KeepEquipment);
         equipment.MapLife(DeviceLife.Table);
         OpenArchive.Map(app.MapGroup("/api/public/equipment").WithTags("public"));

@@ -11,16 +11,12 @@ namespace Qingjian.Staff.Equipment;
 /// <summary>An organisation that may own equipment, with the number of its people on post today.</summary>
 internal sealed record Holder(OrganisationCard Card, int People);
 
-/// <summary>Who may own equipment, and who may borrow it.</summary>
+/// <summary>Who may own equipment.</summary>
 internal sealed class Holders(IOfficers officers, CallerContext caller)
 {
     internal sealed record Choice(string Id, string Name);
 
-    public static void Map(RouteGroupBuilder equipment)
-    {
-        equipment.MapGet("/holders", Owning).Requires(Duty.ReadPeople);
-        equipment.MapGet("/borrowers", Borrowing).Requires(Duty.KeepEquipment);
-    }
+    public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/holders", Owning).Requires(Duty.ReadPeople);
 
     /// <summary>Bureaus and branches of the caller's area, and its other organisations once somebody is on post there; by division.</summary>
     public async Task<IReadOnlyList<Holder>> All(CancellationToken stop)
@@ -45,11 +41,4 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
 
     private static async Task<Ok<List<Choice>>> Owning(Holders holders, CancellationToken stop) =>
         TypedResults.Ok((await holders.All(stop)).Select(each => new Choice(each.Card.Id, each.Card.ShortName)).ToList());
-
-    private static async Task<Ok<List<Choice>>> Borrowing(IOfficers officers, CallerContext caller, CancellationToken stop) =>
-        TypedResults.Ok(
-            (await officers.Colleagues(caller.Current.DivisionCode, stop))
-                .Select(person => new Choice(person.PersonId, $"{person.Name}（{person.Organisation.ShortName}）"))
-                .ToList()
-        );
 }

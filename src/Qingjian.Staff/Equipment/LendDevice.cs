@@ -1,13 +1,12 @@
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>借出, to a colleague of the keeper's city.</summary>
-internal sealed class LendDevice(IOfficers officers) : ActOn<Device, LendDevice.Request>
+internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevice.Request>
 {
     private const int LongestYears = 10;
 
@@ -27,8 +26,8 @@ internal sealed class LendDevice(IOfficers officers) : ActOn<Device, LendDevice.
     {
         if (ask.Until < work.Today || ask.Until > work.Today.AddYears(LongestYears))
             return Refusal.OfField("loan-until", "until", $"应还日期应在今天起{LongestYears}年以内，请改正。");
-        if ((await officers.Colleagues(work.Caller.DivisionCode, work.Stop)).FirstOrDefault(each => each.PersonId == ask.BorrowerId) is not { } person)
-            return Refusal.OfField("loan-borrower", "borrowerId", "请从本市在岗人员中选择借用人。");
+        if (!(await colleagues.Chosen(ask.BorrowerId, "borrowerId", work.Stop)).Try(out var person, out var why))
+            return why;
         (thing.BorrowerId, thing.BorrowerName, thing.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
         (thing.DueAt, thing.Guests) = (BeijingTime.EndOf(ask.Until), NameList.Of([person.PersonId]));
         work.Say($"借给{person.Name}，{BeijingTime.InChinese(ask.Until)}应还").Because(ask.Purpose);

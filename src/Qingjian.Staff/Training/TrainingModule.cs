@@ -40,7 +40,7 @@ internal static class TrainingModule
 
         var sessions = app.MapGroup("/api/training-sessions").WithTags("training");
         sessions.MapPost("/", PlanSession.Handle).Requires(Duty.RunTraining);
-        sessions.MapGet("/trainers", Trainers.Choices).Requires(Duty.RunTraining);
+        sessions.MapGet("/trainers", Colleagues.Offer).Requires(Duty.RunTraining);
         sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Duty.ReadPeople);
         sessions.MapLife(TrainingSessionLife.Table, ListTrainingSessions.Register);
     }

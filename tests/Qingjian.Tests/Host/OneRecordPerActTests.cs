@@ -57,6 +57,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         ["POST /api/tasks/{id}/ask-along"] = (n => n is 0 or 1, "the same"),
         ["POST /api/public/follows"] = (n => n is 0 or 1, "who asks too often gets the same answer, and nothing changes"),
         ["POST /api/exams/{id}/sit"] = (n => n is 0 or 1, "asked again it answers the same sitting"),
+        ["POST /api/scene-runs"] = (n => n is 0 or 1, "asked again it answers the run that is going on"),
         ["POST /api/notebooks/{id}/adopt"] = (n => n >= 1, "a record may begin and be sealed by it, and its task move twice"),
         ["POST /api/samples/handovers"] = (n => n is 0 or 1, "sent again under the same key it changes nothing"),
         ["PUT /api/notebooks/{id}"] = (_ => true, "asked at each sending; it begins the notebook once, and its record once nothing stands in the way"),

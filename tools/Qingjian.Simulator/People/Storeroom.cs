@@ -68,7 +68,7 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
         var holders = (await keeper.Get("api/equipment/holders", stop)).EnumerateArray().ToDictionary(each => Text(each, "name"), each => Text(each, "id"));
         var known = await Listed(keeper, "api/equipment?q=SL-&size=200", "number", stop);
         var colleagues = (await keeper.Get("api/equipment/borrowers", stop)).EnumerateArray();
-        var borrower = Text(colleagues.First(each => Text(each, "name").Contains(Owners[0], StringComparison.Ordinal)), "id");
+        var borrower = Text(colleagues.First(each => Text(each, "unit") == Owners[0]), "id");
         foreach (var stock in Stocks)
         foreach (var (at, owner) in Owners.SelectMany((name, place) => Enumerable.Repeat(holders[name], stock.Pieces[place])).Index())
             if ($"SL-{stock.Kind}-{at + 1:D2}" is var number && !known.Contains(number))

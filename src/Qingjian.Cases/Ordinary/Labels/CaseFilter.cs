@@ -9,7 +9,8 @@ namespace Qingjian.Cases.Ordinary.Labels;
 /// <param name="Stage">A state beside the usual tabs.</param>
 /// <param name="Late">Only with a decision, a service or a new inspection that should have been.</param>
 /// <param name="Label">Only with this label; several with commas between, all of which it must bear.</param>
-internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null)
+/// <param name="Person">Only those in which this person has a role.</param>
+internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, string? Person = null)
 {
     public static readonly Tabs<Case, CaseState> Tabs = new(c => c.State);
 
@@ -30,6 +31,13 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
                         && (d.Key == "decision" || d.Key == "service" || d.Key == "daily_reinspection")
                     )
             );
+        }
+        if (!string.IsNullOrEmpty(Person))
+        {
+            // The roles are one JSON text, which a query of rows cannot look into.
+            var named = $"%\"personId\":\"{Person}\"%";
+            var his = db.Database.SqlQuery<string>($"SELECT id AS \"Value\" FROM matters_case WHERE roles LIKE {named}");
+            found = found.Where(c => his.Contains(c.Id));
         }
         foreach (var label in Label?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [])
             found = found.Where(c => db.Set<CaseLabelled>().Any(l => l.CaseId == c.Id && l.Name == label));

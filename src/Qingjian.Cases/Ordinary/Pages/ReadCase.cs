@@ -9,6 +9,7 @@ using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Judgement;
+using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
@@ -178,6 +179,7 @@ internal static partial class ReadCase
         Clocks timing,
         ElementLaw elementLaw,
         Rulebook book,
+        IExpertAdvice advice,
         CancellationToken stop
     )
     {
@@ -196,7 +198,7 @@ internal static partial class ReadCase
         var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OrderBy(p => p.IssuedAt).ToListAsync(stop);
         foreach (var paper in issued)
             papers.Add(View(paper) with { Next = await desk.Next(file, paper, stop), Undone = file.UndoingOf(paper.Id)?.Mark() });
-        string[] origins = [.. owners, file.ClueId, file.InspectionId ?? ""];
+        string[] origins = [.. owners, file.ClueId, file.InspectionId ?? "", .. (await advice.On([id], stop)).Select(each => each.Id)];
         var tracks = await sideTracks.Of(file, stop);
         var line = await db.Steps.AsNoTracking().Of(origins).ToListAsync(stop);
         var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null));

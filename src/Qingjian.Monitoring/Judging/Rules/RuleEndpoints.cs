@@ -277,6 +277,7 @@ internal static class RuleEndpoints
             "issuing-powers" => "执法主体",
             "post-training" => "岗位培训",
             "uniforms" => "制式服装",
+            "talent-goals" => "人才梯队",
             "heads" => "集体讨论",
             "model-unit" => "示范单位",
             "calculators" => "现场计算",

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
@@ -8,25 +6,18 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>Who gives a session: a colleague, or somebody from outside who is known by name alone.</summary>
-internal sealed class Trainers(StaffDb db, IOfficers officers)
+internal sealed class Trainers(StaffDb db, Colleagues colleagues)
 {
     public const string OutsideHint = "厂家工程师、高校教师等；选了本系统的讲师就不填。";
-
-    internal sealed record Choice(string Id, string Name, string Unit);
-
-    public static async Task<Ok<List<Choice>>> Choices(StaffDb db, IOfficers officers, CancellationToken stop) =>
-        TypedResults.Ok(
-            (await officers.Colleagues(db.Caller.DivisionCode, stop)).Select(each => new Choice(each.PersonId, each.Name, each.Organisation.ShortName)).ToList()
-        );
 
     public async Task<Refusal?> Invite(TrainingSession session, string? personId, string? outsider, CancellationToken stop)
     {
         var name = Typed.Line(outsider);
         if (string.IsNullOrEmpty(personId) == (name.Length == 0))
             return Refusal.OfField("training-who", "trainerId", "请选择一位讲师，或者填写外请讲师，二者取一。");
-        var colleague = name.Length > 0 ? null : (await officers.Colleagues(db.Caller.DivisionCode, stop)).FirstOrDefault(each => each.PersonId == personId);
-        if (name.Length == 0 && colleague is null)
-            return Refusal.OfField("training-who", "trainerId", "没有找到这位讲师，请从名单中选择。");
+        PersonCard? colleague = null;
+        if (name.Length == 0 && !(await colleagues.Chosen(personId, "trainerId", stop)).Try(out colleague, out var why))
+            return why;
         if (colleague is not null && await db.Enrolments.AnyAsync(each => each.SessionId == session.Id && each.PersonId == personId, stop))
             return Refusal.OfField("training-who", "trainerId", $"{colleague.Name}已报名参加这个班，请先让本人取消报名。");
         session.Guests = NameList.Of([

@@ -173,6 +173,7 @@ public class WorkedExamplesTests
                 or "issuing-powers"
                 or "post-training"
                 or "uniforms"
+                or "talent-goals"
                 or "heads"
                 or "measures"
                 or "summary-procedure"

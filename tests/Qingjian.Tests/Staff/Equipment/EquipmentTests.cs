@@ -67,7 +67,7 @@ public abstract class EquipmentTests(HostFixture host)
             device.ShouldEndWith((await keeper.Read($"/api/equipment/scanned?text={Uri.EscapeDataString(typed)}")).Id());
         (await county.GetAsync("/api/equipment/scanned?text=ZB611000-0001").Code()).ShouldBe("equipment-unknown");
 
-        (await keeper.Take(device, "lend", loan with { borrowerId = $"{branch}1" }).Code()).ShouldBe("loan-borrower");
+        (await keeper.Take(device, "lend", loan with { borrowerId = $"{branch}1" }).Code()).ShouldBe("colleague-unknown");
         await keeper.Take(device, "lend", loan).Done();
         (await keeper.Take(device, "lend", loan).Code()).ShouldBe("equipment-lent");
         (await borrower.GetByteArrayAsync($"{device}/files/{scan}")).ShouldBe(Manual);

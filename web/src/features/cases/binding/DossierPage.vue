@@ -35,6 +35,7 @@ useLive('cases', () => void load.reload())
                 <tr>
                   <td>
                     <RouterLink v-if="item.paperId" :to="`/papers/${item.paperId}`">{{ item.title }}</RouterLink>
+                    <RouterLink v-else-if="item.path" :to="item.path">{{ plainText(item.title) }}</RouterLink>
                     <a v-else-if="item.fileId" :href="`/api/files/${item.fileId}`" target="_blank" rel="noopener">{{ plainText(item.title) }}</a>
                     <template v-else>{{ plainText(item.title) }}</template>
                   </td>

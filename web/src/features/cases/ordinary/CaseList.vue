@@ -51,6 +51,7 @@ const columns: Column<RowOf<'/api/cases'>>[] = [
         @update:model-value="(names: string[]) => { filter.label = names.join(',') }">
         <el-option v-for="name in labels.data.value" :key="name" :value="name" :label="name" />
       </el-select>
+      <el-tag v-if="filter.person" closable @close="filter.person = undefined">只看一人参与的</el-tag>
       <template v-if="session.may('handleTasks')">
         <el-button text @click="labelling = true">存为标签</el-button>
         <CaseLabelForm v-model:open="labelling" :asked="{ ...filter, state, ...divisions.scope }" @done="labels.reload()" />

@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import { clueStates } from '@/features/matters/clues/clue'
 import { recordStates } from '@/features/matters/inspections/record'
+import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import FilePage from '@/ui/FilePage.vue'
@@ -22,7 +23,9 @@ import AskForm from '@/ui/AskForm.vue'
 import TaskActs from './TaskActs.vue'
 import { priorities, taskStates, whereAmI } from './task'
 
+const MatterAdvice = defineAsyncComponent(() => import('@/features/staff/experts/MatterAdvice.vue'))
 const OutingPanel = defineAsyncComponent(() => import('@/features/matters/tracks/OutingPanel.vue'))
+const readsCases = useSession().may('readCases')
 
 const router = useRouter()
 const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
@@ -95,7 +98,8 @@ async function press(key: string) {
           ...data.clues.length ? [{ key: 'clues', title: '线索', count: data.clues.length }] : [],
           { key: 'crew', title: '执法人员', count: data.crew.length },
           ...data.crew.length ? [{ key: 'outing', title: '现场动态' }] : [],
-          { key: 'result', title: '处置反馈' }
+          { key: 'result', title: '处置反馈' },
+          ...readsCases ? [{ key: 'advice', title: '专家意见' }] : []
         ]">
         <template #acts>
           <el-button v-if="openRecord" type="primary" @click="router.push(`/inspections/${openRecord.id}`)">{{ data.crew.length ? '打开笔录' : '查看笔录' }}</el-button>
@@ -172,6 +176,7 @@ async function press(key: string) {
           </p>
         </template>
         <template #section-outing><OutingPanel :task-id="id" :division="data.division" :target="data.target" /></template>
+        <template #section-advice><MatterAdvice :matter="id" /></template>
         <template #section-result>
           <p v-if="!data.feedbackAt" class="hint">笔录封存后，结果自动反馈到这里。</p>
           <el-descriptions v-else :column="1" border size="small">

@@ -98,7 +98,7 @@ export const ruleWords: Readonly<Record<string, string>> = {
   paragraphs: '款、项', zones: '声功能区', daytime: '昼间', night: '夜间', frequent_peak: '夜间频发噪声可高出（dB）', occasional_peak: '夜间偶发噪声可高出（dB）',
   corrections: '修正值', difference_from: '差值自（dB）', difference_to: '差值至（dB）', subtract: '减去（dB）', masked_within: '背景过高时可高出限值（dB）', least_samples: '最少次数',
   every_years: '周期（年）', garments: '品种', allowances: '配发标准', climate_zones: '气候区', first_pieces: '首次配发', renewed_pieces: '期满换发',
-  service_years: '使用年限（年）',
+  service_years: '使用年限（年）', talent_grades: '梯队', goal_people: '目标（人）',
   cycles: '生产周期', cycle_hours: '周期不超过（小时）', apart_hours: '间隔（小时）', samples_in_hour: '每小时样品数', ducts: '圆形烟道', diameter_below: '直径小于（米）',
   rings: '等面积环数', sampling_points: '测点数',
   equipment: '装备', counted_for: '配备单位', quantity: '数量',

@@ -5,15 +5,17 @@ import { words } from '@/api/words'
 import type { Filled, Fit } from '@/ui/asked'
 import LifePage from '@/ui/LifePage.vue'
 import { dateText, moneyText, today } from '@/ui/words'
-import { shortKind, useBorrowers } from './choices'
+import { useColleagues } from '../library/colleagues'
+import { shortKind, useHolders } from './choices'
 import DeviceCalibrations from './DeviceCalibrations.vue'
 import DeviceModel from './DeviceModel.vue'
 
 type Device = Schemas['ReadDeviceView']
 
 const id = String(useRoute().params.id)
-const borrowers = useBorrowers()
-const fit = (act: string): Fit => (act === 'lend' ? { borrowerId: { kind: 'choice', choices: borrowers.value } } : {})
+const borrowers = useColleagues('keepEquipment')
+const holders = useHolders()
+const fit = (): Fit => ({ borrowerId: { kind: 'choice', choices: borrowers.value }, organisationId: { kind: 'choice', choices: holders.value } })
 
 function given({ location, serial, boughtOn, priceFen, needsCalibration, calibrations }: Device, act: string): Filled {
   const latest = calibrations.find(one => !one.withdrawnFor)

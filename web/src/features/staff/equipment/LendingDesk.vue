@@ -7,7 +7,8 @@ import { words } from '@/api/words'
 import StateBox from '@/ui/StateBox.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText, today } from '@/ui/words'
-import { shortKind, useBorrowers } from './choices'
+import { useColleagues } from '../library/colleagues'
+import { shortKind } from './choices'
 
 /** The counter of the storeroom: a hand scanner types each label and Enter, one press does them all. Each device stands or falls alone. */
 interface Line { device: RowOf<'/api/equipment'>, done?: string, refused?: string }
@@ -16,7 +17,7 @@ const lines = ref<Line[]>([])
 const [typed, said, purpose, borrowerId, until] = [ref(''), ref(''), ref(''), ref(''), ref(today())]
 const box = ref<HTMLInputElement>()
 const busy = ref(false)
-const borrowers = useBorrowers()
+const borrowers = useColleagues('keepEquipment')
 const waiting = computed(() => lines.value.filter(line => !line.done))
 const focus = () => box.value?.focus()
 for (const hook of [onMounted, onActivated]) hook(focus)

@@ -4,12 +4,13 @@ import { useRouter } from 'vue-router'
 import type { RowOf } from '@/api/served'
 import AskForm from '@/ui/AskForm.vue'
 import { today } from '@/ui/words'
-import { choice, useCourses, useTrainers } from './choices'
+import { useColleagues } from '../library/colleagues'
+import { choice, useCourses } from './choices'
 
 /** Plans a session: for these orders of one course, or without any. */
 const props = defineProps<{ orders: readonly RowOf<'/api/training-orders'>[] }>()
 const open = defineModel<boolean>('open', { required: true })
-const [router, courses, trainers] = [useRouter(), useCourses('own'), useTrainers()]
+const [router, courses, trainers] = [useRouter(), useCourses('own'), useColleagues('runTraining')]
 const first = computed(() => props.orders[0])
 const given = computed(() => ({
   manner: first.value?.manner ?? 'inPerson', startsAt: `${today(7)}T09:00:00+08:00`, endsAt: `${today(7)}T17:00:00+08:00`,

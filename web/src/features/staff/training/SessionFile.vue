@@ -12,11 +12,12 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText, stretchText } from '@/ui/words'
 import SessionExams from '../examining/SessionExams.vue'
-import { choice, useTrainers } from './choices'
+import { useColleagues } from '../library/colleagues'
+import { choice } from './choices'
 
 const id = usePage().param('id')
 const page = ref<{ reload: () => Promise<void> }>()
-const trainers = useTrainers()
+const trainers = useColleagues('runTraining')
 const roll = useLoad(() => get(`/api/training-sessions/${id}/roll`))
 useLive('training-sessions', () => void roll.reload())
 const people = computed(() => roll.data.value?.people ?? [])

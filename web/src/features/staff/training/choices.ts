@@ -1,7 +1,6 @@
 import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { useSession } from '@/frame/session'
 import type { Fit } from '@/ui/asked'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -16,12 +15,6 @@ export function useCourses(which: 'own' | 'served') {
 export function useDevices() {
   const load = useLoad(() => get('/api/equipment-kinds'))
   return computed(() => Object.fromEntries((load.data.value ?? []).map(kind => [kind.code, kind.name])))
-}
-
-export function useTrainers() {
-  const may = useSession().may('runTraining')
-  const load = useLoad(() => get('/api/training-sessions/trainers'), may)
-  return computed(() => Object.fromEntries((load.data.value ?? []).map(one => [one.id, `${one.name}（${one.unit}）`])))
 }
 
 /** Makes a field of a form a list to choose from. */

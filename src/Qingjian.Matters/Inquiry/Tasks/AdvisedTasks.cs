@@ -1,0 +1,21 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Contract;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>Tasks, for whoever invites an expert.</summary>
+internal sealed class AdvisedTasks(MattersDb db) : IAdvisable
+{
+    public async Task<AdvisedMatter?> Find(string id, CancellationToken stop) =>
+        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } task
+            ? new(
+                id,
+                task.Division,
+                $"{task.Number} {task.Target}",
+                $"/tasks/{id}",
+                task.WaitsFor is not null,
+                [.. task.Crew.Select(member => member.PersonId)],
+                [.. (await db.Recused(task.EnterpriseId, stop)).Keys]
+            )
+            : null;
+}

@@ -1,0 +1,25 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff;
+
+/// <summary>Everybody on post in the caller's city: who is offered as borrower, trainer or expert, and who is accepted as one.</summary>
+internal sealed class Colleagues(IOfficers officers, CallerContext caller)
+{
+    internal sealed record Choice(string Id, string Name, string Unit);
+
+    /// <summary>Mapped beside each form that asks for one, with the duty of that form.</summary>
+    public static async Task<Ok<List<Choice>>> Offer(Colleagues colleagues, CancellationToken stop) =>
+        TypedResults.Ok((await colleagues.All(stop)).Select(each => new Choice(each.PersonId, each.Name, each.Organisation.ShortName)).ToList());
+
+    /// <param name="field">Of the form, where a refusal is shown.</param>
+    public async Task<Outcome<PersonCard>> Chosen(string? personId, string field, CancellationToken stop) =>
+        (await All(stop)).FirstOrDefault(each => each.PersonId == personId) is { } person
+            ? person
+            : Refusal.OfField("colleague-unknown", field, "没有找到这位同事，请从本市在岗人员的名单中选择。");
+
+    private Task<IReadOnlyList<PersonCard>> All(CancellationToken stop) => officers.Colleagues(caller.Current.DivisionCode, stop);
+}

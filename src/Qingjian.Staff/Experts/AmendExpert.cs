@@ -1,0 +1,19 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts;
+
+internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : ActOn<Expert, AmendExpert.Request>
+{
+    internal sealed record Request(long Version, ExpertForm.Facts? Facts = null) : IAsk;
+
+    public override async Task<Refusal?> Do(Expert thing, Request ask, Work work)
+    {
+        var before = thing.Grade;
+        if (await form.Fill(thing, ask.Facts, work.Stop) is { } fault)
+            return fault;
+        if (thing.Grade != before)
+            work.Say(law.NameOf(thing.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");
+        return null;
+    }
+}

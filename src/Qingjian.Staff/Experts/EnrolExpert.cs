@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Training;
+
+namespace Qingjian.Staff.Experts;
+
+/// <summary>入库: a colleague, or somebody from outside.</summary>
+internal static class EnrolExpert
+{
+    internal sealed record Request(ExpertForm.Facts Facts, string? PersonId = null);
+
+    internal sealed record Enrolled(string Id);
+
+    public static async Task<Results<Ok<Enrolled>, ProblemHttpResult>> Handle(
+        Request request,
+        StaffDb db,
+        Colleagues colleagues,
+        ExpertForm form,
+        IDivisions divisions,
+        Desk<Expert> desk,
+        CancellationToken stop
+    )
+    {
+        PersonCard? person = null;
+        if (!string.IsNullOrEmpty(request.PersonId) && !(await colleagues.Chosen(request.PersonId, "personId", stop)).Try(out person, out var why))
+            return why.ToProblem();
+        var expert = new Expert
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.DivisionCode,
+            Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
+            PersonId = person?.PersonId,
+        };
+        if (await form.Fill(expert, request.Facts, stop) is { } fault)
+            return fault.ToProblem();
+        await desk.Keep(expert, desk.Begin(expert, "enrol", "入库", stop));
+        return TypedResults.Ok(new Enrolled(expert.Id));
+    }
+}

@@ -1,0 +1,50 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts;
+
+/// <summary>What is said of an expert, when he is enrolled and when it is changed.</summary>
+internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
+{
+    /// <param name="Name">With <paramref name="Unit"/>, of somebody from outside; a colleague has those of the roll.</param>
+    internal sealed record Facts(
+        [Asks("类别")] IReadOnlyList<ExpertRole> Roles,
+        [Asks("专业领域")] IReadOnlyList<ExpertField> Fields,
+        [Asks("姓名", Optional = true, Most = 30)] string? Name = null,
+        [Asks("单位", Optional = true, Most = 60)] string? Unit = null,
+        [Asks("职称或职务", Optional = true, Most = 40)] string? JobTitle = null,
+        [Asks("办公电话", Optional = true, Most = 30, Phone = true)] string? OfficePhone = null,
+        [Asks("梯队", Optional = true)] string? Grade = null,
+        [Asks("专长", Optional = true, Most = 1000)] string? About = null
+    );
+
+    public async Task<Refusal?> Fill(Expert expert, Facts? facts, CancellationToken stop)
+    {
+        facts ??= new([], []);
+        if (AskedFields.Fault(facts) is { } fault)
+            return fault;
+        var person = expert.PersonId is { } id ? await officers.Person(id, stop) : null;
+        var (name, unit) = (person?.Name ?? Typed.Line(facts.Name), person?.Organisation.ShortName ?? Typed.Line(facts.Unit));
+        var grade = string.IsNullOrEmpty(facts.Grade) ? null : facts.Grade;
+        if (name.Length == 0 || unit.Length == 0)
+            return Refusal.OfField("expert-who", name.Length == 0 ? "name" : "unit", "请选择一位同事，或者填写外聘人员的姓名和单位。");
+        if (grade is not null && (person is null || law.NameOf(grade) is null))
+            return Refusal.OfField("expert-grade", "grade", "梯队请从列表中选择；外聘人员不列入梯队。");
+        if (grade != expert.Grade && expert.PersonId == db.Caller.PersonId)
+            return Refusal.OfField("expert-own-grade", "grade", "自己的梯队不能自己评定，请其他负责人办理。");
+        // One person in two pools of a city would count twice on its ladder.
+        var city = expert.Division[..4];
+        var others = db.Set<Expert>().IgnoreQueryFilters().Where(each => each.Id != expert.Id && each.Division.StartsWith(city));
+        if (
+            await others.AnyAsync(each => each.Division == expert.Division && each.Name == name && each.Unit == unit, stop)
+            || (grade is not null && await others.AnyAsync(each => each.PersonId == expert.PersonId && each.Grade != null, stop))
+        )
+            return Refusal.Of("expert-known", $"{name}已经在库，或者已列入本市的梯队。请打开原有的记录修改；已出库的可以重新入库。");
+        (expert.Name, expert.Unit, expert.Grade, expert.About) = (name, unit, grade, Typed.Text(facts.About));
+        (expert.JobTitle, expert.OfficePhone) = (Typed.Line(facts.JobTitle), Typed.Narrow(facts.OfficePhone ?? ""));
+        (expert.Roles, expert.Fields) = ([.. facts.Roles.Distinct().Order()], [.. facts.Fields.Distinct().Order()]);
+        return null;
+    }
+}

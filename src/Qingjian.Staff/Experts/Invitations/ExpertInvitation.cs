@@ -1,0 +1,93 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Staff.Library;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts.Invitations;
+
+internal enum InvitationState
+{
+    [Says("待答复", Tone.Blue)]
+    Invited,
+
+    [Says("待出意见", Tone.Near)]
+    Accepted,
+
+    [Says("已出意见", Tone.Good)]
+    Given,
+
+    [Says("已谢绝", Tone.Paused)]
+    Declined,
+
+    [Says("已回避", Tone.Paused)]
+    Recused,
+
+    [Says("已撤回", Tone.Paused)]
+    Withdrawn,
+}
+
+/// <summary>专家咨询: one question on a case or task, to one expert. It has the division of that matter and is sealed with it. A colleague sees it from
+/// wherever he is, but not the matter itself.</summary>
+internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHoldsFiles
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string Guests { get; init; }
+
+    [UnderSeal]
+    [SealedWith]
+    public required string MatterId { get; init; }
+    public required string Matter { get; init; }
+    public required string MatterPath { get; init; }
+    public required string ExpertId { get; init; }
+    public required string ExpertName { get; init; }
+    public required string ExpertUnit { get; init; }
+
+    /// <summary>Null for an expert from outside: the inviter enters what he answers.</summary>
+    public string? PersonId { get; init; }
+    public string? PersonDivision { get; init; }
+    public required string Question { get; init; }
+    public List<GuideFile> Material { get; init; } = [];
+    public required string InviterId { get; init; }
+    public required string InviterName { get; init; }
+    public DateTimeOffset InvitedAt { get; init; }
+    public DateTimeOffset DueAt { get; init; }
+    public string? Opinion { get; set; }
+    public List<GuideFile> Enclosures { get; set; } = [];
+    public DateTimeOffset? GivenAt { get; set; }
+    public InvitationState State { get; set; }
+    public long Version { get; set; }
+
+    public string Path() => $"/expert-invitations/{Id}";
+
+    public IEnumerable<string> Files() => Material.Concat(Enclosures).Select(file => file.Id);
+
+    /// <summary>The head of enforcement stands in for an inviter who is away.</summary>
+    public Refusal? NotInviter(Caller caller) =>
+        caller.PersonId == InviterId || (caller.May(Duty.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
+            ? null
+            : Refusal.Of("invitation-inviter", "这一步由邀请人或者执法负责人办理。") with
+            {
+                OfPerson = true,
+            };
+
+    public Refusal? NotAnswering(Caller caller) =>
+        PersonId is null ? NotInviter(caller)
+        : PersonId == caller.PersonId ? null
+        : Refusal.Of("invitation-expert", "由受邀的专家本人答复。") with { OfPerson = true };
+
+    public Standing Standing()
+    {
+        var turn = new Turn(State == InvitationState.Invited ? "接受邀请" : "出具意见", InvitedAt)
+        {
+            Of = Duty.ReadCases,
+            People = [PersonId ?? InviterId],
+            In = PersonDivision,
+            Due = DueAt,
+            Urges = true,
+        };
+        var waits = State is InvitationState.Invited or InvitationState.Accepted;
+        return new("expert-invitation", "专家咨询", Matter, InviterName, State.InChinese(), Path(), waits ? [turn] : []);
+    }
+}

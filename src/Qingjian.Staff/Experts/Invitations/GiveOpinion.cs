@@ -1,0 +1,60 @@
+using Qingjian.Matters.Contract;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
+using Qingjian.Staff.Library;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts.Invitations;
+
+/// <summary>出具意见: it becomes a paper, and is never changed. For an expert from outside the inviter enters it, with the sheet that he signed.</summary>
+[Issues("EXPERT-OPINION")]
+internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable> matters) : ActOn<ExpertInvitation, GiveOpinion.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("意见", Most = 5000, Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
+        [Asks("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
+    ) : IAsk;
+
+    public override async Task<Refusal?> Not(ExpertInvitation thing, Work work)
+    {
+        if (thing.NotAnswering(work.Caller) is { } other)
+            return other;
+        foreach (var kind in matters)
+            if (await kind.IsArchived(thing.MatterId, work.Stop))
+                return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。请邀请人撤回这次邀请。");
+        return null;
+    }
+
+    public override async Task<Refusal?> Do(ExpertInvitation thing, Request ask, Work work)
+    {
+        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Stop)).Try(out var files, out var why))
+            return why;
+        if (thing.PersonId is null && files.Count == 0)
+            return Refusal.OfField("opinion-unsigned", "fileIds", "代外聘专家录入意见，请上传其签名的意见原件。");
+        (thing.Opinion, thing.Enclosures, thing.GivenAt) = (Typed.Text(ask.Opinion), files, work.Now);
+        foreach (var file in files)
+            work.Act.Enter("evidence.add", file.Sha256, file.Size);
+        await work.Issue("EXPERT-OPINION", head =>
+            [
+                new Form([
+                    new([new("案件或任务", thing.Matter)]),
+                    new([new("专家", thing.ExpertName), new("单位", thing.ExpertUnit)]),
+                    new([new("邀请人", thing.InviterName), new("邀请日期", PaperWords.Of(BeijingTime.DayOf(thing.InvitedAt)))]),
+                    new([new("利害关系", "专家已声明与当事人没有利害关系")]),
+                    new([new("提交方式", thing.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交")]),
+                ]),
+                .. Section("一、咨询的问题", thing.Question),
+                .. Section("二、专家意见", thing.Opinion),
+                .. files.Select((file, at) => Passages.Body($"附件{at + 1}：{file.Name}")),
+                head.Sign,
+            ]
+        );
+        work.Say($"专家{thing.ExpertName}出具意见");
+        return null;
+    }
+
+    private static IEnumerable<Block> Section(string heading, string text) =>
+        [Passages.Head(heading), .. text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(Passages.Body)];
+}

@@ -1,0 +1,111 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Contract;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Library;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts.Invitations;
+
+/// <summary>邀请专家: by whoever has a part in the case or task, or leads or reviews the work of its area.</summary>
+internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, IOfficers officers, GuideFiles guideFiles, Desk<ExpertInvitation> desk)
+{
+    internal sealed record Request(
+        string MatterId,
+        [Asks("专家")] string ExpertId,
+        [Asks("咨询的问题", Most = 2000, Hint = "专家看得到案由、这里的问题和材料；邀请不会让他多看到案卷。")] string Question,
+        [Asks("希望答复的日期")] DateOnly Until,
+        [Asks("给专家的材料", Optional = true)] IReadOnlyList<string>? FileIds = null
+    );
+
+    internal sealed record Invited(string Id);
+
+    public static Task<Results<Ok<Invited>, ProblemHttpResult>> Handle(Request request, InviteExpert inviting, CancellationToken stop) =>
+        inviting.Invite(request, stop);
+
+    public async Task<AdvisedMatter?> Matter(string id, CancellationToken stop)
+    {
+        foreach (var kind in matters)
+            if (await kind.Find(id, stop) is { } matter)
+                return matter;
+        return null;
+    }
+
+    /// <summary>Why the caller invites nobody to it.</summary>
+    public Refusal? Not(AdvisedMatter matter)
+    {
+        var caller = db.Caller;
+        var leads = caller.May(Duty.DispatchTasks) || caller.May(Duty.DecideCases) || caller.May(Duty.LegalReview);
+        return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(leads || matter.Handlers.Contains(caller.PersonId))
+                ? Refusal.Of("invitation-who", "专家由承办人、法制审核人员或者负责人邀请。")
+            : matter.Open ? null
+            : Refusal.Of("invitation-ended", "这件事已经办结，不能再邀请专家。");
+    }
+
+    private async Task<Results<Ok<Invited>, ProblemHttpResult>> Invite(Request request, CancellationToken stop)
+    {
+        if (await Matter(request.MatterId, stop) is not { } matter)
+            return Problems.NotFound();
+        if ((Not(matter) ?? AskedFields.Fault(request)) is { } fault)
+            return fault.ToProblem();
+        var today = BeijingTime.DayOf(db.Now);
+        if (request.Until < today || request.Until > today.AddYears(1))
+            return Refusal.OfField("invitation-until", "until", "答复日期应在今天起一年以内，请改正。").ToProblem();
+        if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, stop) is not { } expert)
+            return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。").ToProblem();
+        var colleague = expert.PersonId is null ? null : (await officers.Colleagues(expert.Division, stop)).FirstOrDefault(c => c.PersonId == expert.PersonId);
+        if ((await Barred(expert, colleague, matter, stop) ?? await Asked(expert, matter, stop)) is { } barred)
+            return barred.ToProblem();
+        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", stop)).Try(out var material, out var why))
+            return why.ToProblem();
+        var invitation = new ExpertInvitation
+        {
+            Id = NewId.Make(),
+            Division = matter.Division,
+            Guests = NameList.Of(colleague is null ? [] : [colleague.PersonId]),
+            MatterId = matter.Id,
+            Matter = matter.Title,
+            MatterPath = matter.Path,
+            ExpertId = expert.Id,
+            ExpertName = expert.Name,
+            ExpertUnit = expert.Unit,
+            PersonId = expert.PersonId,
+            PersonDivision = colleague?.Organisation.Division,
+            Question = Typed.Text(request.Question),
+            Material = material,
+            InviterId = db.Caller.PersonId,
+            InviterName = db.Caller.Name,
+            InvitedAt = db.Now,
+            DueAt = BeijingTime.EndOf(request.Until),
+        };
+        await desk.Keep(invitation, desk.Begin(invitation, "invite", $"邀请专家{expert.Name}", stop));
+        return TypedResults.Ok(new Invited(invitation.Id));
+    }
+
+    private async Task<Refusal?> Barred(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken stop) =>
+        expert.PersonId is not { } person ? null
+        : colleague is null ? Refusal.OfField("invitation-left", "expertId", $"{expert.Name}已不在本市任职，请另选专家，并请负责人更新专家库。")
+        : person == db.Caller.PersonId || matter.Handlers.Contains(person)
+            ? Refusal.OfField("invitation-handler", "expertId", $"{expert.Name}参与办理这件事，不能再以专家身份出意见，请另选专家。")
+        : matter.Interested.Contains(person) ? Refusal.OfField("invitation-interest", "expertId", $"{expert.Name}申报过与这家企业有利害关系，请另选专家。")
+        : await db.IsSealedFrom(matter.Id, person, stop) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先把{expert.Name}加入专案组。")
+        : null;
+
+    // A colleague may stand in the pools of several areas.
+    private async Task<Refusal?> Asked(Expert expert, AdvisedMatter matter, CancellationToken stop)
+    {
+        var earlier = await db.Set<ExpertInvitation>()
+            .Where(each => each.MatterId == matter.Id && (each.ExpertId == expert.Id || (each.PersonId != null && each.PersonId == expert.PersonId)))
+            .Select(each => each.State)
+            .ToListAsync(stop);
+        return earlier.Contains(InvitationState.Recused) ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就这件事申明回避，请另选专家。")
+            : earlier.Exists(state => state is InvitationState.Invited or InvitationState.Accepted)
+                ? Refusal.OfField("invitation-open", "expertId", $"对{expert.Name}的上一次邀请还没有结束，请等其答复，或者先撤回。")
+            : null;
+    }
+}

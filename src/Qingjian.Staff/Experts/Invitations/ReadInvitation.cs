@@ -1,0 +1,73 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Staff.Library;
+
+namespace Qingjian.Staff.Experts.Invitations;
+
+/// <summary>What the page of an invitation reads, and the page of its case or task.</summary>
+internal static class ReadInvitation
+{
+    internal sealed record View(
+        string Id,
+        string Division,
+        string Matter,
+        string MatterPath,
+        string ExpertId,
+        string ExpertName,
+        string ExpertUnit,
+        bool Outside,
+        string Question,
+        IReadOnlyList<GuideFile> Material,
+        string InviterName,
+        DateTimeOffset DueAt,
+        string? Opinion,
+        IReadOnlyList<GuideFile> Enclosures,
+        DateTimeOffset? GivenAt,
+        InvitationState State
+    );
+
+    internal sealed record OfMatter(bool MayInvite, IReadOnlyList<View> Invitations);
+
+    public static View Of(ExpertInvitation i) =>
+        new(
+            i.Id,
+            i.Division,
+            i.Matter,
+            i.MatterPath,
+            i.ExpertId,
+            i.ExpertName,
+            i.ExpertUnit,
+            i.PersonId is null,
+            i.Question,
+            i.Material,
+            i.InviterName,
+            i.DueAt,
+            i.Opinion,
+            i.Enclosures,
+            i.GivenAt,
+            i.State
+        );
+
+    public static async Task<Results<Ok<OfMatter>, ProblemHttpResult>> OnMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken stop)
+    {
+        if (await inviting.Matter(id, stop) is not { } matter)
+            return Problems.NotFound();
+        var found = await db.Set<ExpertInvitation>().AsNoTracking().Where(each => each.MatterId == id).OrderBy(each => each.InvitedAt).ToListAsync(stop);
+        return TypedResults.Ok(new OfMatter(inviting.Not(matter) is null, found.ConvertAll(Of)));
+    }
+
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> File(
+        string id,
+        string fileId,
+        StaffDb db,
+        GuideFiles guideFiles,
+        HttpContext http,
+        CancellationToken stop
+    )
+    {
+        var invitation = await db.Set<ExpertInvitation>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+        return await guideFiles.Show(invitation?.Material.Concat(invitation.Enclosures), fileId, http, stop);
+    }
+}

@@ -1,0 +1,103 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Overview;
+using Qingjian.Platform.Sheets;
+using Qingjian.Staff.Experts.Invitations;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts;
+
+/// <summary>专家库: the pools of the caller's area and of those above it.</summary>
+internal sealed class ListExperts(StaffDb db, TalentLaw law)
+{
+    /// <param name="Invited">With <paramref name="Opinions"/>, of the invitations that the caller may see.</param>
+    internal sealed record Row(
+        string Id,
+        string? PersonId,
+        string Name,
+        string Unit,
+        string JobTitle,
+        IReadOnlyList<ExpertRole> Roles,
+        IReadOnlyList<ExpertField> Fields,
+        string? GradeName,
+        ExpertState State,
+        int Invited,
+        int Opinions
+    );
+
+    internal sealed record Filter(Word<ExpertRole>? Role = null, Word<ExpertField>? Field = null, string? Grade = null, string? Person = null);
+
+    internal sealed record Rung(string Code, int Goal, Figure People);
+
+    /// <param name="Source">The plan that sets the goals.</param>
+    internal sealed record Ladder(IReadOnlyList<Rung> Grades, string Source, IReadOnlyList<Figure> Fields);
+
+    private static readonly ComputedList<Row> Table = new("experts", "专家库", row => [row.State.Tab()])
+    {
+        ["name"] = new("姓名", row => row.Name, 12),
+        ["unit"] = new("单位", row => row.Unit, 24),
+        ["outside"] = new("来源", row => row.PersonId is null ? "外聘" : "本系统", 8),
+        ["jobTitle"] = new("职称或职务", row => row.JobTitle),
+        ["roles"] = new("类别", row => string.Join('、', row.Roles.Select(role => role.InChinese()))),
+        ["fields"] = new("专业领域", row => string.Join('、', row.Fields.Select(each => each.InChinese())), 32),
+        ["gradeName"] = new("梯队", row => row.GradeName, 12),
+        ["state"] = new("状态", row => row.State.InChinese(), 8),
+        ["invited"] = new("受邀", row => row.Invited, 8),
+        ["opinions"] = new("出意见", row => row.Opinions, 8),
+    };
+
+    public static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, [AsParameters] Filter filter, ListExperts list, CancellationToken stop) =>
+        TypedResults.Ok(Table.Page(await list.Rows(query, filter, stop), query));
+
+    public static async Task<FileStreamHttpResult> Export(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        [AsParameters] SheetRequest sheet,
+        ListExperts list,
+        CancellationToken stop
+    ) => await Table.Export(await list.Rows(query, filter, stop), query, sheet, stop);
+
+    public static async Task<Ok<Ladder>> Count(StaffDb db, TalentLaw law, CancellationToken stop)
+    {
+        var listed = await db.Set<Expert>().AsNoTracking().Where(each => each.State == ExpertState.Listed).ToListAsync(stop);
+        var grades = law.Grades.Select(grade => new Rung(grade.Code, grade.GoalPeople, Of(grade.Name, $"grade={grade.Code}", one => one.Grade == grade.Code)));
+        var fields = Enum.GetValues<ExpertField>().Select(each => Of(each.InChinese(), $"field={each.Tab()}", one => one.Fields.Contains(each)));
+        return TypedResults.Ok(new Ladder([.. grades], law.Source, [.. fields]));
+
+        Figure Of(string title, string filter, Func<Expert, bool> counts) =>
+            new(title, listed.Count(counts), "人", $"本辖区和上级专家库中在库的人员：{title}。", $"/experts?{filter}&state=listed");
+    }
+
+    private async Task<List<Row>> Rows(ListQuery query, Filter filter, CancellationToken stop)
+    {
+        var experts = await db.Set<Expert>()
+            .AsNoTracking()
+            .Saying(query, each => each.Name, each => each.Unit, each => each.JobTitle, each => each.About)
+            .Being(each => each.Grade, filter.Grade)
+            .Being(each => each.PersonId, filter.Person)
+            .OrderBy(each => each.Name)
+            .ThenBy(each => each.Id)
+            .ToListAsync(stop);
+        var asked = (await db.Set<ExpertInvitation>().Select(each => new { each.ExpertId, each.State }).ToListAsync(stop)).ToLookup(each => each.ExpertId);
+        return
+        [
+            .. from one in experts
+            where (filter.Role is not { } role || one.Roles.Contains(role)) && (filter.Field is not { } wanted || one.Fields.Contains(wanted))
+            select new Row(
+                one.Id,
+                one.PersonId,
+                one.Name,
+                one.Unit,
+                one.JobTitle,
+                one.Roles,
+                one.Fields,
+                law.NameOf(one.Grade),
+                one.State,
+                asked[one.Id].Count(),
+                asked[one.Id].Count(each => each.State == InvitationState.Given)
+            ),
+        ];
+    }
+}

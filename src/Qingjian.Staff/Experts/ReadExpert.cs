@@ -1,0 +1,36 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Staff.Training.Sessions;
+
+namespace Qingjian.Staff.Experts;
+
+/// <summary>What the page of one expert reads, beside his invitations.</summary>
+internal static class ReadExpert
+{
+    internal sealed record View(
+        string Id,
+        string? PersonId,
+        string Name,
+        string Unit,
+        string JobTitle,
+        string OfficePhone,
+        IReadOnlyList<ExpertRole> Roles,
+        IReadOnlyList<ExpertField> Fields,
+        string? Grade,
+        string About,
+        ExpertState State
+    );
+
+    public static View Of(Expert e) => new(e.Id, e.PersonId, e.Name, e.Unit, e.JobTitle, e.OfficePhone, e.Roles, e.Fields, e.Grade, e.About, e.State);
+
+    /// <summary>A session knows a trainer from outside by his name alone.</summary>
+    public static async Task<Results<Ok<List<ListTrainingSessions.Row>>, ProblemHttpResult>> Sessions(string id, StaffDb db, CancellationToken stop)
+    {
+        if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } expert)
+            return Problems.NotFound();
+        var given = db.TrainingSessions.Where(s => s.TrainerId == expert.PersonId && (s.TrainerId != null || s.TrainerName == expert.Name));
+        return TypedResults.Ok(await given.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.View).ToListAsync(stop));
+    }
+}

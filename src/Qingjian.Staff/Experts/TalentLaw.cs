@@ -1,0 +1,24 @@
+using Microsoft.Extensions.Options;
+using Qingjian.Platform.Law;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Experts;
+
+/// <summary>The grades of the bureau's own talent and how many of each are aimed at, as <c>law/talent-goals</c> says.</summary>
+internal sealed class TalentLaw(IOptions<HouseOptions> house, TimeProvider clock)
+{
+    private readonly LawTable<Body> tables = new(house.Value, "talent-goals");
+
+    public IReadOnlyList<TalentGrade> Grades => Now.Body.TalentGrades;
+
+    public string Source => Now.Document;
+
+    private LawVersion<Body> Now => tables.On(BeijingTime.DayOf(clock.GetUtcNow()));
+
+    public string? NameOf(string? code) => Grades.FirstOrDefault(grade => grade.Code == code)?.Name;
+
+    private sealed record Body(IReadOnlyList<TalentGrade> TalentGrades);
+}
+
+internal sealed record TalentGrade(string Code, string Name, int GoalPeople);

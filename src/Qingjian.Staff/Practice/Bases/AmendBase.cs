@@ -1,0 +1,27 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Bases;
+
+internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("地址", Most = 100)] string Address,
+        [Asks("容量（人）")] int Seats,
+        [Asks("可以练什么", Optional = true, Most = 500)] string? About = null
+    ) : IAsk;
+
+    public override async Task<Refusal?> Do(TrainingBase thing, Request ask, Work work)
+    {
+        if (TrainingBase.Unfit(ask.Seats) is { } unfit)
+            return unfit;
+        var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == thing.Id).ToListAsync(work.Stop);
+        if (BaseBooking.Busiest(coming, work.Now) is var taken && taken > ask.Seats)
+            return Refusal.OfField("base-overbooked", "seats", $"有一个半天已经预约了{taken}人，请先取消一些预约，再减少容量。");
+        (thing.Address, thing.Seats, thing.About) = (Typed.Line(ask.Address), ask.Seats, Typed.Text(ask.About));
+        return null;
+    }
+}

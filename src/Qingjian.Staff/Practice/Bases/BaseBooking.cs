@@ -1,0 +1,69 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Bases;
+
+internal enum BaseBookingState
+{
+    [Says("已预约", Tone.Accent)]
+    Booked,
+
+    [Says("已取消", Tone.Paused)]
+    Cancelled,
+}
+
+internal enum BookedPart
+{
+    [Says("上午")]
+    Morning,
+
+    [Says("下午")]
+    Afternoon,
+
+    [Says("全天")]
+    WholeDay,
+}
+
+/// <summary>预约: seats of a base for one unit. The division is that of the unit.</summary>
+internal sealed class BaseBooking : ILiving<BaseBookingState>
+{
+    public static readonly TimeSpan HalfDay = TimeSpan.FromHours(12);
+
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string BaseId { get; init; }
+    public required string BaseName { get; init; }
+    public required string Unit { get; init; }
+    public BookedPart Part { get; init; }
+
+    /// <summary>Midnight or noon; the end is the first instant after it.</summary>
+    public DateTimeOffset StartsAt { get; init; }
+    public DateTimeOffset EndsAt { get; init; }
+    public int People { get; init; }
+    public required string Purpose { get; init; }
+    public required string BookedByName { get; init; }
+    public BaseBookingState State { get; set; }
+    public long Version { get; set; }
+
+    /// <summary>Those of all units that hold seats after an instant.</summary>
+    public static IQueryable<BaseBooking> Holding(StaffDb db, DateTimeOffset after) =>
+        db.Set<BaseBooking>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == BaseBookingState.Booked && each.EndsAt > after);
+
+    public static int Taken(IEnumerable<BaseBooking> bookings, DateTimeOffset at) =>
+        bookings.Where(each => each.StartsAt <= at && at < each.EndsAt).Sum(each => each.People);
+
+    /// <summary>The most seats that they take at once, from an instant on.</summary>
+    public static int Busiest(IReadOnlyList<BaseBooking> bookings, DateTimeOffset from) =>
+        bookings.Select(each => each.StartsAt).Where(at => at > from).Append(from).Max(at => Taken(bookings, at));
+
+    public Standing Standing() =>
+        new(
+            "base-booking",
+            "基地预约",
+            $"{BaseName} {BeijingTime.InChinese(BeijingTime.DayOf(StartsAt))}{Part.InChinese()}",
+            Unit,
+            State.InChinese(),
+            $"/base-bookings/{Id}"
+        );
+}

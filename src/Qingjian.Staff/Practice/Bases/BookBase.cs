@@ -1,0 +1,94 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Staff.Training;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Bases;
+
+/// <summary>预约: the head of a unit takes seats for half a day or a whole one. No approval follows: what is free is his.</summary>
+internal static class BookBase
+{
+    internal sealed record Request(
+        string BaseId,
+        [Asks("日期")] DateOnly Day,
+        [Asks("时段")] BookedPart Part,
+        [Asks("人数")] int People,
+        [Asks("实训内容", Most = 100, Example = "例如：污水处理厂现场检查")] string Purpose
+    );
+
+    internal sealed record Booked(string Id);
+
+    public static async Task<Results<Ok<Booked>, ProblemHttpResult>> Handle(
+        Request request,
+        StaffDb db,
+        Units units,
+        Desk<BaseBooking> desk,
+        CancellationToken stop
+    )
+    {
+        var today = BeijingTime.DayOf(db.Now);
+        if (AskedFields.Fault(request) is { } fault)
+            return fault.ToProblem();
+        if (request.People < 1)
+            return Refusal.OfField("booking-people", "people", "人数至少为1。").ToProblem();
+        if (request.Day < today || request.Day > today.AddYears(1))
+            return Refusal.OfField("booking-day", "day", "请选择今天起一年以内的日期。").ToProblem();
+        var unit = await units.Own(stop);
+        // Each lost race means that somebody else has booked; the seats are counted again.
+        while (true)
+            try
+            {
+                return await Book(request, unit, db, desk, stop);
+            }
+            catch (DbUpdateConcurrencyException)
+            {
+                await db.Forget();
+            }
+    }
+
+    private static async Task<Results<Ok<Booked>, ProblemHttpResult>> Book(
+        Request request,
+        string unit,
+        StaffDb db,
+        Desk<BaseBooking> desk,
+        CancellationToken stop
+    )
+    {
+        if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, stop) is not { } site)
+            return Problems.NotFound();
+        if (!site.IsBookedBy(db.Caller))
+            return Refusal.Of("booking-base", "这个基地已经停用，或者只接待其辖区内的单位，请另选基地。").ToProblem();
+        var noon = BeijingTime.StartOf(request.Day) + BaseBooking.HalfDay;
+        var starts = request.Part == BookedPart.Afternoon ? noon : noon - BaseBooking.HalfDay;
+        var ends = request.Part == BookedPart.Morning ? noon : noon + BaseBooking.HalfDay;
+        if (ends <= db.Now)
+            return Refusal.OfField("booking-past", "part", "今天上午已经过去，请另选时段。").ToProblem();
+        var others = await BaseBooking.Holding(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(stop);
+        if (others.Exists(each => each.Division == db.Caller.DivisionCode && each.Unit == unit))
+            return Refusal.OfField("booking-twice", "part", "本单位已经预约了这个时段；要改人数，请先取消原来的预约。").ToProblem();
+        if (site.Seats - BaseBooking.Busiest(others, starts) is var free && free < request.People)
+            return Refusal.OfField("booking-full", "people", $"这个时段还剩{Math.Max(0, free)}个名额，请减少人数，或者另选时段。").ToProblem();
+        var booking = new BaseBooking
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.DivisionCode,
+            BaseId = site.Id,
+            BaseName = site.Name,
+            Unit = unit,
+            Part = request.Part,
+            StartsAt = starts,
+            EndsAt = ends,
+            People = request.People,
+            Purpose = Typed.Line(request.Purpose),
+            BookedByName = db.Caller.Name,
+        };
+        // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.
+        db.Entry(site).Property(each => each.Seats).IsModified = true;
+        await desk.Keep(booking, desk.Begin(booking, "book", $"{unit}预约{request.People}人", stop));
+        return TypedResults.Ok(new Booked(booking.Id));
+    }
+}

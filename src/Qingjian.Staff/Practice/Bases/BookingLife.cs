@@ -1,0 +1,12 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+
+namespace Qingjian.Staff.Practice.Bases;
+
+internal static class BookingLife
+{
+    public static readonly Life<BaseBooking, BaseBookingState> Table = new Life<BaseBooking, BaseBookingState>("base-booking", "基地预约").Act<
+        CancelBooking,
+        Reasoned
+    >("cancel", "取消预约", Duty.KeepStaffFiles, Way.From(BaseBookingState.Booked).To(BaseBookingState.Cancelled));
+}

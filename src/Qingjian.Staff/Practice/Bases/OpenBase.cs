@@ -1,0 +1,53 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Training;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Bases;
+
+/// <summary>登记基地.</summary>
+internal static class OpenBase
+{
+    internal sealed record Request(
+        [Asks("类别")] TrainingBaseKind Kind,
+        [Asks("名称", Most = 60)] string Name,
+        [Asks("地址", Most = 100)] string Address,
+        [Asks("容量（人）", Hint = "同一个半天最多接待的人数。")] int Seats,
+        [Asks("可以练什么", Optional = true, Most = 500)] string? About = null
+    );
+
+    internal sealed record Opened(string Id);
+
+    public static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(
+        Request request,
+        StaffDb db,
+        IDivisions divisions,
+        Desk<TrainingBase> desk,
+        CancellationToken stop
+    )
+    {
+        if ((AskedFields.Fault(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
+            return fault.ToProblem();
+        var name = Typed.Line(request.Name);
+        if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, stop))
+            return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开它修改，或者换一个名称。").ToProblem();
+        var site = new TrainingBase
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.DivisionCode,
+            Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
+            Kind = request.Kind,
+            Name = name,
+            Address = Typed.Line(request.Address),
+            Seats = request.Seats,
+            About = Typed.Text(request.About),
+        };
+        await desk.Keep(site, desk.Begin(site, "open", "登记基地", stop));
+        return TypedResults.Ok(new Opened(site.Id));
+    }
+}

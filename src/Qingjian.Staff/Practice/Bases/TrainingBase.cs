@@ -1,0 +1,54 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Staff.Training;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Bases;
+
+internal enum TrainingBaseState
+{
+    [Says("开放", Tone.Accent)]
+    Open,
+
+    [Says("已停用", Tone.Paused)]
+    Closed,
+}
+
+/// <summary>The three terms of 1+1+n.</summary>
+internal enum TrainingBaseKind
+{
+    [Says("综合实训基地")]
+    General,
+
+    [Says("自动监控实训基地")]
+    Monitoring,
+
+    [Says("企业实训基地")]
+    Plant,
+}
+
+/// <summary>实训基地 of a centre, which the units of its area book. Every booking counts its version up, so that no two take the same seats.</summary>
+internal sealed class TrainingBase : ILiving<TrainingBaseState>, IShared
+{
+    private const int MostSeats = 1000;
+
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string Guests { get; init; }
+    public TrainingBaseKind Kind { get; init; }
+    public required string Name { get; init; }
+    public required string Address { get; set; }
+
+    /// <summary>People at a time, of however many units.</summary>
+    public int Seats { get; set; }
+    public required string About { get; set; }
+    public TrainingBaseState State { get; set; }
+    public long Version { get; set; }
+
+    public static Refusal? Unfit(int seats) => seats is < 1 or > MostSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MostSeats}人之间。") : null;
+
+    public bool IsBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Duty.KeepStaffFiles) && Centre.Serves(Division, caller);
+
+    public Standing Standing() => new("training-base", "实训基地", Name, Address, State.InChinese(), $"/training-bases/{Id}");
+}

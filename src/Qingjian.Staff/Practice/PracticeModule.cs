@@ -1,0 +1,69 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+using Qingjian.Staff.Practice.Bases;
+using Qingjian.Staff.Practice.Runs;
+using Qingjian.Staff.Practice.Scenes;
+
+namespace Qingjian.Staff.Practice;
+
+/// <summary>实训: bases and their bookings, simulated scenes, and the runs in which people play them.</summary>
+internal static class PracticeModule
+{
+    public static IServiceCollection AddPractice(this IServiceCollection services) =>
+        services
+            .AddScoped<ScenePictures>()
+            .AddRecurring<WatchRuns>(TimeSpan.FromMinutes(1))
+            .AddLife<StaffDb, TrainingBase>(BaseLife.Table)
+            .AddLife<StaffDb, BaseBooking>(BookingLife.Table)
+            .AddLife<StaffDb, Scene>(SceneLife.Table)
+            .AddLife<StaffDb, SceneRun>(RunLife.Table);
+
+    public static void MapPractice(this ModelBuilder model)
+    {
+        model.Entity<TrainingBase>();
+        model.Entity<BaseBooking>();
+        model.Entity<Scene>().Property(scene => scene.Pictures).AsJson();
+        model.Entity<Scene>().Property(scene => scene.Spots).AsJson();
+        model.Entity<SceneRun>().Property(run => run.Pictures).AsJson();
+        model.Entity<SceneRun>().Property(run => run.Spots).AsJson();
+        model.Entity<SceneRun>().Property(run => run.Misses).AsJson();
+    }
+
+    public static void MapPractice(this IEndpointRouteBuilder app)
+    {
+        var bases = app.MapGroup("/api/training-bases").WithTags("practice");
+        bases.MapGet("/", ShowBases.Handle).Requires(Duty.ReadPeople);
+        bases.MapPost("/", OpenBase.Handle).Requires(Duty.RunTraining);
+        bases.MapFile<TrainingBase, ShowBases.View>(Duty.ReadPeople, ShowBases.Of);
+        bases.MapLife(BaseLife.Table);
+
+        var bookings = app.MapGroup("/api/base-bookings").WithTags("practice");
+        bookings.MapPost("/", BookBase.Handle).Requires(Duty.KeepStaffFiles);
+        bookings.MapLife(BookingLife.Table, ListBookings.Register);
+
+        var scenes = app.MapGroup("/api/scenes").WithTags("practice");
+        scenes.MapGet("/", ShowShelf.Handle).Requires(Duty.ReadPeople);
+        scenes.MapGet("/{id}/pictures/{picture}", ReadScene.Picture).Requires(Duty.ReadPeople);
+        scenes.MapGet("/{id}/spots", ReadScene.Spots).Requires(Duty.RunTraining);
+        scenes.MapPost("/", BeginScene.Handle).Requires(Duty.RunTraining);
+        scenes.MapFile<Scene, ReadScene.View>(Duty.RunTraining, ReadScene.Of);
+        scenes.MapLife(SceneLife.Table);
+
+        var runs = app.MapGroup("/api/scene-runs").WithTags("practice");
+        runs.MapGet("/", ListRuns.Handle).Requires(Duty.ReadPeople);
+        runs.MapGet("/export", ListRuns.Export).Requires(Duty.ReadPeople);
+        runs.MapGet("/scores", SumScores.Handle).Requires(Duty.ReadPeople);
+        runs.MapGet("/{id}/play", ShowRun.Handle).Requires(Duty.ReadPeople);
+        runs.MapGet("/{id}/pictures/{picture}", ShowRun.Picture).Requires(Duty.ReadPeople);
+        runs.MapPost("/", BeginRun.Handle).Requires(Duty.ReadPeople);
+        runs.MapLife(RunLife.Table, (run, work) => Task.FromResult(ShowRun.Of(run, work.Now)));
+    }
+}

@@ -1,0 +1,86 @@
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Staff.Practice.Bases;
+using Qingjian.Staff.Practice.Scenes;
+using Qingjian.Staff.Training;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Runs;
+
+/// <summary>开始实训. The run keeps the scene as it is now, whatever its centre changes later.</summary>
+internal static class BeginRun
+{
+    /// <param name="BookingId">Under which he is at a base now.</param>
+    internal sealed record Request(string SceneId, string? BookingId = null);
+
+    internal sealed record Begun(string Id);
+
+    /// <summary>The bookings of the caller's own area that run at this moment.</summary>
+    public static IQueryable<BaseBooking> Present(StaffDb db)
+    {
+        var (now, area) = (db.Now, db.Caller.DivisionCode);
+        return BaseBooking.Holding(db, now).Where(each => each.StartsAt <= now && each.Division == area);
+    }
+
+    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+        Request request,
+        StaffDb db,
+        Units units,
+        Desk<SceneRun> desk,
+        CancellationToken stop
+    )
+    {
+        if (await ReadScene.Find(db, request.SceneId, stop) is not { State: SceneState.Published } scene)
+            return Problems.NotFound();
+        var booking = await Present(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, stop);
+        if (booking is null && !string.IsNullOrEmpty(request.BookingId))
+            return Refusal.Of("run-booking", "现在不在这个预约的时段内，请刷新后重新选择地点。").ToProblem();
+        var earlier = ShowRun.Own(db).Where(each => each.SceneId == scene.Id);
+        var last = await earlier.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(stop);
+        if (last is { State: SceneRunState.Playing })
+            return TypedResults.Ok(new Begun(last.Id));
+        var run = new SceneRun
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.DivisionCode,
+            SceneId = scene.Id,
+            Title = scene.Title,
+            Brief = scene.Brief,
+            PersonId = db.Caller.PersonId,
+            Name = db.Caller.Name,
+            Unit = await units.Own(stop),
+            BaseId = booking?.BaseId,
+            BaseName = booking?.BaseName,
+            Attempt = (last?.Attempt ?? 0) + 1,
+            Counts = last is null && !ReadScene.IsKept(scene, db),
+            BegunAt = db.Now,
+            EndsAt = db.Now.AddMinutes(scene.Minutes),
+            Pictures = scene.Pictures,
+            Spots = [.. scene.Spots.OrderBy(spot => spot.Kind == HotSpotKind.Fault).Select(Shuffled)],
+        };
+        try
+        {
+            await desk.Keep(run, desk.Begin(run, "begin", "开始实训", stop));
+            return TypedResults.Ok(new Begun(run.Id));
+        }
+        catch (DbUpdateException)
+        {
+            // Two clicks at once: the table takes each attempt once.
+            if (await earlier.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, stop) is { } first)
+                return TypedResults.Ok(new Begun(first.Id));
+            throw;
+        }
+    }
+
+    private static PlayedSpot Shuffled(HotSpot spot)
+    {
+        var options = spot.Options.ToArray();
+        RandomNumberGenerator.Shuffle(options.AsSpan());
+        return new(spot with { Options = options, Solution = Array.IndexOf(options, spot.Options[spot.Solution]) }, Found: spot.Kind != HotSpotKind.Fault);
+    }
+}

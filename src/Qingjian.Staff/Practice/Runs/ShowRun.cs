@@ -1,0 +1,83 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Staff.Practice.Scenes;
+
+namespace Qingjian.Staff.Practice.Runs;
+
+/// <summary>A run for its player, and for nobody else. This is the one way by which a solution or the place of a fault reaches him.</summary>
+internal static class ShowRun
+{
+    internal sealed record Key(int Solution, string Explanation);
+
+    internal sealed record Spot(
+        int Place,
+        ScenePoint At,
+        double Width,
+        double Height,
+        HotSpotKind Kind,
+        string Name,
+        string Question,
+        IReadOnlyList<string> Options,
+        bool Found,
+        int? Given,
+        Key? Key
+    );
+
+    /// <param name="SecondsLeft">By the server's clock.</param>
+    /// <param name="Faults">How many are hidden in the scene.</param>
+    internal sealed record View(
+        ListRuns.Row Run,
+        long Version,
+        string Brief,
+        double SecondsLeft,
+        IReadOnlyList<string> Pictures,
+        int Faults,
+        IReadOnlyList<ScenePoint> Misses,
+        int MissesLeft,
+        IReadOnlyList<Spot> Spots
+    );
+
+    /// <summary>His runs, in whichever post he began them.</summary>
+    public static IQueryable<SceneRun> Own(StaffDb db)
+    {
+        var person = db.Caller.PersonId;
+        return db.Set<SceneRun>().IgnoreQueryFilters().AsNoTracking().Where(run => run.PersonId == person);
+    }
+
+    public static View Of(SceneRun run, DateTimeOffset now)
+    {
+        var over = run.State == SceneRunState.Finished;
+        return new(
+            ListRuns.Of(run),
+            run.Version,
+            run.Brief,
+            Math.Max(0, (run.EndsAt - now).TotalSeconds),
+            run.Pictures,
+            run.Spots.Count(each => each.Spot.Kind == HotSpotKind.Fault),
+            run.Misses,
+            SceneRun.MostMisses - run.Misses.Count,
+            [.. run.Spots.Select(Shown).Where(spot => over || spot.Found)]
+        );
+
+        Spot Shown(PlayedSpot played, int place)
+        {
+            var (spot, found, given) = played;
+            var key = over ? new Key(spot.Solution, spot.Explanation) : null;
+            return new(place, spot.At, spot.Width, spot.Height, spot.Kind, spot.Name, spot.Question, spot.Options, found, given, key);
+        }
+    }
+
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken stop) =>
+        await Own(db).FirstOrDefaultAsync(each => each.Id == id, stop) is { } run ? TypedResults.Ok(Of(run, db.Now)) : Problems.NotFound();
+
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Picture(
+        string id,
+        string picture,
+        StaffDb db,
+        ScenePictures pictures,
+        HttpContext http,
+        CancellationToken stop
+    ) => await pictures.Show(await Own(db).Where(each => each.Id == id).Select(each => each.Pictures).FirstOrDefaultAsync(stop), picture, http, stop);
+}

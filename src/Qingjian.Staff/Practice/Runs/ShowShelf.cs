@@ -1,0 +1,41 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Staff.Practice.Scenes;
+
+namespace Qingjian.Staff.Practice.Runs;
+
+/// <summary>The scenes that the caller can play, with how he fared; for a centre its drafts too.</summary>
+internal static class ShowShelf
+{
+    /// <param name="Kept">The caller's centre keeps it.</param>
+    /// <param name="FirstScore">With <paramref name="BestScore"/>, his own.</param>
+    internal sealed record Card(ReadScene.View Scene, int Spots, int Faults, bool Kept, int? FirstScore, int? BestScore, bool Playing);
+
+    internal sealed record Place(string BookingId, string BaseName, string Unit);
+
+    /// <param name="Places">The bases at which he may be now.</param>
+    internal sealed record Shelf(IReadOnlyList<Card> Cards, IReadOnlyList<Place> Places);
+
+    public static async Task<Ok<Shelf>> Handle(StaffDb db, CancellationToken stop)
+    {
+        var made = await db.Set<Scene>().AsNoTracking().OrderBy(each => each.Title).ToListAsync(stop);
+        var runs = (await ShowRun.Own(db).OrderBy(run => run.Attempt).Select(ListRuns.View).ToListAsync(stop)).ToLookup(run => run.SceneId);
+        var cards =
+            from scene in made.Concat(ShippedScenes.All)
+            let kept = ReadScene.IsKept(scene, db)
+            where kept || scene.State == SceneState.Published
+            let faults = scene.Spots.Count(spot => spot.Kind == HotSpotKind.Fault)
+            select new Card(
+                ReadScene.Of(scene),
+                scene.Spots.Count - faults,
+                faults,
+                kept,
+                runs[scene.Id].FirstOrDefault()?.Score,
+                runs[scene.Id].Max(run => run.Score),
+                runs[scene.Id].Any(run => run.State == SceneRunState.Playing)
+            );
+        var places = await BeginRun.Present(db).OrderBy(each => each.BaseName).Select(each => new Place(each.Id, each.BaseName, each.Unit)).ToListAsync(stop);
+        return TypedResults.Ok(new Shelf([.. cards], places));
+    }
+}

@@ -1,0 +1,16 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+
+namespace Qingjian.Staff.Practice.Runs;
+
+/// <summary>Ends the runs whose time is up and whose page was closed.</summary>
+internal sealed class WatchRuns(StaffDb db, Desk<SceneRun> desk) : IRecurring
+{
+    public async Task Run(CancellationToken stop)
+    {
+        var now = db.Now;
+        var due = await db.Set<SceneRun>().Where(run => run.State == SceneRunState.Playing && run.EndsAt <= now).Select(run => run.Id).ToListAsync(stop);
+        await desk.Each<CollectRun, Plain>(due, run => new(run.Version), stop);
+    }
+}

@@ -1,0 +1,23 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Scenes;
+
+internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendScene.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("名称", Most = 40)] string Title,
+        [Asks("情景", Most = 500)] string Brief,
+        [Asks("限时（分钟）")] int Minutes,
+        [Asks("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
+    ) : IAsk;
+
+    public override async Task<Refusal?> Do(Scene thing, Request ask, Work work)
+    {
+        (thing.Title, thing.Brief, thing.Minutes) = (Typed.Line(ask.Title), Typed.Text(ask.Brief), ask.Minutes);
+        work.Say(ask.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
+        return Scene.Unfit(ask.Minutes) ?? await pictures.Add(thing, ask.FileIds, work.Stop);
+    }
+}

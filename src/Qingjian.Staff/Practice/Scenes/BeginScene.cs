@@ -1,0 +1,49 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Training;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Scenes;
+
+/// <summary>用照片制作场景: a draft without spots.</summary>
+internal static class BeginScene
+{
+    internal sealed record Request(
+        [Asks("名称", Most = 40, Example = "例如：砖瓦厂")] string Title,
+        [Asks("情景", Most = 500, Hint = "告诉学员到了什么地方、为什么来；不要透露问题在哪里。")] string Brief,
+        [Asks("限时（分钟）")] int Minutes,
+        [Asks("照片", Hint = "全景或者流程图，最多8张。辖区内的执法人员都能看到，请先遮去人脸和企业名称。")] IReadOnlyList<string> FileIds
+    );
+
+    internal sealed record Begun(string Id);
+
+    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+        Request request,
+        StaffDb db,
+        Units units,
+        IDivisions divisions,
+        ScenePictures pictures,
+        Desk<Scene> desk,
+        CancellationToken stop
+    )
+    {
+        var scene = new Scene
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.DivisionCode,
+            Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
+            Maker = await units.Own(stop),
+            Title = Typed.Line(request.Title),
+            Brief = Typed.Text(request.Brief),
+            Minutes = request.Minutes,
+        };
+        if ((AskedFields.Fault(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, stop)) is { } fault)
+            return fault.ToProblem();
+        await desk.Keep(scene, desk.Begin(scene, "begin", "新建场景", stop));
+        return TypedResults.Ok(new Begun(scene.Id));
+    }
+}

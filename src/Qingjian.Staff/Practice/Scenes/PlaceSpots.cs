@@ -1,0 +1,29 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Scenes;
+
+/// <summary>保存热点: all of them at once, with the pictures that are kept.</summary>
+internal sealed class PlaceSpots : ActOn<Scene, PlaceSpots.Request>
+{
+    private const int Most = 40;
+
+    internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IAsk;
+
+    public override Task<Refusal?> Do(Scene thing, Request ask, Work work)
+    {
+        (thing.Pictures, thing.Spots) = ([.. thing.Pictures.Intersect(ask.Pictures)], [.. ask.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
+        work.Say($"保存{thing.Spots.Count}个热点");
+        return Task.FromResult(Fault(thing));
+    }
+
+    private static Refusal? Fault(Scene scene)
+    {
+        if (scene.Pictures.Count == 0 || scene.Spots.Count > Most)
+            return Refusal.Of("scene-size", $"场景至少要留一张照片，热点不超过{Most}个。");
+        foreach (var (place, spot) in scene.Spots.Index())
+            if (spot.Lack(scene.Pictures) is { } lack)
+                return Refusal.OfField("scene-spot", $"spot{place}", $"第{place + 1}个热点：{lack}。");
+        return null;
+    }
+}

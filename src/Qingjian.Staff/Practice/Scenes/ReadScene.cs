@@ -1,0 +1,40 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
+using Qingjian.Staff.Training;
+
+namespace Qingjian.Staff.Practice.Scenes;
+
+/// <summary>What the page of a centre's own scene reads. The centres below it see that page too, so the spots go by a route of their own.</summary>
+internal static class ReadScene
+{
+    internal sealed record View(string Id, string Title, string Maker, string Brief, int Minutes, IReadOnlyList<string> Pictures, SceneState State);
+
+    internal sealed record Drawn(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots);
+
+    public static View Of(Scene scene) => new(scene.Id, scene.Title, scene.Maker, scene.Brief, scene.Minutes, scene.Pictures, scene.State);
+
+    public static async Task<Scene?> Find(StaffDb db, string id, CancellationToken stop) =>
+        ShippedScenes.Find(id) ?? await db.Set<Scene>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+
+    /// <summary>Whether the caller can read its solutions.</summary>
+    public static bool IsKept(Scene scene, StaffDb db) => ShippedScenes.Find(scene.Id) is null && Centre.IsOf(scene.Division, db.Caller);
+
+    public static async Task<Results<Ok<Drawn>, ProblemHttpResult>> Spots(string id, StaffDb db, CancellationToken stop) =>
+        await Find(db, id, stop) is { } scene && IsKept(scene, db)
+            ? TypedResults.Ok(new Drawn(scene.Version, scene.Pictures, scene.Spots))
+            : Problems.NotFound();
+
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Picture(
+        string id,
+        string picture,
+        StaffDb db,
+        ScenePictures pictures,
+        HttpContext http,
+        CancellationToken stop
+    ) =>
+        await Find(db, id, stop) is { } scene && (scene.State == SceneState.Published || IsKept(scene, db))
+            ? await pictures.Show(scene.Pictures, picture, http, stop)
+            : Problems.NotFound();
+}

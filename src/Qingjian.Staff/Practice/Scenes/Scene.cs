@@ -1,0 +1,41 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Scenes;
+
+internal enum SceneState
+{
+    [Says("草稿", Tone.Near)]
+    Draft,
+
+    [Says("已发布", Tone.Accent)]
+    Published,
+}
+
+/// <summary>模拟场景: pictures of a plant with their hot spots. A centre makes it for its area; those that are shipped are no rows.</summary>
+internal sealed class Scene : ILiving<SceneState>, IShared
+{
+    private const int MostMinutes = 120;
+
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string Guests { get; init; }
+
+    /// <summary>Whose teaching material it is.</summary>
+    public required string Maker { get; init; }
+    public required string Title { get; set; }
+
+    /// <summary>What the player is told before he begins.</summary>
+    public required string Brief { get; set; }
+    public int Minutes { get; set; }
+    public List<string> Pictures { get; set; } = [];
+    public List<HotSpot> Spots { get; set; } = [];
+    public SceneState State { get; set; }
+    public long Version { get; set; }
+
+    public static Refusal? Unfit(int minutes) =>
+        minutes is < 1 or > MostMinutes ? Refusal.OfField("scene-minutes", "minutes", $"限时应在1到{MostMinutes}分钟之间。") : null;
+
+    public Standing Standing() => new("scene", "模拟场景", Title, Maker, State.InChinese(), $"/scenes/{Id}");
+}

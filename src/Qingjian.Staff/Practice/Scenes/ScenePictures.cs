@@ -1,0 +1,41 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
+using Qingjian.Staff.Library;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Practice.Scenes;
+
+/// <summary>A photo enters a scene as an upright copy that every browser shows, without the place and device that the camera wrote into it.</summary>
+internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, MarkedCopies copies)
+{
+    private const int Most = 8;
+
+    public async Task<Refusal?> Add(Scene scene, IReadOnlyList<string>? fileIds, CancellationToken stop)
+    {
+        if (!(await guideFiles.Take(fileIds, [], "fileIds", stop)).Try(out var own, out var why))
+            return why;
+        if (scene.Pictures.Count + own.Count > Most)
+            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{Most}张照片，请去掉一些。");
+        var originals = await store.Find(own.ConvertAll(file => file.Id), stop);
+        foreach (var file in own)
+        {
+            if (!(await copies.Of(originals.Single(each => each.Id == file.Id), [], stop)).Try(out var copy, out why))
+                return Refusal.OfField("scene-photo", "fileIds", $"{file.Name}：{why.Message}");
+            scene.Pictures = [.. scene.Pictures, copy.Id];
+        }
+        return null;
+    }
+
+    /// <param name="pictures">Of a scene or run that the caller may see; null where there is none.</param>
+    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(
+        List<string>? pictures,
+        string picture,
+        HttpContext http,
+        CancellationToken stop
+    ) =>
+        pictures?.Contains(picture) != true ? Problems.NotFound()
+        : ShippedScenes.Open(picture) is { } drawing ? TypedResults.File(drawing, "image/svg+xml")
+        : await store.ShowNamed(picture, http, stop);
+}

@@ -1,0 +1,62 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import { get } from '@/api/client'
+import type { RowOf } from '@/api/served'
+import { words } from '@/api/words'
+import AskForm from '@/ui/AskForm.vue'
+import { act } from '@/ui/say'
+import StateTag from '@/ui/StateTag.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { dayText, plainText, today } from '@/ui/words'
+import GuideFiles from '../library/GuideFiles.vue'
+import { fieldsText } from './expert'
+
+/** What experts were asked and have said on a case or task, and the way to ask one. */
+const props = defineProps<{ matter: string }>()
+const emit = defineEmits<{ moved: [] }>()
+const { data, reload } = useLoad(() => get(`/api/advised-matters/${props.matter}`))
+function follow() {
+  void reload()
+  emit('moved')
+}
+useLive('expert-invitations', follow)
+
+const [inviting, choices] = [ref(false), shallowRef<Record<string, string>>({})]
+async function invite() {
+  const all: RowOf<'/api/experts'>[] = []
+  for (let page = 1, more = true; more; page++) {
+    const { items, total } = await get('/api/experts', { state: 'listed', size: 200, page })
+    all.push(...items)
+    more = items.length > 0 && all.length < total
+  }
+  choices.value = Object.fromEntries(all.map(one => [one.id, plainText(`${one.name}（${one.unit}）${fieldsText(one)}`)]))
+  inviting.value = true
+}
+</script>
+
+<template>
+  <div v-if="data" class="advice">
+    <article v-for="one in data.invitations" :key="one.id">
+      <p class="line">
+        <RouterLink :to="`/expert-invitations/${one.id}`">{{ plainText(one.expertName) }}</RouterLink><span class="hint">{{ plainText(one.expertUnit) }}</span>
+        <StateTag v-bind="words.InvitationState[one.state]" /><span v-if="one.givenAt" class="hint">{{ dayText(one.givenAt) }}</span>
+      </p>
+      <p class="hint">问：{{ one.question }}</p>
+      <blockquote v-if="one.opinion">{{ one.opinion }}</blockquote>
+      <GuideFiles :files="one.enclosures" :at="`/api/expert-invitations/${one.id}`" />
+    </article>
+    <p class="line">
+      <span v-if="!data.invitations.length" class="hint">还没有邀请专家。</span>
+      <el-button v-if="data.mayInvite" size="small" class="no-print" @click="act(invite)">邀请专家</el-button>
+    </p>
+    <AskForm v-model:open="inviting" path="/api/expert-invitations" title="邀请专家" verb="发出邀请" next="外聘专家请另行联系，再由您录入其答复。"
+      :fit="{ expertId: { kind: 'choice', choices } }" :given="{ until: today(7) }" :along="{ matterId: matter }" @done="follow" />
+  </div>
+</template>
+
+<style scoped>
+article { margin-bottom: var(--gap-3); overflow-wrap: anywhere; }
+.line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); }
+blockquote { margin: var(--gap-2) 0; padding-left: var(--gap-3); border-left: 3px solid var(--accent); white-space: pre-wrap; }
+</style>

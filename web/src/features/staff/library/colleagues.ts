@@ -1,0 +1,17 @@
+import { computed } from 'vue'
+import { get } from '@/api/client'
+import { useSession } from '@/frame/session'
+import { useLoad } from '@/ui/useLoad'
+import type { Choices } from './choices'
+
+const offers = {
+  keepEquipment: () => get('/api/equipment/borrowers'),
+  runTraining: () => get('/api/training-sessions/trainers'),
+  keepStaffFiles: () => get('/api/experts/candidates'),
+}
+
+/** Everybody on post in the city, for a form of this duty; nobody for whoever lacks it. */
+export function useColleagues(duty: keyof typeof offers) {
+  const { data } = useLoad(offers[duty], useSession().may(duty))
+  return computed<Choices>(() => Object.fromEntries(data.value?.map(one => [one.id, `${one.name}（${one.unit}）`]) ?? []))
+}

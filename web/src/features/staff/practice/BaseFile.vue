@@ -1,0 +1,23 @@
+<script setup lang="ts">
+import { words } from '@/api/words'
+import { usePage } from '@/frame/usePage'
+import LifePage from '@/ui/LifePage.vue'
+
+const id = usePage().param('id')
+</script>
+
+<template>
+  <LifePage v-slot="{ thing }" :path="`/api/training-bases/${id}`" topic="training-bases" :title="one => one.name"
+    :subtitle="one => words.TrainingBaseKind[one.kind].word" :state="one => words.TrainingBaseState[one.state]"
+    :facts="one => [['地址', one.address], ['容量', `${one.seats} 人`], ['可以练什么', one.about]]" :given="({ address, seats, about }) => ({ address, seats, about })">
+    <p class="ways">
+      <RouterLink to="/training-bases">剩余名额</RouterLink>
+      <RouterLink :to="{ path: '/base-bookings', query: { q: thing.name } }">预约记录</RouterLink>
+      <RouterLink :to="`/scene-runs?base=${id}`">在这里的实训成绩</RouterLink>
+    </p>
+  </LifePage>
+</template>
+
+<style scoped>
+.ways { display: flex; flex-wrap: wrap; gap: var(--gap-4); margin-top: var(--gap-4); }
+</style>

@@ -1,0 +1,89 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { call, get } from '@/api/client'
+import type { Schemas } from '@/api/served'
+import { words } from '@/api/words'
+import { usePage } from '@/frame/usePage'
+import ActDialog from '@/ui/ActDialog.vue'
+import LifePage from '@/ui/LifePage.vue'
+import LoadState from '@/ui/LoadState.vue'
+import { act, confirmAct } from '@/ui/say'
+import StateTag from '@/ui/StateTag.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+import SpotForm from './SpotForm.vue'
+import SpotPicture from './SpotPicture.vue'
+
+type Spot = Schemas['HotSpot']
+
+const id = usePage().param('id')
+const page = ref<{ reload: () => Promise<void> }>()
+const load = useLoad(() => get(`/api/scenes/${id}/spots`))
+useLive('scenes', () => void load.reload())
+const spots = computed(() => load.data.value?.spots ?? [])
+const pins = computed(() => spots.value.map((spot, place) => ({ ...spot, place, look: spot.kind === 'fault' ? 'wrong' as const : 'open' as const })))
+const [editing, edited, place, moving] = [ref(false), ref<Spot>(), ref(0), ref<number>()]
+
+async function keep(next: Spot[], pictures = load.data.value!.pictures) {
+  try { await call('POST', `/api/scenes/${id}/place-spots`, { version: load.data.value!.version, pictures, spots: next }) }
+  finally { await Promise.all([load.reload(), page.value?.reload()]) }
+}
+const withSpot = (at: number, spot: Spot) => [...spots.value.slice(0, at), spot, ...spots.value.slice(at + 1)]
+
+function edit(at: number, spot = spots.value[at]!) {
+  [place.value, edited.value, editing.value] = [at, { ...spot, options: [...spot.options] }, true]
+}
+async function point(at: Schemas['ScenePoint'], shape: number) {
+  const moved = moving.value
+  moving.value = undefined
+  if (moved !== undefined) return void await act(() => keep(withSpot(moved, { ...spots.value[moved]!, at })))
+  const height = Math.min(1, Math.round(12 * shape) / 100)
+  edit(spots.value.length, { at, width: 0.12, height, kind: 'process', name: '', question: '', options: ['', '', ''], solution: -1, explanation: '' })
+}
+async function drop(at: number) {
+  if (await confirmAct(`删除热点“${spots.value[at]!.name}”和它的题目？`, '删除')) await act(() => keep(spots.value.filter((_, each) => each !== at)))
+}
+async function dropPicture(picture: string) {
+  if (await confirmAct('去掉这张照片和它上面的热点？', '去掉'))
+    await act(() => keep(spots.value.filter(spot => spot.at.picture !== picture), load.data.value!.pictures.filter(each => each !== picture)))
+}
+</script>
+
+<template>
+  <div>
+    <LifePage ref="page" v-slot="{ thing }" :path="`/api/scenes/${id}`" topic="scenes" :title="one => one.title" :subtitle="one => one.maker"
+      :state="one => words.SceneState[one.state]" :beside="['placeSpots']" :looks="{ publish: { primary: true } }"
+      :facts="one => [['限时', `${one.minutes} 分钟`], ['情景', one.brief]]" :given="({ title, brief, minutes }) => ({ title, brief, minutes })">
+      <LoadState v-slot="{ data }" :load="load">
+        <p class="how" role="status">
+          {{ thing.state !== 'draft' ? '已经发布；要修改，请先撤回为草稿。'
+            : moving === undefined ? '在照片上点一下，就在那里添加一个热点。' : `请在照片上点出第${moving + 1}个热点的新位置。` }}
+        </p>
+        <SpotPicture v-slot="{ picture }" :at="`/api/scenes/${id}`" :pictures="data.pictures" :pins="pins" :chosen="moving" :aiming="thing.state === 'draft'"
+          @point="point" @choose="at => thing.state === 'draft' && edit(at)">
+          <button v-if="thing.state === 'draft' && data.pictures.length > 1" type="button" class="as-link" @click="dropPicture(picture)">去掉这张照片</button>
+        </SpotPicture>
+        <p v-for="(spot, at) in spots" :key="at" class="line">
+          <StateTag v-bind="words.HotSpotKind[spot.kind]" />
+          <span><b>{{ at + 1 }}. {{ plainText(spot.name) }}</b> {{ plainText(`${spot.question} 答：${spot.options[spot.solution]}`) }}</span>
+          <template v-if="thing.state === 'draft'">
+            <button type="button" class="as-link" @click="edit(at)">修改</button>
+            <button type="button" class="as-link" @click="moving = at">换位置</button>
+            <button type="button" class="as-link" @click="drop(at)">删除</button>
+          </template>
+        </p>
+      </LoadState>
+    </LifePage>
+    <ActDialog v-if="edited" v-model="edited" v-model:open="editing" :title="`第${place + 1}个热点`" verb="保存" :save="() => keep(withSpot(place, edited!))">
+      <SpotForm v-model="edited" />
+    </ActDialog>
+  </div>
+</template>
+
+<style scoped>
+.how { margin: var(--gap-3) 0 var(--gap-2); color: var(--ink-2); }
+.line { display: flex; align-items: baseline; gap: var(--gap-3); padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
+.line > * { flex: none; }
+.line > :nth-child(2) { flex: 1; min-width: 0; overflow-wrap: anywhere; }
+</style>

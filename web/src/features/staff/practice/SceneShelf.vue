@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRouter } from 'vue-router'
+import { call, get } from '@/api/client'
+import { words } from '@/api/words'
+import AskButton from '@/ui/AskButton.vue'
+import LoadState from '@/ui/LoadState.vue'
+import { act } from '@/ui/say'
+import StateTag from '@/ui/StateTag.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+
+const router = useRouter()
+const load = useLoad(() => get('/api/scenes'))
+for (const topic of ['scenes', 'scene-runs', 'base-bookings']) useLive(topic, () => void load.reload())
+const bookingId = ref<string>()
+
+async function begin(sceneId: string) {
+  const run = await act(() => call('POST', '/api/scene-runs', { sceneId, bookingId: bookingId.value }))
+  if (run) await router.push(`/scene-runs/${run.id}`)
+}
+</script>
+
+<template>
+  <LoadState v-slot="{ data }" :load="load">
+    <header>
+      <h1>模拟实训</h1>
+      <p class="hint">在图上找问题、答题。每个场景第一次的得分计入成绩，之后可以反复练习。</p>
+      <el-select v-if="data.places.length" v-model="bookingId" clearable placeholder="在基地实训的，请选择基地" aria-label="所在的基地">
+        <el-option v-for="one in data.places" :key="one.bookingId" :value="one.bookingId" :label="plainText(`${one.baseName}（${one.unit}）`)" />
+      </el-select>
+      <AskButton path="/api/scenes" word="用照片制作场景" duty="runTraining" next="下一步在照片上点出热点。" :given="() => ({ minutes: 15 })"
+        @done="made => router.push(`/scenes/${(made as { id: string }).id}`)" />
+    </header>
+    <div class="shelf">
+      <article v-for="{ scene, ...card } in data.cards" :key="scene.id" class="card" :aria-label="scene.title">
+        <img :src="`/api/scenes/${scene.id}/pictures/${scene.pictures[0]}`" alt="">
+        <h2>{{ plainText(scene.title) }} <StateTag v-if="scene.state === 'draft'" v-bind="words.SceneState.draft" /></h2>
+        <p class="hint">{{ card.spots }} 个点位 · {{ card.faults }} 处隐藏问题 · {{ scene.minutes }} 分钟 · {{ plainText(scene.maker) }}</p>
+        <footer>
+          <span v-if="card.firstScore === null" class="hint">还没有成绩</span>
+          <span v-else>首次 <b>{{ card.firstScore }}</b> 分，最好 <b>{{ card.bestScore }}</b> 分</span>
+          <RouterLink v-if="card.kept" :to="`/scenes/${scene.id}`">编辑</RouterLink>
+          <el-button v-if="scene.state === 'published'" type="primary" plain @click="begin(scene.id)">
+            {{ card.playing ? '继续' : card.firstScore === null ? '开始' : '再练' }}
+          </el-button>
+        </footer>
+      </article>
+    </div>
+    <p class="hint">标有“清鉴项目自编”的场景是教学示例：企业是虚构的，题目没有经过主管部门审定，不能作为执法依据。</p>
+  </LoadState>
+</template>
+
+<style scoped>
+header, footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-3); }
+header p, footer > :first-child { flex: 1 1 auto; }
+header .el-select { width: 280px; }
+h1 { font-size: var(--text-title); }
+h2 { margin-top: var(--gap-2); font-size: 16px; }
+.shelf { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr)); gap: var(--gap-3); margin: var(--gap-3) 0; }
+article { padding: var(--gap-3); }
+img { display: block; width: 100%; height: 190px; border-radius: var(--radius); object-fit: cover; object-position: bottom; }
+footer { min-height: 32px; margin-top: var(--gap-1); }
+</style>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Schemas } from '@/api/served'
+import { words } from '@/api/words'
+import FormField from '@/ui/FormField.vue'
+
+/** The fields of one hot spot. */
+const spot = defineModel<Schemas['HotSpot']>({ required: true })
+const percent = (side: 'width' | 'height') => computed({
+  get: () => Math.round(spot.value[side] * 100),
+  set: value => { spot.value[side] = (value || 1) / 100 },
+})
+const [width, height] = [percent('width'), percent('height')]
+
+function drop(at: number) {
+  const { options, solution } = spot.value
+  spot.value = { ...spot.value, options: options.filter((_, each) => each !== at), solution: solution === at ? -1 : solution - Number(solution > at) }
+}
+</script>
+
+<template>
+  <FormField v-slot="{ id }" field="kind" label="类型" hint="隐藏问题不在图上标出，要学员自己点中。">
+    <el-radio-group :id="id" v-model="spot.kind" aria-label="类型">
+      <el-radio-button v-for="({ word }, key) in words.HotSpotKind" :key="key" :value="key">{{ word }}</el-radio-button>
+    </el-radio-group>
+  </FormField>
+  <FormField v-if="spot.kind === 'fault'" v-slot="{ id }" field="width" label="算作点中的范围" hint="宽和高各占照片的百分之几；保存后在图上显示为虚线框。">
+    <p class="line">
+      宽 <el-input-number :id="id" v-model="width" :min="1" :max="100" /> 高 <el-input-number v-model="height" :min="1" :max="100" aria-label="高" />
+    </p>
+  </FormField>
+  <FormField v-slot="{ id }" field="name" label="名称" required><el-input :id="id" v-model="spot.name" maxlength="30" /></FormField>
+  <FormField v-slot="{ id }" field="question" label="提问" required><el-input :id="id" v-model="spot.question" maxlength="200" /></FormField>
+  <FormField v-slot="{ id }" field="options" label="选项" hint="点选正确的一项。学员看到的顺序是打乱的。" required>
+    <p v-for="(_, at) in spot.options" :key="at" class="line">
+      <el-radio v-model="spot.solution" :value="at">正确</el-radio>
+      <el-input :id="at ? undefined : id" v-model="spot.options[at]" maxlength="100" :aria-label="`选项${at + 1}`" />
+      <button v-if="spot.options.length > 2" type="button" class="as-link" @click="drop(at)">去掉</button>
+    </p>
+    <p v-if="spot.options.length < 6"><button type="button" class="as-link" @click="spot.options.push('')">增加选项</button></p>
+  </FormField>
+  <FormField v-slot="{ id }" field="explanation" label="解析" hint="结束后才给学员看。">
+    <el-input :id="id" v-model="spot.explanation" type="textarea" maxlength="500" />
+  </FormField>
+</template>
+
+<style scoped>
+.line { display: flex; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-1); white-space: nowrap; }
+.el-radio { flex: none; margin: 0; }
+</style>

@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import type { Schemas } from '@/api/served'
+import type { Pin } from './pins'
+
+type Point = Schemas['ScenePoint']
+
+/** The pictures of a scene with their pins. Where it takes clicks, the arrow keys move a sight and Enter clicks. */
+const props = defineProps<{
+  /** Address of the scene or run. */
+  at: string
+  pictures: readonly string[]
+  pins: readonly Pin[]
+  misses?: readonly Point[]
+  /** Place of the pin that is open. */
+  chosen?: number
+  aiming?: boolean
+}>()
+const emit = defineEmits<{ point: [point: Point, /** Width of the picture by its height. */ shape: number], choose: [place: number] }>()
+defineSlots<{ default?: (props: { picture: string }) => unknown }>()
+
+const [wanted, image, sight] = [ref(''), ref<HTMLImageElement>(), ref({ x: 0.5, y: 0.5 })]
+const picture = computed(() => (props.pictures.includes(wanted.value) ? wanted.value : props.pictures[0]!))
+const shown = computed(() => props.pins.filter(pin => pin.at.picture === picture.value))
+watch(() => props.chosen, place => { wanted.value = props.pins.find(pin => pin.place === place)?.at.picture ?? wanted.value })
+
+const within = (share: number) => Math.round(Math.min(1, Math.max(0, share)) * 1000) / 1000
+const placed = ({ x, y }: { x: number, y: number }) => ({ left: `${x * 100}%`, top: `${y * 100}%` })
+const move = (x: number, y: number) => { sight.value = { x: within(sight.value.x + x / 40), y: within(sight.value.y + y / 30) } }
+function point() {
+  if (props.aiming) emit('point', { picture: picture.value, ...sight.value }, image.value!.width / image.value!.height)
+}
+function click(event: MouseEvent) {
+  // The second click of a double one would be a second miss.
+  if (event.detail > 1) return
+  const box = image.value!.getBoundingClientRect()
+  sight.value = { x: within((event.clientX - box.left) / box.width), y: within((event.clientY - box.top) / box.height) }
+  point()
+}
+</script>
+
+<template>
+  <div class="spot-picture">
+    <div class="frame">
+      <img ref="image" :src="`${at}/pictures/${picture}`" :alt="aiming ? '场景图：点击，或者用方向键移动后按回车' : '场景图'" :class="{ aiming }" draggable="false"
+        :tabindex="aiming ? 0 : undefined" @click="click" @keydown.enter="point" @keydown.left.prevent="move(-1, 0)" @keydown.right.prevent="move(1, 0)"
+        @keydown.up.prevent="move(0, -1)" @keydown.down.prevent="move(0, 1)">
+      <i class="sight" :style="placed(sight)" />
+      <template v-for="(miss, index) in misses" :key="index"><i v-if="miss.picture === picture" class="miss" :style="placed(miss)">✕</i></template>
+      <template v-for="pin in shown" :key="pin.place">
+        <i v-if="pin.kind === 'fault'" class="box" :style="{ ...placed(pin.at), width: `${pin.width * 100}%`, height: `${pin.height * 100}%` }" />
+        <button type="button" class="pin" :class="[pin.look, { chosen: pin.place === chosen }]" :title="pin.name" :aria-label="pin.name"
+          :style="placed(pin.kind === 'fault' ? { x: within(pin.at.x - pin.width / 2), y: within(pin.at.y - pin.height / 2) } : pin.at)"
+          @click="emit('choose', pin.place)">
+          {{ pin.place + 1 }}
+        </button>
+      </template>
+    </div>
+    <p class="others">
+      <el-radio-group v-if="pictures.length > 1" :model-value="picture" size="small" aria-label="照片" @update:model-value="one => { wanted = String(one) }">
+        <el-radio-button v-for="(one, index) in pictures" :key="one" :value="one">第{{ index + 1 }}张</el-radio-button>
+      </el-radio-group>
+      <slot :picture="picture" />
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.spot-picture { min-width: 0; text-align: center; }
+.frame { position: relative; display: inline-block; max-width: 100%; vertical-align: top; user-select: none; }
+img { display: block; max-width: 100%; max-height: max(360px, 100vh - 230px); border-radius: var(--radius); }
+.aiming { cursor: crosshair; }
+.frame > i, .pin { position: absolute; transform: translate(-50%, -50%); }
+.frame > i { font-style: normal; pointer-events: none; }
+.sight { display: none; width: 26px; height: 26px; border: 2px solid var(--ink); border-radius: 50%; box-shadow: 0 0 0 2px #fff; }
+img:focus-visible + .sight { display: block; }
+.miss { color: var(--overdue); font-size: 20px; font-weight: 700; text-shadow: 0 0 3px #fff; }
+.box { border: 2px dashed var(--overdue); border-radius: 8px; box-shadow: 0 0 0 1px rgb(255 255 255 / 70%); }
+.pin { width: 30px; height: 30px; padding: 0; border: 2px solid #fff; border-radius: 50%; color: #fff; font-weight: 700; cursor: pointer; }
+.open { background: var(--alarm-blue); }
+.answered { background: var(--ink-2); }
+.right { background: var(--in-time-text); }
+.wrong { background: var(--overdue); }
+.chosen { box-shadow: 0 0 0 4px var(--alarm-yellow); }
+.others { display: flex; flex-wrap: wrap; align-items: center; justify-content: center; gap: var(--gap-3); margin-top: var(--gap-2); }
+</style>
