@@ -6,6 +6,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
+using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Careers.Exemptions;
 using Qingjian.Staff.Careers.Mentors;
 using Qingjian.Staff.Careers.Uniforms;
@@ -18,7 +19,7 @@ internal static class CareersModule
 {
     public static void AddCareers(this IServiceCollection services)
     {
-        services.AddSingleton<UniformLaw>().AddScoped<ListUniforms>().AddScoped<IAssignmentBars, AssignmentBars>();
+        services.AddSingleton<UniformLaw>().AddScoped<ListUniforms>().AddScoped<IAssignmentBars, AssignmentBars>().AddScoped<IImportKind, ImportStaffFiles>();
         services.AddLife<StaffDb, Mentoring>(MentoringLife.Table).AddLife<StaffDb, Exemption>(ExemptionLife.Table);
     }
 

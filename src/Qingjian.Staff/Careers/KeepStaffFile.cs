@@ -12,8 +12,6 @@ namespace Qingjian.Staff.Careers;
 /// <summary>填写编制和学历.</summary>
 internal static class KeepStaffFile
 {
-    private const int EarliestYear = 1960;
-
     /// <param name="Version">0 for a person who has no file yet.</param>
     internal sealed record Request(
         long Version,
@@ -36,10 +34,8 @@ internal static class KeepStaffFile
     {
         if (await personnel.Find(id, stop) is not { } person)
             return Problems.NotFound();
-        if (AskedFields.Fault(request) is { } fault)
+        if ((AskedFields.Fault(request) ?? StaffFile.UnfitYear(request.FrontLineYear, BeijingTime.DayOf(db.Now))) is { } fault)
             return fault.ToProblem();
-        if (request.FrontLineYear < EarliestYear || request.FrontLineYear > BeijingTime.DayOf(db.Now).Year)
-            return Refusal.OfField("front-line-year", "frontLineYear", "请填写四位数的年份，不晚于今年。").ToProblem();
         var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, stop);
         if ((file?.Version ?? 0) != request.Version)
             return Problems.ChangedByOther();

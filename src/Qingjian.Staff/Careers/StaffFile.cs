@@ -56,6 +56,8 @@ internal enum MajorField
 /// moves.</summary>
 internal sealed class StaffFile : IVersioned
 {
+    private const int EarliestYear = 1960;
+
     public required string Id { get; init; }
     public StaffTenure Tenure { get; set; }
     public StaffWork Work { get; set; }
@@ -64,4 +66,7 @@ internal sealed class StaffFile : IVersioned
     public string Major { get; set; } = "";
     public int? FrontLineYear { get; set; }
     public long Version { get; set; }
+
+    public static Refusal? UnfitYear(int? year, DateOnly today) =>
+        year < EarliestYear || year > today.Year ? Refusal.OfField("front-line-year", "frontLineYear", "请填写四位数的年份，不晚于今年。") : null;
 }

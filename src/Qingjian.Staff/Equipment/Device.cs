@@ -32,12 +32,12 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
     public static readonly Expression<Func<Device, bool>> Serviceable = device => device.State == EquipmentState.InStore || device.State == EquipmentState.Lent;
 
     public required string Id { get; init; }
-    public required string Division { get; init; }
+    public required string Division { get; set; }
 
     /// <summary>The borrower sees it, wherever he is from.</summary>
     public string Guests { get; set; } = "";
-    public required string OrganisationId { get; init; }
-    public required string OrganisationName { get; init; }
+    public required string OrganisationId { get; set; }
+    public required string OrganisationName { get; set; }
 
     /// <summary>One of its own in the house, in capitals. Labels and records name it, so it never changes.</summary>
     public required string Number { get; init; }
@@ -52,6 +52,7 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
     public string Location { get; set; } = "";
     public DateOnly? BoughtOn { get; set; }
     public long? PriceFen { get; set; }
+    public List<DeviceRepair> Repairs { get; set; } = [];
 
     public bool NeedsCalibration { get; set; }
     public List<DeviceCalibration> Calibrations { get; set; } = [];
@@ -80,6 +81,9 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
         if (State != EquipmentState.Lent)
             (BorrowerId, BorrowerName, BorrowerDivision, DueAt, Guests) = (null, null, null, null, "");
     }
+
+    /// <summary>Of the repairs whose cost is known; null where none is.</summary>
+    public long? RepairFen() => Repairs.Exists(each => each.CostFen is not null) ? Repairs.Sum(each => each.CostFen) : null;
 
     public void Keep(List<DeviceCalibration> calibrations) =>
         (Calibrations, CalibratedUntil) = (calibrations, calibrations.Where(each => each.WithdrawnFor is null).Max(each => (DateOnly?)each.Until));

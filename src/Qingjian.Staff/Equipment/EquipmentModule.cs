@@ -33,6 +33,7 @@ internal static class EquipmentModule
     public static void MapEquipment(this ModelBuilder model)
     {
         model.Entity<Device>().Property(device => device.Calibrations).AsJson();
+        model.Entity<Device>().Property(device => device.Repairs).AsJson();
         model.Entity<DeviceModel>().Property(each => each.Videos).AsJson();
         model.Entity<DeviceModel>().Property(each => each.Manuals).AsJson();
         model.Entity<LabelScan>();
@@ -59,6 +60,7 @@ internal static class EquipmentModule
         var gaps = app.MapGroup("/api/equipment-gaps").WithTags("equipment");
         ListGaps.Map(gaps);
         gaps.MapGet("/", SumGaps.Handle).Requires(Duty.ReadPeople);
+        gaps.MapGet("/agencies", SumAgencyGaps.Handle).Requires(Duty.ReadPeople);
         gaps.MapPost("/organisations/{id}", SetPremises.Handle).Requires(Duty.KeepEquipment);
         gaps.MapPost("/prices/{kind}", SetKindPrice.Handle).Requires(Duty.KeepEquipment);
     }

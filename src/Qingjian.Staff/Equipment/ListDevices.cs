@@ -35,6 +35,7 @@ internal static partial class ListDevices
         DateOnly? CalibratedUntil,
         DateOnly? BoughtOn,
         long? PriceFen,
+        long? RepairFen,
         int Scans,
         long Version
     );
@@ -68,6 +69,7 @@ internal static partial class ListDevices
         ["location"] = new("存放位置", row => row.Location, 20),
         ["boughtOn"] = new("购置日期", row => row.BoughtOn, 14),
         ["priceFen"] = new("单价（元）", row => row.PriceFen / 100m, 14),
+        ["repairFen"] = new("维修费（元）", row => row.RepairFen / 100m, 14),
         ["scans"] = new("扫码次数", row => row.Scans, 10),
     };
 
@@ -164,6 +166,7 @@ internal static partial class ListDevices
             d.CalibratedUntil,
             d.BoughtOn,
             d.PriceFen,
+            d.RepairFen(),
             scans,
             d.Version
         );

@@ -6,7 +6,7 @@ namespace Qingjian.Staff.Equipment;
 internal static class Purchase
 {
     public const int FirstYear = 1980;
-    private const decimal Dearest = 100_000_000;
+    public const decimal Dearest = 100_000_000;
 
     public static Refusal? Fault(DateOnly? boughtOn, decimal? price, DateOnly today) =>
         boughtOn > today || boughtOn?.Year < FirstYear

@@ -33,7 +33,9 @@ internal static class ReadDevice
         DateTimeOffset? DueAt,
         bool NeedsCalibration,
         DateOnly? CalibratedUntil,
-        IReadOnlyList<DeviceCalibration> Calibrations
+        IReadOnlyList<DeviceCalibration> Calibrations,
+        IReadOnlyList<DeviceRepair> Repairs,
+        long? RepairFen
     );
 
     /// <summary>What changes without an act on it.</summary>
@@ -67,7 +69,9 @@ internal static class ReadDevice
             d.DueAt,
             d.NeedsCalibration,
             d.CalibratedUntil,
-            [.. d.Calibrations.OrderByDescending(each => each.On)]
+            [.. d.Calibrations.OrderByDescending(each => each.On)],
+            d.Repairs,
+            d.RepairFen()
         );
 
     private static async Task<Results<Ok<Today>, ProblemHttpResult>> Now(string id, StaffDb db, PublicSite site, CancellationToken stop)

@@ -27,6 +27,7 @@ internal static class ExaminingModule
             .AddScoped<Banks>()
             .AddScoped<Candidacy>()
             .AddScoped<Grading>()
+            .AddScoped<Markers>()
             .AddScoped<IImportKind, ImportQuestions>()
             .AddScoped<IInboxSource, ExamInbox>()
             .AddRecurring<WatchExams>(TimeSpan.FromSeconds(10))
@@ -59,6 +60,7 @@ internal static class ExaminingModule
 
         var beside = app.MapGroup("/api").WithTags("examining");
         beside.MapGet("/own-training", ShowOwnTraining.Handle).Requires(Duty.ReadPeople);
+        beside.MapGet("/staff-files/{id}/exams", ShowOwnTraining.OfPerson).Requires(Duty.ReadPeople);
         beside.MapGet("/courses/{id}/analysis", AnalyseBank.Handle).Requires(Duty.RunTraining);
         beside.MapGet("/training-sessions/{id}/exams", ListExams.OfSession).Requires(Duty.ReadPeople);
     }

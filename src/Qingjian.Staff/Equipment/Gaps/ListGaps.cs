@@ -7,6 +7,8 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Staff.Agencies;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment.Gaps;
@@ -17,7 +19,8 @@ internal static class ListGaps
     public const string Type = "equipment-gap";
     private const string Unknown = "未知";
 
-    internal sealed record Filter(string? OrganisationId = null, string? Kind = null);
+    /// <param name="Agency">Id of an organisation: it and all below it.</param>
+    internal sealed record Filter(string? OrganisationId = null, string? Kind = null, string? Agency = null);
 
     private static readonly Dictionary<string, Func<GapLine, bool>> Tabs = new(
         Enum.GetValues<GapStanding>()
@@ -56,9 +59,15 @@ internal static class ListGaps
         gaps.MapGet("/lines/export", Export).Requires(Duty.ReadPeople);
     }
 
-    private static async Task<Ok<Page<GapLine>>> List([AsParameters] ListQuery query, [AsParameters] Filter filter, CountGaps gaps, CancellationToken stop)
+    private static async Task<Ok<Page<GapLine>>> List(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        CountGaps gaps,
+        IPersonnel personnel,
+        CancellationToken stop
+    )
     {
-        var lines = await Found(gaps, query, filter, stop);
+        var lines = await Found(gaps, personnel, query, filter, stop);
         return TypedResults.Ok(Arranged(lines, query).ToPage(query, Tabs.ToDictionary(tab => tab.Key, tab => lines.Count(tab.Value))));
     }
 
@@ -67,10 +76,11 @@ internal static class ListGaps
         [AsParameters] Filter filter,
         [AsParameters] SheetRequest sheet,
         CountGaps gaps,
+        IPersonnel personnel,
         CancellationToken stop
     )
     {
-        var lines = Arranged(await Found(gaps, query, filter, stop), query);
+        var lines = Arranged(await Found(gaps, personnel, query, filter, stop), query);
         return await sheet.Answer(
             "装备配备对照表",
             query,
@@ -81,14 +91,19 @@ internal static class ListGaps
         );
     }
 
-    private static async Task<List<GapLine>> Found(CountGaps gaps, ListQuery query, Filter filter, CancellationToken stop) =>
+    private static async Task<List<GapLine>> Found(CountGaps gaps, IPersonnel personnel, ListQuery query, Filter filter, CancellationToken stop)
+    {
+        var within = string.IsNullOrEmpty(filter.Agency) ? null : new AgencyTree(await personnel.Employers(stop)).Within(filter.Agency).ToHashSet();
+        return
         [
             .. from equipped in await gaps.In(query.Division, stop)
             where string.IsNullOrEmpty(filter.OrganisationId) || equipped.Holder.Card.Id == filter.OrganisationId
+            where within?.Contains(equipped.Holder.Card.Id) != false
             from line in equipped.Lines
             where (string.IsNullOrEmpty(filter.Kind) || line.Kind == filter.Kind) && query.Says(line.KindName, line.OrganisationName)
             select line,
         ];
+    }
 
     private static List<GapLine> Arranged(List<GapLine> lines, ListQuery query)
     {

@@ -48,7 +48,7 @@ internal static class SumGaps
         );
     }
 
-    private static Sum Of(IReadOnlyList<GapLine> lines)
+    public static Sum Of(IReadOnlyList<GapLine> lines)
     {
         var (unpriced, unknown) = (lines.Where(line => line.IsUnpriced()).Sum(line => line.Gap ?? 0), lines.Count(line => line.State == GapStanding.Unknown));
         if (lines.All(line => line.Need is null))

@@ -2,7 +2,9 @@ using System.Linq.Expressions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
 using Qingjian.Staff.Examining.Sittings;
 using Qingjian.Staff.Training.Sessions;
 
@@ -29,6 +31,9 @@ internal static class ShowOwnTraining
 
     internal sealed record View(IReadOnlyList<ListExams.Row> Exams, IReadOnlyList<ListTrainingSessions.Row> Sessions, IReadOnlyList<Result> Results);
 
+    /// <param name="Results">Null unless the caller is the person himself, keeps files or runs training.</param>
+    internal sealed record Record(IReadOnlyList<Result>? Results);
+
     private static readonly Expression<Func<Sitting, Result>> AsResult = s => new Result(
         s.Id,
         s.ExamId,
@@ -53,6 +58,16 @@ internal static class ShowOwnTraining
                 await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(stop)
             )
         );
+    }
+
+    /// <summary>For the page of a person, in whichever post he sat them.</summary>
+    public static async Task<Results<Ok<Record>, ProblemHttpResult>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken stop)
+    {
+        if (await personnel.Find(id, stop) is null)
+            return Problems.NotFound();
+        var shown = id == db.Caller.PersonId || db.Caller.May(Duty.KeepStaffFiles) || db.Caller.May(Duty.RunTraining);
+        var sittings = db.Sittings.IgnoreQueryFilters().Where(s => s.PersonId == id).OrderByDescending(s => s.BegunAt);
+        return TypedResults.Ok(new Record(shown ? await sittings.Select(AsResult).ToListAsync(stop) : null));
     }
 
     public static async Task<Results<Ok<Chance>, ProblemHttpResult>> InExam(string id, StaffDb db, Candidacy candidacy, CancellationToken stop)

@@ -31,8 +31,21 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
         var exam = await db.Exams.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == sitting.ExamId, work.Stop);
         sitting.Score = sitting.Questions.Sum(question => question.Earned);
         sitting.State = sitting.Score >= exam.PassScore ? SittingState.Passed : SittingState.Failed;
-        if (sitting.State == SittingState.Passed)
+        if (sitting is { State: SittingState.Passed, PaperId: null })
             await Certify(sitting, exam.Award, work);
+        else if (sitting is { State: SittingState.Failed, PaperId: not null })
+            await Revoke(sitting, work);
+    }
+
+    // The number stays in its register with the reason, so the series keeps no gap.
+    private async Task Revoke(Sitting sitting, Work work)
+    {
+        const string why = "更正评分后不合格";
+        (await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Stop)).CancelledReason = why;
+        (await db.Set<PaperNumber>().IgnoreQueryFilters().SingleAsync(number => number.PaperId == sitting.PaperId, work.Stop)).CancelledReason = why;
+        var earned = db.Qualifications.IgnoreQueryFilters().Where(q => q.PersonId == sitting.PersonId && q.Number == sitting.Number && q.EarnedAt != null);
+        (await earned.SingleAsync(work.Stop)).WithdrawnFor ??= why;
+        (sitting.PaperId, sitting.Number) = (null, null);
     }
 
     private async Task Certify(Sitting sitting, ExamAward award, Work work)

@@ -1,27 +1,16 @@
 using Qingjian.Platform.Lives;
-using Qingjian.Staff.Examining.Exams;
-using Qingjian.Staff.Training;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>阅卷: points for each case analysis, by somebody of the centre who is no examinee of the course.</summary>
-internal sealed class MarkSitting(Grading grading, Candidacy candidacy) : ActOn<Sitting, MarkSitting.Request>
+/// <summary>阅卷: points for each case analysis.</summary>
+internal sealed class MarkSitting(Grading grading, Markers markers) : ActOn<Sitting, MarkSitting.Request>
 {
     internal sealed record Mark(int Place, double Points, string? Comment = null);
 
     internal sealed record Request(long Version, IReadOnlyList<Mark> Marks) : IAsk;
 
-    public override async Task<Refusal?> Not(Sitting thing, Work work) =>
-        Centre.Only(thing.CentreDivision, work.Caller)
-        ?? (
-            thing.PersonId == work.Caller.PersonId || (await candidacy.Courses(work.Stop)).Contains(thing.CourseId)
-                ? Refusal.Of("sitting-examinee", "考生不能阅卷，请其他同事办理。") with
-                {
-                    OfPerson = true,
-                }
-                : null
-        );
+    public override Task<Refusal?> Not(Sitting thing, Work work) => markers.Not(thing, work);
 
     public override async Task<Refusal?> Do(Sitting thing, Request ask, Work work)
     {
@@ -29,7 +18,7 @@ internal sealed class MarkSitting(Grading grading, Candidacy candidacy) : ActOn<
         foreach (var (place, question) in thing.Questions.Index().Where(each => each.Item.Earned is null))
         {
             var mark = ask.Marks.FirstOrDefault(each => each?.Place == place);
-            if (mark is null || mark.Points < 0 || mark.Points > question.Points || !SatQuestion.IsInHalves(mark.Points))
+            if (mark is null || !question.Allows(mark.Points))
                 return Refusal.OfField("sitting-points", $"points{place}", $"请给第{place + 1}题打分：0到{question.Points}分，以0.5分为单位。");
             if (mark.Comment?.Length > 500)
                 return Refusal.OfField("sitting-comment", $"comment{place}", $"第{place + 1}题的评语不超过500个字。");

@@ -39,6 +39,8 @@ internal sealed record SatQuestion(
     /// <summary>Halves add up without a rounding error, so a score at the pass mark is a pass.</summary>
     public static bool IsInHalves(double points) => double.IsInteger(points * 2);
 
+    public bool Allows(double earned) => earned >= 0 && earned <= Points && IsInHalves(earned);
+
     public bool IsStill(ExamQuestion now) => Stem == now.Stem && Solution == now.Solution && Options.SequenceEqual(now.Options);
 
     /// <summary>A choice earns all or nothing. A case analysis waits for a marker, unless nothing was written.</summary>

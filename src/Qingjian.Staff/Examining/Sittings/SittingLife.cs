@@ -10,10 +10,11 @@ internal static class SittingLife
     public static readonly Life<Sitting, SittingState> Table = new Life<Sitting, SittingState>("sitting", "答卷")
         .Act<HandInSitting, Plain>("hand-in", "交卷", Duty.ReadPeople, HandedIn)
         .House<CollectSitting, Plain>("collect", "时间到，自动交卷", HandedIn)
-        .Act<MarkSitting, MarkSitting.Request>(
-            "mark",
-            "阅卷",
+        .Act<MarkSitting, MarkSitting.Request>("mark", "阅卷", Duty.RunTraining, Way.From(SittingState.Marking).To(SittingState.Failed).Or(SittingState.Passed))
+        .Act<CorrectMark, CorrectMark.Request>(
+            "correct",
+            "更正评分",
             Duty.RunTraining,
-            Way.From(SittingState.Marking).To(SittingState.Failed).Or(SittingState.Passed)
+            Way.From(SittingState.Passed, SittingState.Failed).Or(SittingState.Passed, SittingState.Failed)
         );
 }

@@ -11,6 +11,7 @@ using Qingjian.Staff.Careers.Uniforms;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry;
+using Qingjian.Tests.Staff.Equipment;
 using Shouldly;
 using Xunit;
 
@@ -33,6 +34,57 @@ namespace Qingjian.Tests.Staff.Careers;
 )]
 public abstract class CareerTests(HostFixture host)
 {
+    [Fact]
+    public async Task A_roster_fills_the_files_of_known_people_and_changes_them_only_when_asked()
+    {
+        var team = await host.Unit("支队", "610400", OrganisationKind.Team, 4);
+        await host.Unit("分局", "610402", OrganisationKind.Branch, 1);
+        using var lead = await host.As(Role.EnforcementLead, "610400");
+        using var colleague = await host.As(Role.EnforcementOfficer, "610400");
+        const string roster = """
+            执法人员花名册
+            姓名,所在单位,编制性质,从事工作,最高学历,所学专业,开始一线执法
+            王 0,演示支队,事业编制,执法,硕士研究生,环境工程,２０１８年
+            王1,,不在编,环境监测,大学专科,,2020.07
+            王0,,在编,执法,,,
+            王1,支队,在编,执法,,,
+            王2,,,执法,,,
+            王3,,在编,执法,,,2099
+            李九,,在编,执法,,,
+            """;
+        (await Import(roster)).ShouldBe((2, 5));
+        (await File(0)).ShouldBe("established enforcement graduate 环境工程 2018");
+        (await File(1)).ShouldBe("contracted monitoring college  2020");
+        const string later = "姓名,编制,学历\n王1,在编,\n";
+        (await Import(later)).ShouldBe((0, 1));
+        (await Import(later, changes: true)).ShouldBe((1, 0));
+        (await File(1)).ShouldBe("established monitoring college  2020");
+        (await Get(lead, $"/api/staff-files/{team}0/exams")).GetProperty("results").GetArrayLength().ShouldBe(0);
+        (await Get(colleague, $"/api/staff-files/{team}0/exams")).GetProperty("results").ValueKind.ShouldBe(JsonValueKind.Null);
+
+        async Task<string> File(int person) =>
+            string.Join(
+                ' ',
+                (await Get(lead, $"/api/staff-files/{team}{person}"))
+                    .GetProperty("file")
+                    .EnumerateObject()
+                    .Where(field => field.Name is not ("version" or "majorField"))
+                    .Select(field => field.Value)
+            );
+
+        async Task<(int Good, int Bad)> Import(string table, bool changes = false)
+        {
+            using var form = new MultipartFormDataContent { { new StringContent(table), "file", "花名册.csv" } };
+            form.Add(new StringContent((await lead.PostAsync("/api/imports/staff-files/columns", form).Done()).GetProperty("headings").ToString()), "mapping");
+            form.Add(new StringContent($"{changes}"), "changes");
+            form.Headers.ContentLength = null;
+            var batch = await lead.PostAsync("/api/imports/staff-files", form).Done();
+            if (batch.GetProperty("good").GetInt32() > 0)
+                await lead.PostAsync($"/api/imports/batches/{batch.Id()}/take", null).Done();
+            return (batch.GetProperty("good").GetInt32(), batch.GetProperty("bad").GetInt32());
+        }
+    }
+
     [Fact]
     public async Task A_file_counts_days_lent_and_keeps_health_to_himself_and_its_keepers()
     {

@@ -23,6 +23,8 @@ namespace Qingjian.Tests.Staff.Equipment;
     typeof(CalibrateDevice),
     typeof(WithdrawCalibration),
     typeof(AmendDevice),
+    typeof(FetchDevice),
+    typeof(TransferDevice),
     typeof(DescribeModel),
     typeof(OpenArchive),
     typeof(SetPremises),
@@ -259,6 +261,41 @@ public abstract class EquipmentTests(HostFixture host)
             form.Add(new StringContent((await keeper.PostAsync("/api/imports/equipment/columns", form).Done()).GetProperty("headings").ToString()), "mapping");
             form.Headers.ContentLength = null;
             return await keeper.PostAsync("/api/imports/equipment", form).Done();
+        }
+    }
+
+    [Fact]
+    public async Task A_device_takes_its_repairs_along_to_another_unit_and_the_tree_counts_it_there()
+    {
+        var (bureau, branch) = (await host.Unit("市局", "610700", OrganisationKind.Bureau, 2), await host.Unit("分局", "610702", OrganisationKind.Branch, 2));
+        using var keeper = await host.As(Role.EnforcementLead, "610700");
+        using var county = await host.As(Role.EnforcementLead, "610702");
+        var device = await keeper.Device(
+            new
+            {
+                kindCode = "B06",
+                model = "CJ-1",
+                organisationId = bureau,
+            }
+        );
+        foreach (var cost in new decimal?[] { null, 120.5m, 0 })
+        {
+            await keeper.Take(device, "repair", new { reason = "不亮" }).Done();
+            (await keeper.Take(device, "fetch", new { reason = "换电池", cost = -1 }).Code()).ShouldBe("repair-cost");
+            await keeper.Take(device, "fetch", new { reason = "换电池", cost }).Done();
+            (await keeper.Read(device)).GetProperty("thing").Figure("repairFen").ShouldBe(cost is null ? null : 12050);
+        }
+        (await keeper.Take(device, "transfer", new { organisationId = bureau, reason = "调拨单1号" }).Code()).ShouldBe("transfer-holder");
+        await keeper.Take(device, "transfer", new { organisationId = branch, reason = "调拨单1号" }).Done();
+        (await county.Read("/api/equipment")).GetProperty("items")[0].Figure("repairFen").ShouldBe(12050);
+        (await county.Take(device, "transfer", new { organisationId = bureau, reason = "退回" }).Code()).ShouldBe("transfer-holder");
+
+        var top = (await keeper.Read("/api/equipment-gaps/agencies")).EnumerateArray().Single(each => each.Id() == bureau);
+        (top.GetProperty("own").Figure("covered"), top.GetProperty("whole").Figure("covered")).ShouldBe((0, 1));
+        foreach (var (sum, filter) in new[] { ("own", "organisationId"), ("whole", "agency") })
+        {
+            var lines = (await keeper.Read($"/api/equipment-gaps/lines?{filter}={bureau}&state=lacking&size=200")).GetProperty("items").EnumerateArray();
+            lines.Sum(line => line.Figure("gap")).ShouldBe(top.GetProperty(sum).Figure("gap"));
         }
     }
 

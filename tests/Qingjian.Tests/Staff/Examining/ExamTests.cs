@@ -26,7 +26,8 @@ namespace Qingjian.Tests.Staff.Examining;
     typeof(BeginSitting),
     typeof(SaveAnswer),
     typeof(HandInSitting),
-    typeof(MarkSitting)
+    typeof(MarkSitting),
+    typeof(CorrectMark)
 )]
 public abstract class ExamTests(HostFixture host)
 {
@@ -235,6 +236,24 @@ public abstract class ExamTests(HostFixture host)
         items.ShouldAllBe(item => item.GetProperty("difficulty").ValueKind == JsonValueKind.Null);
         await centre.DeleteAsync(question).Done();
         (await first.Look($"{one}/paper")).Each("questions", "stem")[0].ShouldBe("原来的题干");
+
+        // Half a point less takes certificate and qualification; given back, it brings new ones, and a further point no third.
+        var correction = new
+        {
+            question = 2,
+            points = 10.0,
+            reason = "复核",
+        };
+        (await firstAsLead.Take(one, "correct", correction).Code()).ShouldBe("sitting-examinee");
+        (await centre.Take(one, "correct", correction with { question = 3 }).Code()).ShouldBe("sitting-question");
+        (await centre.Take(one, "correct", correction with { points = 10.5 }).Code()).ShouldBe("sitting-corrected");
+        await centre.Take(one, "correct", correction).Done();
+        (await centre.StateOf(one)).ShouldBe("failed");
+        (await first.Look($"/api/papers/{certificate.Id()}")).Text("cancelledReason").ShouldBe("更正评分后不合格");
+        await centre.Take(one, "correct", correction with { points = 11 }).Done();
+        await centre.Take(one, "correct", correction with { points = 12 }).Done();
+        var held = await host.InScope(services => services.GetRequiredService<StaffDb>().Qualifications.Where(q => q.PersonId == "first").ToListAsync());
+        held.Select(q => $"{q.Number} {q.WithdrawnFor}").ShouldBe(["环培证〔2026〕1号 更正评分后不合格", "环培证〔2026〕3号 "], ignoreOrder: true);
     }
 
     private static async Task<string> Sit(HttpClient who, string exam) => $"/api/sittings/{(await who.PostAsync($"{exam}/sit", null).Done()).Id()}";

@@ -12,6 +12,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import KeeperButton from '../qualifying/KeeperButton.vue'
+import EquipmentCover from './EquipmentCover.vue'
 import StrengthChart from './StrengthChart.vue'
 
 type Unit = Schemas['ReadAgenciesNode']
@@ -20,6 +21,8 @@ interface Line { id: string, name: string, unit: Unit, strength: Strength, own?:
 
 const load = useLoad(() => get('/api/establishments'))
 useLive('people', () => void load.reload())
+const gaps = useLoad(async () => new Map((await get('/api/equipment-gaps/agencies')).map(one => [one.id, one])))
+useLive('equipment', () => void gaps.reload())
 
 // A unit with others below shows their sum, and its own people in a line of their own.
 const lineOf = (unit: Unit): Line => ({
@@ -45,7 +48,7 @@ const shown = computed(() => all(load.data.value ?? []).find(unit => unit.id ===
         <StrengthChart :units="compared" class="card" />
         <section class="card">
           <el-table :data="lines" row-key="id" default-expand-all size="small">
-            <TableColumn v-slot="{ row }" :of="lines" label="机构" min-width="270">
+            <TableColumn v-slot="{ row }" :of="lines" label="机构" min-width="240">
               <button type="button" class="as-link" @click="opened = row.unit.id">{{ plainText(row.name) }}</button>
               <StateTag v-if="row.unit.combined && !row.own" word="局队站合一" tone="accent" class="tag" />
             </TableColumn>
@@ -55,8 +58,12 @@ const shown = computed(() => all(load.data.value ?? []).find(unit => unit.id ===
               <span v-if="row.strength.vacant === null" class="hint">不详</span>
               <span v-else :class="{ gap: row.strength.vacant }">{{ row.strength.unknown ? '至少 ' : '' }}{{ row.strength.vacant }}</span>
             </TableColumn>
-            <TableColumn v-for="(word, key) in figures" :key="key" v-slot="{ row }" :of="lines" :label="word" min-width="78" align="right">
+            <TableColumn v-for="(word, key) in figures" :key="key" v-slot="{ row }" :of="lines" :label="word" :min-width="word.length * 14 + 26" align="right">
               <FigureLink :figure="row.strength[key]" :class="{ gap: (key === 'uncertified' || key === 'lapsed') && row.strength[key].value }" />
+            </TableColumn>
+            <TableColumn v-slot="{ row }" :of="lines" label="标配装备" min-width="150">
+              <EquipmentCover v-if="gaps.data.value" :sum="gaps.data.value.get(row.unit.id)?.[row.own ? 'own' : 'whole']"
+                :filter="`${row.own ? 'organisationId' : 'agency'}=${row.unit.id}`" />
             </TableColumn>
           </el-table>
           <p class="hint">上级的数字含下属机构。空编是编制减在编，只算登记了编制并且人人建档的机构。点机构名称查看职责和文书名义，或者登记编制。</p>

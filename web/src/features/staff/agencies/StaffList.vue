@@ -2,6 +2,7 @@
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
+import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import type { Column, StateTab } from '@/ui/list/columns'
 import { useLoad } from '@/ui/useLoad'
@@ -25,6 +26,7 @@ const across = { established: '在编', borrowed: '借入', certified: '持证',
 const states: StateTab[] = [
   { key: 'onPost', word: '在岗' }, { key: 'lent', word: '借出' }, ...Object.entries(across).map(([key, word]) => ({ key, word, across: true as const })),
 ]
+const session = useSession()
 const units = useLoad(() => get('/api/organisations', { size: 200 }))
 </script>
 
@@ -40,5 +42,6 @@ const units = useLoad(() => get('/api/organisations', { size: 200 }))
         <el-option v-for="({ word }, key) in words.StaffWork" :key="key" :value="key" :label="word" />
       </el-select>
     </template>
+    <template v-if="session.may('keepStaffFiles')" #actions><el-button @click="$router.push('/staff-files/import')">导入档案</el-button></template>
   </ListPage>
 </template>

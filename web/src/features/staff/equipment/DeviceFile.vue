@@ -9,6 +9,7 @@ import { useColleagues } from '../library/colleagues'
 import { shortKind, useHolders } from './choices'
 import DeviceCalibrations from './DeviceCalibrations.vue'
 import DeviceModel from './DeviceModel.vue'
+import DeviceRepairs from './DeviceRepairs.vue'
 
 type Device = Schemas['ReadDeviceView']
 
@@ -39,6 +40,7 @@ const facts = (device: Device) => [
     :looks="{ lose: { danger: true }, scrap: { danger: true } }">
     <template #default="{ thing }">
       <DeviceCalibrations :device="thing" />
+      <DeviceRepairs :device="thing" />
       <DeviceModel :id="thing.modelId" :kind="thing.kindCode" />
     </template>
   </LifePage>

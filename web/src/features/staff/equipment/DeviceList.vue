@@ -25,6 +25,7 @@ const columns: Column<RowOf<'/api/equipment'>>[] = [
   { key: 'location', label: '存放位置', none: '未填' },
   { key: 'boughtOn', label: '购置日期', kind: 'date', sort: true, none: '未知' },
   { key: 'priceFen', label: '单价', kind: 'money', sort: true, none: '未知' },
+  { key: 'repairFen', label: '维修费', kind: 'money', none: '无记录' },
   { key: 'scans', label: '扫码次数', kind: 'number' },
 ]
 const states: StateTab[] = [

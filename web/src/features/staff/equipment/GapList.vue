@@ -40,6 +40,7 @@ const priceText = (line: Line) => (line.priceFen === null ? '未知' : numberTex
     :empty="{ title: '没有适用装备标准的单位', detail: '请先登记机构和人员，或者在达标测算里设定哪些单位适用。' }">
     <template #filters="{ filter }">
       <ChoiceSelect v-model="filter.organisationId" label="单位" :choices="holders" />
+      <el-tag v-if="filter.agency" closable @close="filter.agency = undefined">只看一个机构及其下属</el-tag>
       <ChoiceSelect v-model="filter.kind" label="种类" :choices="kinds" />
     </template>
     <template #cell-have="{ row }">

@@ -51,7 +51,7 @@ const save = () =>
       </p>
       <AnsweredQuestion v-for="(question, place) in questions" :key="place" :question="question" :place="place" />
     </LifePage>
-    <ActDialog v-model="marks" v-model:open="marking" title="阅卷" verb="提交评分" next="提交后出成绩，不能再改；合格的随即发证。" wide :save="save" :check="check"
+    <ActDialog v-model="marks" v-model:open="marking" title="阅卷" verb="提交评分" next="提交后出成绩，合格的随即发证；再改须写明理由。" wide :save="save" :check="check"
       @done="page?.reload(); read()">
       <template v-for="mark in marks" :key="mark.place">
         <AnsweredQuestion :question="questions[mark.place]!" :place="mark.place" />

@@ -1,0 +1,166 @@
+using System.Globalization;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Registry.Contract.Imports;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Careers;
+
+/// <summary>A roster, one person a row. It fills the files of people who are registered and registers nobody: that is the security administrator's.</summary>
+internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSignals live) : IImportKind
+{
+    private const string Person = "姓名",
+        Unit = "单位",
+        Tenure = "编制",
+        Work = "从事",
+        Education = "学历",
+        Field = "专业类别",
+        Major = "专业",
+        Year = "开始一线执法的年份";
+
+    private static readonly (string, StaffTenure?)[] Tenures =
+    [
+        .. WordsOf<StaffTenure>(),
+        .. Also(StaffTenure.Established, "行政编制", "事业编制", "参公", "公务员"),
+        .. Also(StaffTenure.Contracted, "非在编", "不在编", "聘用", "合同制", "劳务派遣"),
+    ];
+
+    private static readonly (string, Schooling?)[] Schoolings =
+    [
+        .. WordsOf<Schooling>(),
+        .. Also(Schooling.School, "中专", "初中"),
+        .. Also(Schooling.College, "专科", "大学专科"),
+        .. Also(Schooling.Bachelor, "大学", "大学本科"),
+        .. Also(Schooling.Graduate, "硕士", "博士", "硕士研究生", "博士研究生"),
+    ];
+
+    public string Key => "staff-files";
+    public string Name => "人员档案";
+    public Duty Duty => Duty.KeepStaffFiles;
+    public int Order => 94;
+    public ModuleDb Db => db;
+
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+        [
+            new(Person, "须已在人员名录中登记。", Required: true, Width: 12) { Also = ["人员姓名"] },
+            new(Unit, "全称或者简称；没有重名的可以不填。", Choices: [.. (await personnel.Employers(stop)).Select(each => each.Card.ShortName)])
+            {
+                Also = ["所在单位", "工作单位", "单位名称"],
+            },
+            new(Tenure, "新建档案必须填写。", Choices: Cells.Words(WordsOf<StaffTenure>()), Width: 10) { Also = ["编制性质", "编制类型", "人员性质"] },
+            new(Work, "新建档案必须填写。", Choices: Cells.Words(WordsOf<StaffWork>()), Width: 12) { Also = ["从事工作", "岗位类别"] },
+            new(Education, "不知道的不填。", Choices: Cells.Words(WordsOf<Schooling>()), Width: 12) { Also = ["最高学历", "文化程度"] },
+            new(Field, "不知道的不填。", Choices: Cells.Words(WordsOf<MajorField>()), Width: 12),
+            new(Major, "毕业证书上的名称。", Example: "环境工程") { Also = ["所学专业"] },
+            new(Year, "四位数的年份。", Example: "2018", Width: 20) { Also = ["开始一线执法"] },
+        ];
+
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    {
+        var people = (await personnel.Present(stop)).ToLookup(each => Typed.NameKey(each.Name));
+        var units = (await personnel.Employers(stop)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
+        var files = await db.StaffFiles.AsNoTracking().ToDictionaryAsync(each => each.Id, stop);
+        var (seen, today) = (new Dictionary<string, string>(), BeijingTime.DayOf(db.Now));
+        return row =>
+        {
+            var cells = new Cells(columns, row);
+            var person = Whose(cells, people, units);
+            if (person is not null && !seen.TryAdd(person.Id, row.Place()))
+                cells.Fault(Person, $"{seen[person.Id]}已经有这个人。");
+            var known = files.GetValueOrDefault(person?.Id ?? "");
+            var file = Read(cells, person?.Id ?? "", known);
+            if (StaffFile.UnfitYear(file.FrontLineYear, today) is { } unfit)
+                cells.Fault(Year, unfit.Message);
+            var differences = known is null ? null : Differences(known, file, columns);
+            if (differences is { Count: > 0 } && !changes && cells.Check.IsGood)
+                cells.Fault(Person, "已经建档，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+            return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
+
+            Task<Act?> Take()
+            {
+                db.Entry(file).State = known is null ? EntityState.Added : EntityState.Modified;
+                var title = $"导入{person!.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}";
+                return Task.FromResult<Act?>(new Act("staff-file.import", "person", person.Id, title));
+            }
+        };
+    }
+
+    public Task Taken(CancellationToken stop)
+    {
+        live.Raise("people");
+        return Task.CompletedTask;
+    }
+
+    private static Employee? Whose(Cells cells, ILookup<string, Employee> people, Dictionary<string, string> units)
+    {
+        var unit = Typed.NameKey(cells.Text(Unit));
+        var found = people[Typed.NameKey(cells.Text(Person))]
+            .Where(each =>
+                unit.Length == 0 || unit == Typed.NameKey(each.Organisation) || unit == Typed.NameKey(units.GetValueOrDefault(each.OrganisationId, ""))
+            )
+            .ToList();
+        if (found.Count != 1)
+            cells.Fault(
+                Person,
+                found.Count == 0
+                    ? "人员名录中没有这个人，或者不在这个单位；请核对，新来的请安全管理员先登记。"
+                    : "有重名的人员，请填写单位；同一单位重名的请在其档案中填写。"
+            );
+        return found.Count == 1 ? found[0] : null;
+    }
+
+    // A blank cell takes nothing away.
+    private static StaffFile Read(Cells cells, string id, StaffFile? known) =>
+        new()
+        {
+            Id = id,
+            Tenure = Needed(cells, Tenure, Tenures, known?.Tenure),
+            Work = Needed(cells, Work, WordsOf<StaffWork>(), known?.Work),
+            Schooling = cells.Choice(Education, Schoolings, known?.Schooling),
+            MajorField = cells.Choice(Field, WordsOf<MajorField>(), known?.MajorField),
+            Major = cells.Check.Optional(Major, Major, cells.Optional(Major) ?? known?.Major, 50),
+            FrontLineYear = YearOf(cells) ?? known?.FrontLineYear,
+            Version = known?.Version ?? 0,
+        };
+
+    private static T Needed<T>(Cells cells, string title, (string, T?)[] choices, T? known)
+        where T : struct, Enum
+    {
+        if (known is null && cells.Optional(title) is null)
+            cells.Fault(title, $"新建档案请填写{title}。");
+        return cells.Choice(title, choices, known).GetValueOrDefault();
+    }
+
+    // Rosters say 2018年, 2018.07 or a whole day.
+    private static int? YearOf(Cells cells) =>
+        Typed.Narrow(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
+        && int.TryParse(Typed.Narrow(cells.Text(Year)).AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+            ? year
+            : cells.Day(Year)?.Year;
+
+    private static List<CellChange> Differences(StaffFile known, StaffFile file, IReadOnlyList<TemplateColumn> columns)
+    {
+        var titles = columns.Select(column => column.Title).ToList();
+        return [.. Said(known).Zip(Said(file), (from, to) => new CellChange(titles.IndexOf(from.Title), from.Text, to.Text)).Where(c => c.From != c.To)];
+
+        static (string Title, string Text)[] Said(StaffFile one) =>
+            [
+                (Tenure, one.Tenure.InChinese()),
+                (Work, one.Work.InChinese()),
+                (Education, one.Schooling?.InChinese() ?? ""),
+                (Field, one.MajorField?.InChinese() ?? ""),
+                (Major, one.Major),
+                (Year, $"{one.FrontLineYear}"),
+            ];
+    }
+
+    private static (string, T?)[] WordsOf<T>()
+        where T : struct, Enum => [.. Enum.GetValues<T>().Select(value => (value.InChinese(), (T?)value))];
+
+    private static IEnumerable<(string, T?)> Also<T>(T value, params string[] words)
+        where T : struct, Enum => words.Select(word => (word, (T?)value));
+}

@@ -1,0 +1,25 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Equipment;
+
+/// <summary>取回入库, with what was done to it and what that cost.</summary>
+internal sealed class FetchDevice : ActOn<Device, FetchDevice.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("维修或送检的情况", Most = 300)] string Reason,
+        [Asks("费用（元）", Optional = true, Hint = "保修等没有花钱的填0，不知道的留空。")] decimal? Cost = null
+    ) : IAsk, IReasoned;
+
+    public override Task<Refusal?> Do(Device thing, Request ask, Work work)
+    {
+        if (ask.Cost is < 0 or > Purchase.Dearest)
+            return Task.FromResult<Refusal?>(Refusal.OfField("repair-cost", "cost", "费用按元填写，不小于0、不超过1亿元。"));
+        var repair = new DeviceRepair(BeijingTime.DayOf(thing.Since), work.Today, Typed.Text(ask.Reason), Purchase.Fen(ask.Cost));
+        thing.Repairs = [.. thing.Repairs, repair];
+        work.Keep(repair);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,31 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Equipment;
+
+/// <summary>调拨, by a keeper whose area holds both organisations. Number, label and history stay with the device.</summary>
+internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDevice.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("调入单位", Hint = "调往其他区县的，由市级办理。")] string OrganisationId,
+        [Asks("调拨的依据", Example = "例如：调拨单的文号")] string Reason,
+        [Asks("新的存放位置", Optional = true, Most = 100)] string? Location = null
+    ) : IAsk, IReasoned;
+
+    public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
+    {
+        if (
+            (await holders.All(work.Stop)).FirstOrDefault(each => each.Card.Id == ask.OrganisationId && each.Card.Id != thing.OrganisationId)
+            is not { Card: var to }
+        )
+            return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");
+        // Records name a device by its number within its city; elsewhere those of its old city would lose their warning.
+        if (to.Division[..4] != thing.Division[..4])
+            return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
+        work.Say($"由{thing.OrganisationName}调拨给{to.ShortName}");
+        (thing.Division, thing.OrganisationId, thing.OrganisationName, thing.Location) = (to.Division, to.Id, to.ShortName, Typed.Line(ask.Location));
+        return null;
+    }
+}

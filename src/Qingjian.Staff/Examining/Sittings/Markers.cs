@@ -1,0 +1,21 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Staff.Examining.Exams;
+using Qingjian.Staff.Training;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Staff.Examining.Sittings;
+
+/// <summary>Points are given by somebody of the centre who is no examinee of the course.</summary>
+internal sealed class Markers(Candidacy candidacy)
+{
+    public async Task<Refusal?> Not(Sitting sitting, Work work) =>
+        Centre.Only(sitting.CentreDivision, work.Caller)
+        ?? (
+            sitting.PersonId == work.Caller.PersonId || (await candidacy.Courses(work.Stop)).Contains(sitting.CourseId)
+                ? Refusal.Of("sitting-examinee", "考生不能阅卷，请其他同事办理。") with
+                {
+                    OfPerson = true,
+                }
+                : null
+        );
+}

@@ -1,0 +1,1 @@
+ALTER TABLE staff_device ADD COLUMN repairs TEXT NOT NULL DEFAULT '[]';

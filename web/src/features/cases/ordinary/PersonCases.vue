@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { get } from '@/api/client'
+import { words } from '@/api/words'
+import { useSession } from '@/frame/session'
+import LoadState from '@/ui/LoadState.vue'
+import StateTag from '@/ui/StateTag.vue'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+
+const props = defineProps<{ person: string }>()
+const may = useSession().may('readCases')
+const load = useLoad(() => get('/api/cases', { person: props.person, size: 5 }), may)
+</script>
+
+<template>
+  <p v-if="!may" class="hint">您的岗位不查看案件。</p>
+  <LoadState v-else v-slot="{ data }" :load="load">
+    <p v-for="one in data.items" :key="one.id" class="line">
+      <span>{{ one.filedOn ?? '未立案' }}</span><RouterLink :to="`/cases/${one.id}`">{{ plainText(one.title) }}</RouterLink>
+      <StateTag v-bind="words.CaseState[one.state]" />
+    </p>
+    <p class="hint">
+      <template v-if="data.total">调查、审查、审核、听证或审批过的案件共 <RouterLink :to="`/cases?person=${person}`">{{ data.total }} 件</RouterLink>。</template>
+      <template v-else>还没有参与过案件。</template>
+    </p>
+  </LoadState>
+</template>
+
+<style scoped>
+.line { display: grid; grid-template-columns: 6.5em minmax(0, 1fr) auto; align-items: baseline; gap: var(--gap-3); margin-bottom: var(--gap-2); }
+</style>

@@ -1,0 +1,20 @@
+<script setup lang="ts">
+import type { Schemas } from '@/api/served'
+
+/** How much of the standard's equipment an agency has; it opens the lines that it is summed from. */
+defineProps<{ sum?: Schemas['SumGapsSum'] | null, filter: string }>()
+</script>
+
+<template>
+  <span v-if="!sum" class="hint">不适用</span>
+  <RouterLink v-else :to="`/equipment-gaps/lines?${filter}&state=required`" class="cover" :title="`标配装备已配 ${sum.covered ?? '未知'} 件，应配 ${sum.need ?? '未知'} 件`">
+    <span class="track"><i :style="{ width: `${100 * (sum.covered ?? 0) / (sum.need || 1)}%` }" /></span>
+    {{ sum.gap === null ? '未知' : `${sum.unknown ? '至少' : ''}缺 ${sum.gap}` }}
+  </RouterLink>
+</template>
+
+<style scoped>
+.cover { display: flex; align-items: center; gap: var(--gap-2); white-space: nowrap; }
+.track { flex: none; width: 48px; background: #e5c37a; }
+.track i { display: block; height: 10px; background: var(--series-1); }
+</style>

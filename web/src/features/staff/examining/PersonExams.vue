@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { get } from '@/api/client'
+import LoadState from '@/ui/LoadState.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { dateText, plainText } from '@/ui/words'
+import SittingResult from './SittingResult.vue'
+
+const props = defineProps<{ person: string }>()
+const load = useLoad(async () => {
+  const [exams, runs] = await Promise.all([get(`/api/staff-files/${props.person}/exams`), get('/api/scene-runs', { person: props.person, state: 'counted' })])
+  return { results: exams.results, runs }
+})
+useLive('sittings', () => void load.reload())
+</script>
+
+<template>
+  <LoadState v-slot="{ data: { results, runs } }" :load="load">
+    <p v-if="!results" class="hint">成绩只给本人、管理档案和组织培训的人员看。</p>
+    <template v-else>
+      <p v-for="one in results" :key="one.id" class="line">
+        <span>{{ dateText(one.begunAt) }}</span><RouterLink :to="`/exams/${one.examId}`">{{ plainText(one.examTitle) }}</RouterLink>
+        <SittingResult :sitting="one" />
+      </p>
+      <p v-for="one in runs.items" :key="one.id" class="line">
+        <span>{{ dateText(one.begunAt) }}</span>
+        <RouterLink :to="`/scene-runs?person=${person}`">模拟实训：{{ plainText(one.title) }}</RouterLink><span><b>{{ one.score }}</b> / 100 分</span>
+      </p>
+      <p v-if="!results.length && !runs.total" class="hint">还没有参加过考试和模拟实训。</p>
+    </template>
+  </LoadState>
+</template>
+
+<style scoped>
+.line { display: grid; grid-template-columns: 6.5em minmax(0, 2fr) minmax(0, 3fr); align-items: baseline; gap: var(--gap-3); margin-bottom: var(--gap-2); }
+b { font-size: var(--text-title); }
+</style>
