@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Campaigns;
+using Qingjian.Matters.Command;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Draws;
@@ -55,6 +56,7 @@ internal sealed class MattersDb(DbContextOptions<MattersDb> options, CallerConte
         MobileModule.Map(modelBuilder);
         RecordingsModule.Map(modelBuilder);
         TracksModule.Map(modelBuilder);
+        CommandModule.Map(modelBuilder);
 
         HelpModule.Map(modelBuilder);
         foreach (var more in above)

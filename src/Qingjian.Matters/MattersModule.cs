@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Campaigns;
+using Qingjian.Matters.Command;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Matters.Draws;
@@ -48,6 +49,7 @@ public static class MattersModule
             .AddMobile()
             .AddRecordings()
             .AddTracks()
+            .AddCommand()
             .AddHelp();
         services.AddScoped<IOverviewSource, MattersOverview>().AddScoped<IStageSource, MatterStages>();
         return services.AddScoped<ISourceHappenings, MattersHappenings>();
@@ -72,6 +74,7 @@ public static class MattersModule
         app.MapMobile();
         app.MapRecordings();
         app.MapTracks();
+        app.MapCommand();
 
         app.MapHelp();
         app.MapDeadlines();

@@ -47,7 +47,12 @@ public static class SignInModule
             AutoSaveChanges = false,
         });
         services.AddOptions<PasswordHasherOptions>().Configure<IOptions<AccessOptions>>((hasher, mine) => hasher.IterationCount = mine.Value.PasswordRounds);
-        return services.AddScoped<Sessions>().AddScoped<Accounts>().AddScoped<IEnterpriseContacts, WeComContacts>().AddScoped<IOutsideBodies, OutsideBodies>();
+        return services
+            .AddScoped<Sessions>()
+            .AddScoped<IPostHolders, PostHolders>()
+            .AddScoped<Accounts>()
+            .AddScoped<IEnterpriseContacts, WeComContacts>()
+            .AddScoped<IOutsideBodies, OutsideBodies>();
     }
 
     /// <summary>Knows the caller of each request.</summary>
@@ -64,6 +69,7 @@ public static class SignInModule
     public static void MapSignIn(this IEndpointRouteBuilder app)
     {
         SessionEndpoints.Map(app);
+        ScreenKey.Map(app);
         AccountEndpoints.Map(app);
         WeComContacts.Map(app.MapGroup("/api/session").WithTags("session"), app.MapGroup("/api/accounts").WithTags("accounts"));
         FirstAdministrator.Map(app);

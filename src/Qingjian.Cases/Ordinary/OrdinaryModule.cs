@@ -59,6 +59,7 @@ internal static class OrdinaryModule
 
         var cases = app.MapGroup("/api/cases").WithTags("cases");
         ListCases.Map(cases);
+        CountCases.Map(app.MapGroup("/api/screen").WithTags("screen"));
         ReadCase.Map(cases);
         ReadTrack.Map(cases);
         SuggestFine.Map(cases);

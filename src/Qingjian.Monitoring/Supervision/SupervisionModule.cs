@@ -6,6 +6,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.Latest;
 using Qingjian.Monitoring.Supervision.Orders;
+using Qingjian.Monitoring.Supervision.Screen;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Monitoring.Supervision.Today;
 using Qingjian.Platform;
@@ -85,5 +86,8 @@ public static class SupervisionModule
         CompareToday.Map(overview);
         ShowMonth.Map(overview);
         CompareAreas.Map(overview);
+        var screen = app.MapGroup("/api/screen").WithTags("screen");
+        ShowOutlets.Map(screen);
+        CountSupervision.Map(screen);
     }
 }

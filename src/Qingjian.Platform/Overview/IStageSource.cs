@@ -27,6 +27,9 @@ public interface IStageSource
 /// <param name="To">Last, inclusive.</param>
 public sealed record StageSpan(DateOnly From, DateOnly To)
 {
+    /// <summary>From the first of its month to a day.</summary>
+    public static StageSpan MonthTo(DateOnly day) => new(day.AddDays(1 - day.Day), day);
+
     /// <summary>How many days.</summary>
     public int Length => To.DayNumber - From.DayNumber + 1;
 

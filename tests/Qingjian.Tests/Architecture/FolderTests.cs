@@ -34,6 +34,7 @@ public sealed class FolderTests
             "Recordings",
             "Tracks",
             "Mobile",
+            "Command",
         ],
     };
 

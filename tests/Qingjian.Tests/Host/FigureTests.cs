@@ -19,6 +19,7 @@ public abstract class FigureTests(ReleasedHost host)
     [
         "/api/overview",
         "/api/case-quality",
+        .. new[] { "outlets", "supervision", "matters", "cases" }.Select(block => $"/api/screen/{block}"),
         "/api/overview?division=611002",
         .. new[] { "today", "month", "stages", "areas", "today?division=611002", "areas?division=611002" }.Select(panel => $"/api/overview/{panel}"),
         .. new[] { "class", "trigger", "county", "city", "month" }.Select(by => $"/api/orders/statistics?by={by}"),

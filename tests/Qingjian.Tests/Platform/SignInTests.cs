@@ -60,6 +60,9 @@ public abstract class SignInTests(HostFixture host)
         browser.DefaultRequestHeaders.Add("X-Unasked", "1");
         host.Clock.Advance(TimeSpan.FromMinutes(20));
         (await browser.GetAsync("/api/inbox/counts")).StatusCode.ShouldBe(HttpStatusCode.OK);
+        // Nor does the command screen, whatever it sends.
+        browser.DefaultRequestHeaders.Remove("X-Unasked");
+        (await browser.GetAsync("/api/screen/area")).StatusCode.ShouldBe(HttpStatusCode.OK);
         host.Clock.Advance(TimeSpan.FromMinutes(20));
         (await browser.GetAsync("/api/inbox/counts")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
     }

@@ -11,6 +11,8 @@ namespace Qingjian.Cases.Ordinary.Labels;
 /// <param name="Label">Only with this label; several with commas between, all of which it must bear.</param>
 /// <param name="Person">Only those in which this person has a role.</param>
 internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, string? Person = null)
+/// <param name="Underway">Only those between filing and closing.</param>
+internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, bool Underway = false)
 {
     public static readonly Tabs<Case, CaseState> Tabs = new(c => c.State);
 
@@ -18,6 +20,8 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
     public IQueryable<Case> Of(ListQuery query, MattersDb db)
     {
         var found = db.Set<Case>().AsNoTracking();
+        if (Underway)
+            found = found.Where(c => CaseLife.Underway.Contains(c.State));
         if (Late)
         {
             var today = BeijingTime.DayOf(db.Now);

@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Qingjian.Platform.Access;
 using Qingjian.Vocabulary;
 
@@ -23,6 +24,10 @@ internal static class Crew
                 OfPerson = true,
             }
             : null;
+
+    /// <summary>Its officers are on site, or go on that day.</summary>
+    public static Expression<Func<FieldTask, bool>> IsOutOn(DateOnly day) =>
+        t => t.State == TaskState.OnSite || (t.VisitOn == day && (t.State == TaskState.Dispatched || t.State == TaskState.Accepted));
 
     private static bool Has(this FieldTask task, Caller caller) => task.LeadPersonId == caller.PersonId || task.SecondPersonId == caller.PersonId;
 }

@@ -16,7 +16,8 @@ internal static class ListTasks
 {
     /// <param name="Mine">Only tasks whose crew the caller is on.</param>
     /// <param name="Late">Only those whose present step is overdue.</param>
-    internal sealed record Filter(bool Mine = false, bool Late = false, string? Element = null, string? EnterpriseId = null);
+    /// <param name="Out">Only those whose officers are on site, or go today.</param>
+    internal sealed record Filter(bool Mine = false, bool Late = false, string? Element = null, string? EnterpriseId = null, bool Out = false);
 
     internal sealed record Row(
         string Id,
@@ -121,6 +122,8 @@ internal static class ListTasks
         if (filter.Mine)
             rows = rows.Where(t => t.LeadPersonId == me || t.SecondPersonId == me);
         var now = db.Now;
+        if (filter.Out)
+            rows = rows.Where(Crew.IsOutOn(BeijingTime.DayOf(now)));
         if (filter.Late)
             rows = rows.Where(t => t.StepDue != null && t.StepDue < now);
         return rows;

@@ -14,10 +14,7 @@ internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
     {
         var today = BeijingTime.DayOf(db.Now);
-        var visits = await db
-            .Tasks.AsNoTracking()
-            .Where(t => t.State == TaskState.OnSite || (t.VisitOn == today && (t.State == TaskState.Dispatched || t.State == TaskState.Accepted)))
-            .ToListAsync(stop);
+        var visits = await db.Tasks.AsNoTracking().Where(Crew.IsOutOn(today)).ToListAsync(stop);
         return visits.ConvertAll(t => new MapMark(
             t.EnterpriseId,
             $"{string.Join('、', t.Crew.Select(member => member.Name))}：{t.Target}",

@@ -169,7 +169,7 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
         (open.Colour, open.Title, open.Path) = (colour, title, path);
     }
 
-    private static int Rank(string colour) =>
+    internal static int Rank(string colour) =>
         colour switch
         {
             "blue" => 1,

@@ -159,6 +159,8 @@ internal sealed class GatherLatest(
         )
         {
             Came = [.. periods.Select(period => period is { Count: > 0 })],
+            Longitude = outlet.Longitude,
+            Latitude = outlet.Latitude,
         };
     }
 

@@ -69,6 +69,16 @@ internal sealed record LatestRow(
     [JsonIgnore]
     public IReadOnlyList<bool> Came { get; init; } = [];
 
+    [JsonIgnore]
+    public double? Longitude { get; init; }
+
+    [JsonIgnore]
+    public double? Latitude { get; init; }
+
+    /// <summary>Its values came, count, and lie above no limit.</summary>
+    [JsonIgnore]
+    public bool IsWithin => State is LatestState.Normal or LatestState.Near;
+
     /// <summary>The value of a factor, or null.</summary>
     public LatestValue? Of(string? code) => Values.FirstOrDefault(value => value.Code == code);
 }

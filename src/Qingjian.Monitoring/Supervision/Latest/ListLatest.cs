@@ -19,17 +19,19 @@ internal static class ListLatest
 {
     /// <param name="Q">Part of the name of the enterprise, outlet or industry.</param>
     /// <param name="Division">Only outlets in it.</param>
-    /// <param name="State">over, near, missing, marked, normal or stopped.</param>
+    /// <param name="State">over, near, missing, marked, normal or stopped; within is normal and near.</param>
     /// <param name="Medium">air or water; both when absent.</param>
     /// <param name="Kind">hour (default), day or realtime.</param>
     /// <param name="Size">Most rows, from the gravest.</param>
+    /// <param name="EnterpriseId">Only its outlets.</param>
     internal sealed record Query(
         string? Q = null,
         string? Division = null,
         string? State = null,
         Word<Medium>? Medium = null,
         Word<PeriodKind>? Kind = null,
-        int Size = 20_000
+        int Size = 20_000,
+        string? EnterpriseId = null
     )
     {
         internal PeriodKind Period => Kind is { Value: PeriodKind.Day or PeriodKind.Realtime } word ? word.Value : PeriodKind.Hour;
@@ -86,7 +88,7 @@ internal static class ListLatest
 
     private static async Task<Ok<Answer>> Handle([AsParameters] Query query, GatherLatest gather, TimeProvider clock, CancellationToken stop)
     {
-        var rows = Found(await gather.Of(query.Period, query.Division, stop), query);
+        var rows = Found(await gather.Of(query.Period, query.Division, stop, query.EnterpriseId), query);
         var counts = rows.CountBy(row => row.State).ToDictionary(each => new Word<LatestState>(each.Key).ToString(), each => each.Value);
         var shown = InState(rows, query.State);
         var span = LatestSpan.Of(query.Period == PeriodKind.Day, BeijingTime.ClockOf(clock.GetUtcNow()));
@@ -115,7 +117,7 @@ internal static class ListLatest
         CancellationToken stop
     )
     {
-        var rows = InState(Found(await gather.Of(query.Period, query.Division, stop), query), query.State);
+        var rows = InState(Found(await gather.Of(query.Period, query.Division, stop, query.EnterpriseId), query), query.State);
         return await sheet.Answer(
             $"最新数据（{ReadSource.WordOf(query.Period)}）",
             scope: null,
@@ -135,7 +137,9 @@ internal static class ListLatest
     }
 
     private static List<LatestRow> InState(List<LatestRow> rows, string? state) =>
-        Word<LatestState>.TryParse(state, null, out var word) ? rows.FindAll(row => row.State == word.Value) : rows;
+        state == "within" ? rows.FindAll(row => row.IsWithin)
+        : Word<LatestState>.TryParse(state, null, out var word) ? rows.FindAll(row => row.State == word.Value)
+        : rows;
 
     private static SheetColumn<LatestRow> Factor(string code)
     {
@@ -143,5 +147,5 @@ internal static class ListLatest
         return new(unit.Length > 0 ? $"{ReadSource.NameOf(code)}（{unit}）" : ReadSource.NameOf(code), r => r.Of(code)?.Value, 16);
     }
 
-    private static string UnitOf(string code) => Pollutants.Find(code)?.Unit is { } unit ? (unit == "degC" ? "℃" : unit) : "";
+    internal static string UnitOf(string code) => Pollutants.Find(code)?.Unit is { } unit ? (unit == "degC" ? "℃" : unit) : "";
 }

@@ -184,7 +184,7 @@ internal static class ListOrders
             ? TypedResults.Ok(new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes))
             : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。").ToProblem();
 
-    private static Expression<Func<SupervisionOrder, bool>> Overdue(DateTimeOffset now) => o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now;
+    internal static Expression<Func<SupervisionOrder, bool>> Overdue(DateTimeOffset now) => o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now;
 
     private static Tabs<SupervisionOrder> Tabs(DateTimeOffset now) => new Tabs<SupervisionOrder, OrderState>(o => o.State) { ["overdue"] = Overdue(now) };
 

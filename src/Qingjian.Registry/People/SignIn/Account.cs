@@ -62,7 +62,7 @@ internal sealed class Session
     /// <summary>All enterprises for which the person holds a post are looked at together.</summary>
     public bool Together { get; set; }
 
-    /// <summary><c>browser</c> or <c>token</c>.</summary>
+    /// <summary><c>browser</c>, <c>token</c> or <c>screen</c>.</summary>
     public required string Kind { get; init; }
     public required string Name { get; init; }
     public required DateTimeOffset CreatedAt { get; init; }

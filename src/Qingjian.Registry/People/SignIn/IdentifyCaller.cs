@@ -14,7 +14,9 @@ internal static class IdentifyCaller
         var context = http.RequestServices.GetRequiredService<CallerContext>();
         var address = http.Connection.RemoteIpAddress?.ToString();
         context.Current = Caller.Nobody with { Address = address };
-        if (
+        if (ScreenKey.Opens(http.Request) && await ScreenKey.CallerOf(http, http.RequestServices.GetRequiredService<Sessions>(), address) is { } wall)
+            context.Current = wall;
+        else if (
             Sessions.SecretOf(http.Request) is { } secret
             && await http.RequestServices.GetRequiredService<Sessions>().Find(secret, IsAsked(http.Request), http.RequestAborted)
                 is var (session, account, posts)
@@ -40,5 +42,6 @@ internal static class IdentifyCaller
     }
 
     // What a page fetches because something changed says nothing of a person being there (GB/T 22239: an idle session ends).
-    private static bool IsAsked(HttpRequest request) => !request.Headers.ContainsKey(Unasked.Header) && request.Path != "/api/live";
+    private static bool IsAsked(HttpRequest request) =>
+        !request.Headers.ContainsKey(Unasked.Header) && request.Path != "/api/live" && !ScreenKey.Opens(request);
 }

@@ -33,7 +33,13 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock)
     /// <param name="secret">As the request carries it.</param>
     /// <param name="asked">Whether a person asks, which keeps the session from ending.</param>
     /// <param name="stop">Cancels.</param>
-    public async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(string secret, bool asked, CancellationToken stop)
+    /// <param name="ofScreen">The secret is a <see cref="ScreenKey"/>; such a one is found in no other way.</param>
+    public async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(
+        string secret,
+        bool asked,
+        CancellationToken stop,
+        bool ofScreen = false
+    )
     {
         if (!secret.StartsWith(TokenPrefix, StringComparison.Ordinal) || secret.Length > 100)
             return null;
@@ -51,7 +57,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock)
                 post,
             }
         ).FirstOrDefaultAsync(stop);
-        if (found is null || found.account.Disabled || found.session.EndsAt <= now)
+        if (found is null || found.account.Disabled || found.session.EndsAt <= now || (found.session.Kind == ScreenKey.Kind) != ofScreen)
             return null;
         if (found.session.Kind == "browser" && found.session.SeenAt + Idle <= now)
             return null;

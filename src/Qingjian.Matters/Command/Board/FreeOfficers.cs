@@ -1,0 +1,26 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Board;
+
+/// <summary>Whoever may be sent today and has no visit yet.</summary>
+internal sealed class FreeOfficers(MattersDb db, IOfficers officers)
+{
+    /// <summary>Those who may enforce in any of some divisions, each once.</summary>
+    public async Task<List<Officer>> In(IEnumerable<string> divisions, CancellationToken stop)
+    {
+        // Also a visit in another county, or one under a seal, keeps him.
+        var crews = await db
+            .Tasks.IgnoreQueryFilters()
+            .Where(Crew.IsOutOn(BeijingTime.DayOf(db.Now)))
+            .Select(t => new { t.LeadPersonId, t.SecondPersonId })
+            .ToListAsync(stop);
+        var busy = crews.SelectMany(t => new[] { t.LeadPersonId, t.SecondPersonId }).ToHashSet();
+        var qualified = new List<Officer>();
+        foreach (var division in divisions)
+            qualified.AddRange(await officers.Qualified(division, db.Now, stop));
+        return [.. qualified.DistinctBy(each => each.PersonId).Where(each => !busy.Contains(each.PersonId))];
+    }
+}

@@ -1,0 +1,76 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Contract;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Board;
+
+/// <summary>Two free officers of each unit that could go to a task or a source today, the nearest level first. Only an offer: the dispatch decides.</summary>
+internal static class OfferPairs
+{
+    internal sealed record Member(string PersonId, string Name);
+
+    /// <param name="Free">How many of the unit could go.</param>
+    internal sealed record Pair(string Unit, Member Lead, Member Second, int Free);
+
+    public static void Map(RouteGroupBuilder command) => command.MapGet("/pairs", Handle).Requires(Duty.DispatchTasks);
+
+    private static async Task<Results<Ok<List<Pair>>, ProblemHttpResult>> Handle(
+        MattersDb db,
+        FreeOfficers free,
+        ISources sources,
+        IOfficers officers,
+        IPostHolders holders,
+        IDeviceSkills skills,
+        CancellationToken stop,
+        string? taskId = null,
+        string? enterpriseId = null
+    )
+    {
+        var task = await db.Tasks.AsNoTracking().In(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, stop);
+        var source = taskId is null && enterpriseId is not null ? await sources.Enterprise(enterpriseId, stop) : null;
+        if ((task?.Division ?? source?.Division) is not { } division)
+            return Problems.NotFound();
+        var recused = await db.Recused(task?.EnterpriseId ?? source?.Id, stop);
+        var seals = await db.CaseSeals.Where(seal => seal.ObjectId == taskId).Select(seal => seal.Readers).ToListAsync(stop);
+        var able = (await free.In([division], stop)).FindAll(each =>
+            each.PersonId != db.Caller.PersonId
+            && !recused.ContainsKey(each.PersonId)
+            && (task is not { DrawnCrew.Count: > 0 } || task.DrawnCrew.Contains(each.PersonId))
+            && seals.TrueForAll(readers => readers.Contains($"|{each.PersonId}|", StringComparison.Ordinal))
+        );
+        var reached = await holders.Holding(Duty.HandleTasks, stop);
+        var held = await skills.Held(BeijingTime.DayOf(db.Now), able.ConvertAll(each => each.PersonId), stop);
+        var needed = task?.Devices.Select(device => device.Code).ToList() ?? [];
+        var offers = new List<(int Level, Pair Pair)>();
+        // Those of a draw go together, whatever their units.
+        foreach (
+            var unit in able.Where(each => needed.Count == 0 || needed.Intersect(held[each.PersonId]).Any())
+                .GroupBy(each => task?.DrawId ?? each.OrganisationId)
+        )
+        {
+            // The task lies in an inbox only if its lead has one.
+            var pairs =
+                from lead in unit
+                where reached.ContainsKey(lead.PersonId)
+                from second in unit.OrderByDescending(each => reached.ContainsKey(each.PersonId))
+                where second != lead && !needed.Except(held[lead.PersonId]).Except(held[second.PersonId]).Any()
+                select (Lead: lead, Second: second);
+            if (pairs.Take(1).ToList() is [var (first, other)] && await officers.Organisation(first.OrganisationId, stop) is { } card)
+                offers.Add(
+                    (
+                        DivisionScope.Prefix(card.Division).Length,
+                        new(card.ShortName, new(first.PersonId, first.Name), new(other.PersonId, other.Name), unit.Count())
+                    )
+                );
+        }
+        return TypedResults.Ok(offers.OrderByDescending(each => each.Level).Select(each => each.Pair).ToList());
+    }
+}

@@ -1,0 +1,77 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Matters.Command.Board;
+
+/// <summary>Beside the crews that are out: the tasks that wait for one, and who is free.</summary>
+internal static class ReadBoard
+{
+    private const int Most = 100;
+
+    internal sealed record Waiting(
+        string Id,
+        long Version,
+        string Number,
+        string Target,
+        string Facts,
+        TaskState State,
+        TaskPriority Priority,
+        DateTimeOffset? StepDue,
+        string? EnterpriseId,
+        Site? Site
+    );
+
+    /// <param name="Free">Names.</param>
+    internal sealed record Unit(string Id, string Name, string Division, IReadOnlyList<string> Free);
+
+    /// <param name="Tasks">At most 100: the urgent ones, then by the end of their step.</param>
+    /// <param name="Count">How many wait.</param>
+    /// <param name="Units">Of the caller's own level and the next below.</param>
+    internal sealed record Answer(IReadOnlyList<Waiting> Tasks, int Count, IReadOnlyList<Unit> Units);
+
+    public static void Map(RouteGroupBuilder command) => command.MapGet("/board", Handle).Requires(Duty.WatchCrews);
+
+    private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, FreeOfficers free, IPersonnel personnel, CancellationToken stop)
+    {
+        var area = db.Caller.Division;
+        var all = db.Tasks.AsNoTracking().In(area).Where(t => t.State == TaskState.Initiated || t.State == TaskState.Triaged || t.State == TaskState.Returned);
+        var tasks = await all.OrderByDescending(t => t.Priority == TaskPriority.Critical)
+            .ThenByDescending(t => t.Priority == TaskPriority.Urgent)
+            .ThenBy(t => t.StepDue == null)
+            .ThenBy(t => t.StepDue)
+            .ThenBy(t => t.Id)
+            .Take(Most)
+            .ToListAsync(stop);
+        var siteOf = await sites.Of(tasks.Select(t => (t.EnterpriseId, t.ClueId)), stop);
+        var units = (await personnel.Employers(stop))
+            .Select(each => each.Card)
+            .Where(unit => DivisionScope.Prefix(unit.Division).Length <= area.Length + 2)
+            .ToList();
+        var officers = (await free.In(units.Select(unit => unit.Division).Distinct(), stop)).ToLookup(each => each.OrganisationId, each => each.Name);
+        return TypedResults.Ok(
+            new Answer(
+                tasks.ConvertAll(t => new Waiting(
+                    t.Id,
+                    t.Version,
+                    t.Number,
+                    t.Target,
+                    t.Facts,
+                    t.State,
+                    t.Priority,
+                    t.StepDue,
+                    t.EnterpriseId,
+                    siteOf(t.EnterpriseId, t.ClueId)
+                )),
+                tasks.Count < Most ? tasks.Count : await all.CountAsync(stop),
+                [.. units.Where(unit => officers.Contains(unit.Id)).Select(unit => new Unit(unit.Id, unit.ShortName, unit.Division, [.. officers[unit.Id]]))]
+            )
+        );
+    }
+}

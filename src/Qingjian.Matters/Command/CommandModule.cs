@@ -1,0 +1,50 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters.Command.Board;
+using Qingjian.Matters.Command.Screen;
+using Qingjian.Matters.Command.Sessions;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Matters.Command;
+
+/// <summary>指挥调度: what the command screen shows of matters, the board of tasks and free officers, and joint sessions.</summary>
+internal static class CommandModule
+{
+    public static IServiceCollection AddCommand(this IServiceCollection services) =>
+        services
+            .AddScoped<Sites>()
+            .AddScoped<FreeOfficers>()
+            .AddScoped<Attendees>()
+            .AddLife<MattersDb, JointSession>(JointSessionLife.Table)
+            .AddLife<MattersDb, Resolution>(ResolutionLife.Table);
+
+    public static void MapCommand(this IEndpointRouteBuilder app)
+    {
+        var screen = app.MapGroup("/api/screen").WithTags("screen");
+        CountMatters.Map(screen);
+        ListPressing.Map(screen);
+        var command = app.MapGroup("/api/command").WithTags("outings");
+        ReadBoard.Map(command);
+        OfferPairs.Map(command);
+        var sessions = app.MapGroup("/api/joint-sessions").WithTags("joint-sessions");
+        ConveneSession.Map(sessions);
+        ListJointSessions.Map(sessions);
+        sessions.MapLife(JointSessionLife.Table, ListJointSessions.Register);
+        app.MapGroup("/api/resolutions").WithTags("joint-sessions").MapLife(ResolutionLife.Table, ListResolutions.Register);
+    }
+
+    public static void Map(ModelBuilder model)
+    {
+        model.Entity<JointSession>(session =>
+        {
+            session.Property(s => s.Attendees).AsJson();
+            session.Property(s => s.Remarks).AsJson();
+            session.Property(s => s.Motions).AsJson();
+        });
+        model.Entity<Resolution>();
+    }
+}

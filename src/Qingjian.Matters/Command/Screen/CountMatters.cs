@@ -1,0 +1,64 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Overview;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Screen;
+
+/// <summary>Tasks, complaints and crews for the command screen. A crew stands at the site of its task: no telephone's place comes on a wall.</summary>
+internal static class CountMatters
+{
+    private const int MostCrews = 300;
+
+    internal sealed record Party(string TaskId, string Target, IReadOnlyList<string> Names, bool OnSite, Site? Site);
+
+    internal sealed record Answer(Tally Tasks, Tally Late, Tally Complaints, Tally Unaccepted, Tally Out, Tally OnSite, IReadOnlyList<Party> Crews);
+
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/matters", Handle).Requires(Duty.ReadCases);
+
+    private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, CancellationToken stop)
+    {
+        var (now, month) = (db.Now, StageSpan.MonthTo(BeijingTime.DayOf(db.Now)));
+        var (from, away) = (BeijingTime.StartOf(month.From), db.Tasks.AsNoTracking().Where(Crew.IsOutOn(month.To)));
+        var crews = await away.OrderByDescending(t => t.StepSince).Take(MostCrews).ToListAsync(stop);
+        var siteOf = await sites.Of(crews.Select(t => (t.EnterpriseId, t.ClueId)), stop);
+        return TypedResults.Ok(
+            new Answer(
+                new(
+                    "检查任务",
+                    "件",
+                    "本月发起的任务，各种来源的都计",
+                    $"/tasks?{month.Asked(null)}",
+                    await Tally.Count(db.Tasks.Where(t => t.InitiatedAt >= from), stop)
+                ),
+                new("超期", "件", "现在所处环节的期限已过的任务", "/tasks?late=true", await Tally.Count(db.Tasks.Where(t => t.StepDue < now), stop)),
+                new("在办投诉", "件", "已受理、还没有答复的信访举报", "/complaints?state=accepted", await Complaints(ComplaintState.Accepted)),
+                new("待受理", "件", "已收到、还没有决定是否受理的信访举报", "/complaints?state=received", await Complaints(ComplaintState.Received)),
+                new("在外执法", "组", "正在现场或者今天前往的任务，一项任务计一组", "/tasks?out=true", await Tally.Count(away, stop)),
+                new(
+                    "在现场",
+                    "组",
+                    "已到达现场、还没有反馈的任务",
+                    "/tasks?state=onSite",
+                    await Tally.Count(db.Tasks.Where(t => t.State == TaskState.OnSite), stop)
+                ),
+                crews.ConvertAll(t => new Party(
+                    t.Id,
+                    t.Target,
+                    t.Crew.ConvertAll(one => one.Name),
+                    t.State == TaskState.OnSite,
+                    siteOf(t.EnterpriseId, t.ClueId)
+                ))
+            )
+        );
+
+        Task<IReadOnlyDictionary<string, int>> Complaints(ComplaintState state) => Tally.Count(db.Set<Complaint>().Where(c => c.State == state), stop);
+    }
+}

@@ -1,0 +1,120 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Emergencies;
+using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Screen;
+
+/// <summary>What needs a person: emergencies, unanswered alarms, urgent and late tasks, overdue complaints. A source is one matter.</summary>
+internal static class ListPressing
+{
+    private const int MostOfDivision = 20,
+        MostOfKind = 1_000;
+
+    /// <param name="Matters">In their order; at most 20 of a division.</param>
+    /// <param name="Counts">How many there are, by division code.</param>
+    internal sealed record Answer(IReadOnlyList<Pressing> Matters, IReadOnlyDictionary<string, int> Counts);
+
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/pressing", Handle).Requires(Duty.ReadCases);
+
+    private static async Task<Ok<Answer>> Handle(MattersDb db, IOpenAlarms desk, ISources sources, Sites sites, CancellationToken stop)
+    {
+        var now = db.Now;
+        var emergencies = await db.Set<Emergency>().AsNoTracking().Where(e => e.State == EmergencyState.Responding).ToListAsync(stop);
+        var complaints = await db.Set<Complaint>()
+            .AsNoTracking()
+            .Where(c => (c.State == ComplaintState.Received || c.State == ComplaintState.Accepted) && c.DueAt < now)
+            .OrderBy(c => c.DueAt)
+            .Take(MostOfKind)
+            .ToListAsync(stop);
+        var all = InOrder([
+            .. emergencies.Select(e => Pressing.Of(e, now)),
+            .. await AtSources(db, await desk.Lately(stop), stop),
+            .. complaints.Select(Pressing.Of),
+        ]);
+        var shown = InOrder(all.GroupBy(each => each.Division).SelectMany(same => same.Take(MostOfDivision)));
+
+        var siteOf = await sites.Of(shown.Select(each => (each.EnterpriseId, each.ClueId)), stop);
+        var bare = shown.Where(each => each.TaskId is null).Select(each => each.OutletId).OfType<string>().ToList();
+        var outlets = await sources.Outlets(bare, stop);
+        // A clue that waits for its first look is taken up, not entered a second time.
+        var clues = (
+            await db
+                .Clues.Where(c => c.State == ClueState.Registered && c.CaseId == null && bare.Contains(c.OutletId!))
+                .Select(c => new { c.OutletId, c.Id })
+                .ToListAsync(stop)
+        ).ToLookup(c => c.OutletId, c => c.Id);
+        return TypedResults.Ok(
+            new Answer(
+                shown.ConvertAll(each =>
+                    each with
+                    {
+                        Site = each.Site ?? siteOf(each.EnterpriseId, each.ClueId),
+                        ClueId = each.TaskId is null ? clues[each.OutletId].FirstOrDefault() : each.ClueId,
+                        Element = outlets.GetValueOrDefault(each.OutletId ?? "")?.Medium switch
+                        {
+                            Medium.Air => "air",
+                            Medium.Water => "water",
+                            _ => null,
+                        },
+                    }
+                ),
+                all.CountBy(each => each.Division).ToDictionary()
+            )
+        );
+    }
+
+    private static List<Pressing> InOrder(IEnumerable<Pressing> matters) =>
+        [
+            .. matters
+                .OrderBy(each => each.Gravity != Pressing.OfEmergency)
+                .ThenBy(each => each.Attention)
+                .ThenByDescending(each => each.Gravity)
+                .ThenBy(each => each.Since)
+                .ThenBy(each => each.Id, StringComparer.Ordinal),
+        ];
+
+    private static async Task<List<Pressing>> AtSources(MattersDb db, IReadOnlyList<OpenAlarm> alarms, CancellationToken stop)
+    {
+        var now = db.Now;
+        var (first, firms) = (alarms.Select(each => each.At).DefaultIfEmpty(now).Min(), alarms.Select(each => each.EnterpriseId).Distinct().ToList());
+        var pressing = await db
+            .Tasks.AsNoTracking()
+            .Where(t => TaskLife.Joinable.Contains(t.State) && (t.Priority != TaskPriority.Normal || (t.StepDue < now && t.State != TaskState.OnSite)))
+            .OrderByDescending(t => t.Priority != TaskPriority.Normal)
+            .ThenBy(t => t.StepSince)
+            .Take(MostOfKind)
+            .ToListAsync(stop);
+        // A routine visit that only waits at the same source answers no alarm.
+        var answering = (
+            await db
+                .Tasks.AsNoTracking()
+                .Where(t => t.EnterpriseId != null && EF.Parameter(firms).Contains(t.EnterpriseId))
+                .Where(t => t.State == TaskState.OnSite || (t.ClueId != null && (TaskLife.Joinable.Contains(t.State) || t.FeedbackAt >= first)))
+                .ToListAsync(stop)
+        ).ToLookup(t => t.EnterpriseId);
+        var alarmed = alarms
+            .GroupBy(each => each.EnterpriseId ?? each.OutletId)
+            .Select(same =>
+            {
+                var (alarm, last) = (Pressing.Of([.. same]), same.Max(each => each.At));
+                var task = answering[alarm.EnterpriseId]
+                    .Where(t => TaskLife.Joinable.Contains(t.State) || t.FeedbackAt >= last)
+                    .Select(t => Pressing.Of(t, now))
+                    .MaxBy(each => each.Attention);
+                return task is null ? alarm : task with { What = alarm.What, OutletId = alarm.OutletId, Gravity = Math.Max(alarm.Gravity, task.Gravity) };
+            });
+        // Of a source the worst speaks.
+        return [.. InOrder(alarmed.Concat(pressing.Select(t => Pressing.Of(t, now)))).DistinctBy(each => each.Id)];
+    }
+}

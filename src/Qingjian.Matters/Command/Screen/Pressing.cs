@@ -1,0 +1,161 @@
+using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Emergencies;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Screen;
+
+/// <summary>Whether somebody is on a matter, the worst first.</summary>
+internal enum Attention
+{
+    [Says("没人管或已超期", Tone.Bad)]
+    Nobody,
+
+    [Says("有人去", Tone.Near)]
+    Coming,
+
+    [Says("人已到", Tone.Good)]
+    There,
+}
+
+/// <summary>Something that needs a person.</summary>
+/// <param name="Id">Stays while the matter goes from alarm to task.</param>
+/// <param name="What">What is wrong.</param>
+/// <param name="Word">Who is on it; where nobody is, it is read behind the time that has passed: 32 分钟没人接.</param>
+/// <param name="Since">Since when it stands so.</param>
+/// <param name="Gravity">0 for what is only late, 1 to 4 as the colours of alarms, 5 for an emergency.</param>
+internal sealed record Pressing(
+    string Id,
+    string Target,
+    string Division,
+    string What,
+    Attention Attention,
+    string Word,
+    DateTimeOffset Since,
+    int Gravity,
+    string Path
+)
+{
+    public const int OfEmergency = 5;
+
+    public Site? Site { get; init; }
+    public string? EnterpriseId { get; init; }
+    public string? OutletId { get; init; }
+    public string? ClueId { get; init; }
+    public string? TaskId { get; init; }
+
+    /// <summary>That of the task, so that nobody sends a pair over what a colleague has just done.</summary>
+    public long? Version { get; init; }
+
+    /// <summary>Names of those who were sent.</summary>
+    public string? Crew { get; init; }
+
+    /// <summary>A free pair can be sent for it.</summary>
+    public bool Sendable { get; init; }
+
+    /// <summary>What a clue would say of an alarm that has no task yet.</summary>
+    public string? Facts { get; init; }
+    public string? Element { get; init; }
+
+    /// <summary>The alarms of one source: the gravest speaks, the oldest has waited.</summary>
+    public static Pressing Of(IReadOnlyList<OpenAlarm> alarms)
+    {
+        var worst = alarms.OrderByDescending(each => each.Gravity).ThenBy(each => each.At).First();
+        var what = alarms.Count == 1 ? worst.Title : $"{worst.Title}等 {alarms.Count} 条";
+        var since = alarms.Min(each => each.At);
+        return new(
+            worst.EnterpriseId ?? worst.OutletId,
+            worst.EnterpriseName,
+            worst.Division,
+            what,
+            Attention.Nobody,
+            "没人处置",
+            since,
+            worst.Gravity,
+            worst.Path
+        )
+        {
+            EnterpriseId = worst.EnterpriseId,
+            OutletId = worst.OutletId,
+            Sendable = worst.EnterpriseId is not null,
+            Facts = $"值守警情：{worst.Title}。{worst.Sentence}",
+        };
+    }
+
+    public static Pressing Of(FieldTask task, DateTimeOffset now)
+    {
+        var (late, crew) = (task.StepDue < now, string.Join("、", task.Crew.Select(member => member.Name)));
+        var (attention, word) = task.State switch
+        {
+            TaskState.Initiated or TaskState.Triaged or TaskState.Returned => (Attention.Nobody, "没派人"),
+            TaskState.Dispatched => late ? (Attention.Nobody, "没人接") : (Attention.Coming, $"已派{crew}"),
+            TaskState.Accepted or TaskState.Rework => late ? (Attention.Nobody, "没到现场") : (Attention.Coming, $"{crew}已接受"),
+            TaskState.OnSite => (Attention.There, "执法人员在现场"),
+            _ => (Attention.There, "已检查"),
+        };
+        var gravity = task.Priority switch
+        {
+            TaskPriority.Critical => 4,
+            TaskPriority.Urgent => 3,
+            _ => 0,
+        };
+        return new(
+            task.EnterpriseId ?? task.Id,
+            task.Target,
+            task.Division,
+            task.Facts.Split('\n')[0],
+            attention,
+            word,
+            task.StepSince,
+            gravity,
+            $"/tasks/{task.Id}"
+        )
+        {
+            EnterpriseId = task.EnterpriseId,
+            OutletId = task.OutletId,
+            ClueId = task.ClueId,
+            TaskId = task.Id,
+            Version = task.Version,
+            Crew = crew.Length > 0 ? crew : null,
+            Sendable = task.State is TaskState.Initiated or TaskState.Triaged or TaskState.Returned || (late && task.State == TaskState.Dispatched),
+        };
+    }
+
+    public static Pressing Of(Emergency emergency, DateTimeOffset now)
+    {
+        var next = emergency.Steps.Where(step => step.DoneAt is null).MinBy(step => step.DueAt);
+        var late = next?.DueAt < now;
+        return new(
+            emergency.Id,
+            emergency.Named,
+            emergency.Division,
+            $"{emergency.Level.InChinese()}突发环境事件",
+            late ? Attention.Nobody : Attention.Coming,
+            late ? $"没完成{next!.Name}" : "正在响应",
+            emergency.ReportedAt,
+            OfEmergency,
+            $"/emergencies/{emergency.Id}"
+        )
+        {
+            Site = Site.Of(emergency.Longitude, emergency.Latitude),
+        };
+    }
+
+    public static Pressing Of(Complaint overdue) =>
+        new(
+            overdue.Id,
+            overdue.EnterpriseName ?? overdue.Number,
+            overdue.Division,
+            $"{overdue.Kind.InChinese()}投诉已逾期",
+            Attention.Nobody,
+            overdue.State == ComplaintState.Received ? "没人受理" : "没有答复",
+            overdue.ReceivedAt,
+            0,
+            $"/complaints/{overdue.Id}"
+        )
+        {
+            Site = Site.Of(overdue.Longitude, overdue.Latitude),
+            EnterpriseId = overdue.EnterpriseId,
+        };
+}

@@ -1,0 +1,45 @@
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+/// <summary>Who can take part in a session of the caller's, and who can be given one of its decisions.</summary>
+internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders holders)
+{
+    private const int Most = 100;
+
+    /// <param name="Post">Division code of the post in whose inbox a decision would lie; null for somebody who would never see it.</param>
+    internal sealed record Choice(string PersonId, string Name, string Unit, string? Post);
+
+    public async Task<List<Choice>> All(CancellationToken stop)
+    {
+        var posts = await holders.Holding(ResolutionLife.Owns, stop);
+        var people = await officers.Colleagues(db.Caller.DivisionCode, stop);
+        return [.. people.Select(each => new Choice(each.PersonId, each.Name, each.Organisation.ShortName, posts.GetValueOrDefault(each.PersonId)))];
+    }
+
+    /// <summary>Writes who took part besides the chair.</summary>
+    public async Task<Refusal?> Seat(JointSession session, IReadOnlyList<string> people, string? others, CancellationToken stop)
+    {
+        var wanted = people.Where(id => id != session.ChairId).ToHashSet();
+        var found = (await All(stop)).FindAll(each => wanted.Contains(each.PersonId));
+        if (found.Count < wanted.Count || found.Count > Most)
+            return Refusal.OfField("session-people", "people", $"请从名单里选择参加人员，最多{Most}人。");
+        session.Others = Typed.Text(others) is { Length: > 0 } typed ? typed : null;
+        if (found.Count == 0 && session.Others is null)
+            return Refusal.OfField("session-people", "people", "会商至少有两方，请选择参加人员，或者填写其他单位的人员。");
+        session.Attendees = found.ConvertAll(each => new Attendee(each.PersonId, each.Name, each.Unit));
+        session.Share();
+        return null;
+    }
+
+    /// <summary>Whoever is to see to a decision by a day, or why he cannot.</summary>
+    public async Task<Outcome<Choice>> Owner(string personId, DateOnly dueOn, CancellationToken stop)
+    {
+        if (dueOn < BeijingTime.DayOf(db.Now))
+            return Refusal.OfField("resolution-due", "dueOn", "完成期限已经过去，请改正。");
+        if ((await All(stop)).Find(each => each.PersonId == personId) is not { Post: not null } owner)
+            return Refusal.OfField("resolution-owner", "ownerId", "负责人须是本单位能登录办理的人员，请另选一人。");
+        return owner;
+    }
+}

@@ -1,0 +1,23 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+internal sealed class ChangeResolution(Attendees attendees) : ActOn<Resolution, ChangeResolution.Request>
+{
+    internal sealed record Request(long Version, [Asks("负责人")] string OwnerId, [Asks("完成期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason)
+        : IAsk,
+            IReasoned;
+
+    public override async Task<Refusal?> Do(Resolution thing, Request ask, Work work)
+    {
+        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Stop)).Try(out var owner, out var why))
+            return why;
+        work.Say($"改由{owner.Name}在{BeijingTime.InChinese(ask.DueOn)}前完成（原为{thing.Owner}，{BeijingTime.InChinese(thing.DueOn)}）");
+        (thing.OwnerId, thing.Owner, thing.OwnerPost, thing.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, ask.DueOn);
+        thing.Guests = NameList.Of([.. NameList.In(thing.Guests), owner.PersonId]);
+        return null;
+    }
+}

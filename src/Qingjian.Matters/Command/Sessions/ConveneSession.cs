@@ -1,0 +1,94 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Emergencies;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+/// <summary>发起会商, about a task, an emergency, a source, or none of them. Whoever begins it is its chair.</summary>
+internal static class ConveneSession
+{
+    /// <param name="People">Ids of those of the house who take part.</param>
+    internal sealed record Request(
+        [Asks("议题", Most = 100)] string Topic,
+        DateTimeOffset HeldAt,
+        [Asks("地点或方式", Most = 60)] string Place,
+        IReadOnlyList<string> People,
+        [Asks("其他单位人员", Optional = true, Most = 300)] string? Others = null,
+        string? TaskId = null,
+        string? EmergencyId = null,
+        string? EnterpriseId = null
+    );
+
+    internal sealed record Convened(string Id);
+
+    private sealed record Subject(string Id, string Words, string Path, string? EnterpriseId);
+
+    public static void Map(RouteGroupBuilder sessions) => sessions.MapPost("/", Handle).Requires(Duty.TriageClues);
+
+    /// <summary>The record is read by the whole bureau.</summary>
+    public static async Task<Refusal?> Sealed(MattersDb db, string aboutId, CancellationToken stop) =>
+        await db.CaseSeals.AnyAsync(seal => seal.ObjectId == aboutId, stop)
+            ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")
+            : null;
+
+    private static async Task<Results<Ok<Convened>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        ISources sources,
+        Attendees attendees,
+        Desk<JointSession> desk,
+        CancellationToken stop
+    )
+    {
+        if (AskedFields.Fault(request) is { } fault)
+            return fault.ToProblem();
+        if (request.HeldAt > db.Now)
+            return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。").ToProblem();
+        var about = await Find(request, db, sources, stop);
+        if (about is null && $"{request.TaskId}{request.EmergencyId}{request.EnterpriseId}".Length > 0)
+            return Refusal.Of("session-subject", "没有找到要会商的任务、事件或者企业，或不在您的管辖范围内。").ToProblem();
+        var id = NewId.Make();
+        var session = new JointSession
+        {
+            Id = id,
+            Division = db.Caller.DivisionCode,
+            Topic = Typed.Text(request.Topic),
+            HeldAt = request.HeldAt,
+            Place = Typed.Text(request.Place),
+            AboutId = about?.Id ?? id,
+            About = about?.Words,
+            AboutPath = about?.Path,
+            EnterpriseId = about?.EnterpriseId,
+            ChairId = db.Caller.PersonId,
+            Chair = db.Caller.Name,
+        };
+        if ((await Sealed(db, session.AboutId, stop) ?? await attendees.Seat(session, request.People, request.Others, stop)) is { } why)
+            return why.ToProblem();
+        await desk.Keep(session, desk.Begin(session, "convene", "发起会商", stop));
+        return TypedResults.Ok(new Convened(id));
+    }
+
+    private static async Task<Subject?> Find(Request request, MattersDb db, ISources sources, CancellationToken stop)
+    {
+        if (request.TaskId is { Length: > 0 })
+            return await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == request.TaskId, stop) is { } task
+                ? new(task.Id, $"{task.Number} {task.Target}", $"/tasks/{task.Id}", task.EnterpriseId)
+                : null;
+        if (request.EmergencyId is { Length: > 0 })
+            return await db.Set<Emergency>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.EmergencyId, stop) is { } emergency
+                ? new(emergency.Id, emergency.Named, $"/emergencies/{emergency.Id}", emergency.EnterpriseId)
+                : null;
+        return request.EnterpriseId is { Length: > 0 } && await sources.Enterprise(request.EnterpriseId, stop) is { } firm
+            ? new(firm.Id, firm.Name, $"/sources/{firm.Id}", firm.Id)
+            : null;
+    }
+}

@@ -1,0 +1,29 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishResolution.Request>
+{
+    internal sealed record Request(long Version, [Asks("完成情况", Most = 2000)] string Result) : IAsk;
+
+    public override async Task<Refusal?> Not(Resolution thing, Work work)
+    {
+        if (thing.OwnerId != work.Caller.PersonId)
+            return Refusal.Of("resolution-of-other", $"这一项由{thing.Owner}负责，由他报告完成。") with { OfPerson = true };
+        // The visit may lie in another county than the owner's.
+        return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == thing.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Stop)
+            ? Refusal.Of("resolution-unvisited", $"{thing.TaskNumber}还没有反馈，检查结束后再报告完成。")
+            : null;
+    }
+
+    public override Task<Refusal?> Do(Resolution thing, Request ask, Work work)
+    {
+        (thing.Result, thing.EndedAt) = (ask.Result.Trim(), work.Now);
+        work.Because(thing.Result);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,17 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using static Qingjian.Matters.Command.Sessions.JointSessionState;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+internal static class JointSessionLife
+{
+    public static readonly Life<JointSession, JointSessionState> Table = new Life<JointSession, JointSessionState>("joint-session", "会商")
+        .Act<NoteRemark, NoteRemark.Request>("remark", "记录发言", Duty.TriageClues, From(Open))
+        .Act<NoteMotion, NoteMotion.Request>("decide", "记录议定事项", Duty.TriageClues, From(Open))
+        .Act<ConcludeSession, Plain>("conclude", "形成记录", Duty.TriageClues, From(Open).To(Concluded))
+        .Act<SeatAttendees, SeatAttendees.Request>("seat", "调整参加人员", Duty.TriageClues, From(Open))
+        .Act<StrikeLine, StrikeLine.Request>("strike", "删去", Duty.TriageClues, From(Open))
+        .Act<Reasoned>("cancel", "取消会商", Duty.TriageClues, From(Open).To(Cancelled));
+}

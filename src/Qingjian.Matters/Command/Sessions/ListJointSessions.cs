@@ -1,0 +1,101 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+internal static class ListJointSessions
+{
+    internal sealed record Row(
+        string Id,
+        string Division,
+        string? Number,
+        string Topic,
+        DateTimeOffset HeldAt,
+        string Place,
+        string? About,
+        string? AboutPath,
+        string? EnterpriseId,
+        string Chair,
+        IReadOnlyList<Attendee> Attendees,
+        string? Others,
+        IReadOnlyList<SessionRemark> Remarks,
+        IReadOnlyList<SessionMotion> Motions,
+        JointSessionState State
+    );
+
+    /// <summary>How a decision stands now.</summary>
+    /// <param name="Visit">State of its task; null without one, or where the reader may not see it.</param>
+    internal sealed record Progress(
+        string Id,
+        ResolutionState State,
+        string Owner,
+        DateOnly DueOn,
+        string? Result,
+        string? TaskId,
+        string? TaskNumber,
+        TaskState? Visit
+    );
+
+    public static readonly Register<JointSession, Row> Register = new(
+        "会商记录",
+        Duty.ReadDuty,
+        s => s.HeldAt,
+        s => new Row(
+            s.Id,
+            s.Division,
+            s.Number,
+            s.Topic,
+            s.HeldAt,
+            s.Place,
+            s.About,
+            s.AboutPath,
+            s.EnterpriseId,
+            s.Chair,
+            s.Attendees,
+            s.Others,
+            s.Remarks,
+            s.Motions,
+            s.State
+        )
+    )
+    {
+        ["topic"] = new("议题", row => row.Topic, 40),
+        ["state"] = new("状态", row => row.State.InChinese(), 12),
+        ["about"] = new("涉及对象", row => row.About, 36),
+        ["heldAt"] = new("时间", row => row.HeldAt, 18),
+        ["chair"] = new("主持人", row => row.Chair, 10),
+        ["motions"] = new("议定事项", row => row.Motions.Count, 10),
+        ["number"] = new("编号", row => row.Number, 24),
+    };
+
+    public static void Map(RouteGroupBuilder sessions)
+    {
+        sessions
+            .MapGet("/people", async (Attendees attendees, CancellationToken stop) => TypedResults.Ok(await attendees.All(stop)))
+            .Requires(Duty.TriageClues);
+        sessions.MapGet("/{id}/progress", Follow).Requires(Duty.ReadDuty);
+    }
+
+    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Follow(string id, MattersDb db, CancellationToken stop)
+    {
+        if (!await db.Set<JointSession>().AnyAsync(s => s.Id == id, stop))
+            return Problems.NotFound();
+        var given = await db.Set<Resolution>().AsNoTracking().Where(r => r.SessionId == id).ToListAsync(stop);
+        var ids = given.Select(r => r.TaskId).OfType<string>().ToList();
+        var visits = await db
+            .Tasks.Where(t => ids.Contains(t.Id))
+            .Select(t => new { t.Id, t.State })
+            .ToDictionaryAsync(t => t.Id, t => (TaskState?)t.State, stop);
+        return TypedResults.Ok(
+            given.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")))
+        );
+    }
+}

@@ -1,0 +1,38 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+/// <summary>A decision is written down. Nobody is given it before the record is made.</summary>
+internal sealed class NoteMotion(Attendees attendees, ISources sources, IListings listings) : ActOn<JointSession, NoteMotion.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("议定事项", Most = 500, Example = "例如：调取近7日的中控记录，核对脱硫设施的运行时间")] string Text,
+        [Asks("负责人")] string OwnerId,
+        [Asks("完成期限")] DateOnly DueOn,
+        [Asks("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
+    ) : IAsk;
+
+    public override async Task<Refusal?> Do(JointSession thing, Request ask, Work work)
+    {
+        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Stop)).Try(out var owner, out var why))
+            return why;
+        if (ask.Visit && await NoVisit(thing, work.Stop) is { } none)
+            return Refusal.OfField("resolution-visit", "visit", none);
+        thing.Motions = [.. thing.Motions, new(NewId.Make(), ask.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", ask.DueOn, ask.Visit)];
+        thing.Share();
+        work.Say($"记录议定事项，由{owner.Name}负责");
+        return null;
+    }
+
+    private async Task<string?> NoVisit(JointSession session, CancellationToken stop)
+    {
+        if (session.EnterpriseId is null || await sources.Enterprise(session.EnterpriseId, stop) is not { State: not EnterpriseState.Closed } firm)
+            return "这次会商没有涉及辖区内在册的企业，不能发起检查任务；有线索的请登记线索。";
+        return await listings.ExemptsFromVisit(firm.Id, stop) is { } list ? $"{firm.Name}在{list}内，没有线索的不安排现场检查；有线索的请登记线索。" : null;
+    }
+}

@@ -1,0 +1,70 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+internal enum ResolutionState
+{
+    [Says("办理中", Tone.Blue)]
+    Open,
+
+    [Says("已完成", Tone.Good)]
+    Done,
+
+    [Says("不再办理", Tone.Paused)]
+    Dropped,
+}
+
+/// <summary>议定事项: a decision of a joint session on its way, with one owner and one day.</summary>
+internal sealed class Resolution : ILiving<ResolutionState>, IShared
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string SessionId { get; init; }
+    public required string Topic { get; init; }
+
+    [UnderSeal]
+    public required string AboutId { get; init; }
+    public required string Text { get; init; }
+    public required string OwnerId { get; set; }
+    public required string Owner { get; set; }
+
+    /// <summary>Division code of his post.</summary>
+    public required string OwnerPost { get; set; }
+    public DateTimeOffset GivenAt { get; init; }
+    public DateOnly DueOn { get; set; }
+
+    /// <summary>The visit that was begun for it.</summary>
+    public string? TaskId { get; init; }
+    public string? TaskNumber { get; init; }
+
+    /// <summary>What was done, or why it is not.</summary>
+    public string? Result { get; set; }
+    public DateTimeOffset? EndedAt { get; set; }
+    public string Guests { get; set; } = "";
+    public ResolutionState State { get; set; }
+    public long Version { get; set; }
+
+    public Standing Standing() =>
+        new(
+            "resolution",
+            "议定事项",
+            Text,
+            Topic,
+            State.InChinese(),
+            $"/resolutions/{Id}",
+            State == ResolutionState.Open
+                ?
+                [
+                    new Turn("报告完成", GivenAt)
+                    {
+                        People = [OwnerId],
+                        In = OwnerPost,
+                        Due = BeijingTime.EndOf(DueOn),
+                        Urges = true,
+                    },
+                ]
+                : []
+        );
+}

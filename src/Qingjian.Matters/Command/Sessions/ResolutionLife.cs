@@ -1,0 +1,18 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using static Qingjian.Matters.Command.Sessions.ResolutionState;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Matters.Command.Sessions;
+
+internal static class ResolutionLife
+{
+    /// <summary>Anybody who reads the record may be given one of its decisions.</summary>
+    public const Duty Owns = Duty.ReadDuty;
+
+    public static readonly Life<Resolution, ResolutionState> Table = new Life<Resolution, ResolutionState>("resolution", "议定事项")
+        .Act<FinishResolution, FinishResolution.Request>("finish", "报告完成", Owns, From(Open).To(Done))
+        .ForGuests()
+        .Act<ChangeResolution, ChangeResolution.Request>("change", "调整负责人或期限", Duty.TriageClues, From(Open))
+        .Act<DropResolution, Reasoned>("drop", "不再办理", Duty.TriageClues, From(Open).To(Dropped));
+}

@@ -1,0 +1,33 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Matters.Command;
+
+/// <summary>A place on the map, in degrees CGCS2000.</summary>
+internal sealed record Site(double Longitude, double Latitude)
+{
+    public static Site? Of(double? longitude, double? latitude) => (longitude, latitude) is ({ } lon, { } lat) ? new(lon, lat) : null;
+}
+
+/// <summary>Where tasks lie: at their source, or else where their clue was seen.</summary>
+internal sealed class Sites(MattersDb db, ISources sources)
+{
+    /// <returns>The site of each of these by its source and its clue; null where neither has one.</returns>
+    public async Task<Func<string?, string?, Site?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> things, CancellationToken stop)
+    {
+        var all = things.ToList();
+        var firms = await sources.Enterprises([.. all.Select(each => each.EnterpriseId).OfType<string>().Distinct()], stop);
+        var ids = all.Select(each => each.ClueId).OfType<string>().ToList();
+        var seen = await db
+            .Clues.Where(clue => ids.Contains(clue.Id))
+            .Select(clue => new
+            {
+                clue.Id,
+                clue.Longitude,
+                clue.Latitude,
+            })
+            .ToDictionaryAsync(clue => clue.Id, clue => Site.Of(clue.Longitude, clue.Latitude), stop);
+        return (enterpriseId, clueId) =>
+            (firms.GetValueOrDefault(enterpriseId ?? "") is { } firm ? Site.Of(firm.Longitude, firm.Latitude) : null) ?? seen.GetValueOrDefault(clueId ?? "");
+    }
+}

@@ -1,0 +1,27 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Contract;
+
+namespace Qingjian.Monitoring.Supervision.DutyDesk;
+
+internal sealed class OpenAlarms(MonitoringDb db) : IOpenAlarms
+{
+    /// <summary>What is older waits on the desk's own board.</summary>
+    public static readonly TimeSpan Within = TimeSpan.FromHours(24);
+
+    public async Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken stop)
+    {
+        var since = db.Now - Within;
+        var open = await db.Alarms.AsNoTracking().Where(a => a.AcknowledgedAt == null && a.At >= since).ToListAsync(stop);
+        return open.ConvertAll(a => new OpenAlarm(
+            a.Division,
+            a.EnterpriseId,
+            a.EnterpriseName,
+            a.OutletId,
+            RaiseAlarm.Rank(a.Colour),
+            a.Title,
+            a.Sentence,
+            a.Path,
+            a.At
+        ));
+    }
+}

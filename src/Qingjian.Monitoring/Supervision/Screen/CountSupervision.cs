@@ -1,0 +1,63 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Qingjian.Monitoring.Supervision.Cards;
+using Qingjian.Monitoring.Supervision.Orders;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Overview;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Supervision.Screen;
+
+/// <summary>Alarms and orders of the month, what of them is stuck, and the cards, for the command screen.</summary>
+internal static class CountSupervision
+{
+    internal sealed record Answer(Tally Alarms, Tally Unanswered, Tally Orders, Tally Awaited, Tally Overdue, Tally Cards, Tally Approved);
+
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/supervision", Handle).Requires(Duty.ReadDuty);
+
+    private static async Task<Ok<Answer>> Handle(MonitoringDb db, CancellationToken stop)
+    {
+        var (now, month) = (db.Now, StageSpan.MonthTo(BeijingTime.DayOf(db.Now)));
+        var (from, asked, issued) = (BeijingTime.StartOf(month.From), month.Asked(null), OrderMeasures.Of["issued"]);
+        return TypedResults.Ok(
+            new Answer(
+                new("警情", "条", "本月的值守警情", $"/duty/alarms?{asked}", await Tally.Count(db.Alarms.Where(a => a.At >= from), stop)),
+                new(
+                    "没处置",
+                    "条",
+                    "值班人员还没有处置的警情",
+                    "/duty/alarms?state=open",
+                    await Tally.Count(db.Alarms.Where(a => a.AcknowledgedAt == null), stop)
+                ),
+                new(
+                    "督办单",
+                    "件",
+                    $"本月{issued.Definition}",
+                    $"/orders?measure=issued&{asked}",
+                    await Tally.Count(db.Orders.Where(issued.Counts).Where(o => o.IssuedAt >= from), stop)
+                ),
+                new(
+                    "等企业反馈",
+                    "件",
+                    "已下发、企业还没有反馈的督办单",
+                    "/orders?state=issued",
+                    await Tally.Count(db.Orders.Where(o => o.State == OrderState.Issued), stop)
+                ),
+                new(
+                    "反馈逾期",
+                    "件",
+                    "反馈期限已过、还在等反馈的督办单",
+                    "/orders?overdue=true",
+                    await Tally.Count(db.Orders.Where(ListOrders.Overdue(now)), stop)
+                ),
+                new("黄红牌", "张", "已公布、还没有解除的黄牌和红牌", "/cards?state=published", await Cards(CardState.Published)),
+                new("待公布", "张", "已审定、还没有公布的黄牌和红牌", "/cards?state=approved", await Cards(CardState.Approved))
+            )
+        );
+
+        Task<IReadOnlyDictionary<string, int>> Cards(CardState state) => Tally.Count(db.Set<Card>().Where(card => card.State == state), stop);
+    }
+}

@@ -1,0 +1,114 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Supervision.DutyDesk;
+using Qingjian.Monitoring.Supervision.Latest;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Overview;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Supervision.Screen;
+
+/// <summary>Waste gas, waste water and what has come, for the command screen: the rows of 最新数据, counted.</summary>
+internal static class ShowOutlets
+{
+    private const int MostCurves = 200;
+
+    /// <param name="All">Outlets of one medium that have a logger.</param>
+    /// <param name="Within">Those above no limit.</param>
+    internal sealed record Discharge(Tally All, Tally Within, Tally Near, Tally Over, Tally Missing, Tally Marked, Tally Stopped);
+
+    /// <param name="Running">Outlets of the division that do not stand still.</param>
+    /// <param name="Came">From how many of them each hour came, the oldest first.</param>
+    internal sealed record Arrivals(string Division, int Running, IReadOnlyList<int> Came);
+
+    internal sealed record Dot(double Longitude, double Latitude, LatestState State);
+
+    /// <summary>The hours of the factor that is nearest to its limit.</summary>
+    internal sealed record Curve(string OutletId, string Factor, string Unit, LatestValue? Now, IReadOnlyList<decimal?> Values);
+
+    /// <param name="Until">End of the newest hour that came; null when none did.</param>
+    /// <param name="Silent">Loggers.</param>
+    /// <param name="Curves">Of outlets that are above a limit or had an alarm lately.</param>
+    internal sealed record Answer(
+        DateTimeOffset? Until,
+        Discharge Air,
+        Discharge Water,
+        Tally Missing,
+        Tally Silent,
+        IReadOnlyList<Arrivals> Arrivals,
+        IReadOnlyList<Dot> Dots,
+        DateTimeOffset CurveFrom,
+        IReadOnlyList<Curve> Curves
+    );
+
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/outlets", Handle).Requires(Duty.ReadDuty);
+
+    private static async Task<Ok<Answer>> Handle(MonitoringDb db, GatherLatest gather, VisibleStations stations, LinkBoard links, CancellationToken stop)
+    {
+        var (now, since) = (db.Now, db.Now - OpenAlarms.Within);
+        var span = LatestSpan.Of(days: false, BeijingTime.ClockOf(now));
+        var rows = await gather.Of(PeriodKind.Hour, null, stop);
+        var alarmed = await db.Alarms.Where(a => a.At >= since).Select(a => a.OutletId).ToHashSetAsync(stop);
+        var silent = stations.All.Where(station => links.Find(station.Mn)?.StateAt(station, now) == LinkState.Silent);
+        return TypedResults.Ok(
+            new Answer(
+                rows.Max(row => row.At)?.AddHours(1),
+                Of(rows.FindAll(row => row.Medium == Medium.Air), "air", "废气"),
+                Of(rows.FindAll(row => row.Medium == Medium.Water), "water", "废水"),
+                Count(rows.Where(row => row.State == LatestState.Missing), "缺失", "该到的小时值还没有到的排放口，停产的不计", "state=missing"),
+                new("数采仪离线", "台", "超过离线时限没有上报的数采仪", "/links?state=silent", silent.CountBy(station => station.Division).ToDictionary()),
+                [
+                    .. rows.Where(row => row.State != LatestState.Stopped)
+                        .GroupBy(row => row.Division)
+                        .Select(running => Arrived(running, span.IndexOf(span.Due))),
+                ],
+                [
+                    .. from row in rows
+                    where row is { Longitude: not null, Latitude: not null }
+                    select new Dot(Math.Round(row.Longitude!.Value, 4), Math.Round(row.Latitude!.Value, 4), row.State),
+                ],
+                BeijingTime.InstantOf(span.First),
+                [
+                    .. rows.Where(row => row.Worst is not null && (row.State == LatestState.Over || alarmed.Contains(row.Id)))
+                        .Take(MostCurves)
+                        .Select(row => new Curve(row.Id, ReadSource.NameOf(row.Worst!), ListLatest.UnitOf(row.Worst!), row.Of(row.Worst), row.Curve)),
+                ]
+            )
+        );
+    }
+
+    // Who has sent a later hour is not missing in the last that is due, as on the overview.
+    private static Arrivals Arrived(IGrouping<string, LatestRow> running, int due) =>
+        new(
+            running.Key,
+            running.Count(),
+            [.. Enumerable.Range(0, due + 1).Select(hour => running.Count(row => hour == due ? row.State != LatestState.Missing : row.Came[hour]))]
+        );
+
+    private static Discharge Of(List<LatestRow> rows, string medium, string word)
+    {
+        return new(
+            Count(rows, $"{word}排放口", $"有数采仪的{word}排放口", $"medium={medium}"),
+            Count(rows.Where(row => row.IsWithin), "未超限", $"最近一小时的数值有效、没有超过限值的{word}排放口", $"medium={medium}&state=within"),
+            In(LatestState.Near, "最近一小时的数值达到限值八成的"),
+            In(LatestState.Over, "最近一小时的数值超过限值的"),
+            In(LatestState.Missing, "该到的小时值还没有到的"),
+            In(LatestState.Marked, "最近一小时的数值带标记、不计入的"),
+            In(LatestState.Stopped, "停产或者没有排放的")
+        );
+
+        Tally In(LatestState state, string which) =>
+            Count(rows.Where(row => row.State == state), state.InChinese(), $"{which}{word}排放口", $"medium={medium}&state={new Word<LatestState>(state)}");
+    }
+
+    private static Tally Count(IEnumerable<LatestRow> rows, string title, string definition, string asked) =>
+        new(title, "个", definition, $"/readings/latest?{asked}", rows.CountBy(row => row.Division).ToDictionary());
+}

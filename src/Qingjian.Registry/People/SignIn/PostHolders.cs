@@ -1,0 +1,20 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.People.SignIn;
+
+internal sealed class PostHolders(SignInDb db) : IPostHolders
+{
+    public async Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken stop)
+    {
+        var (roles, today) = (Enum.GetValues<Role>().Where(role => Duties.Of(role).Contains(duty)).ToList(), BeijingTime.DayOf(db.Now));
+        var posts = await db
+            .Posts.AsNoTracking()
+            .Where(post => roles.Contains(post.Role) && db.Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled))
+            .OrderBy(post => post.Since)
+            .ToListAsync(stop);
+        return posts.Where(post => post.HeldOn(today)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
+    }
+}

@@ -1,0 +1,125 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.People.SignIn;
+
+/// <summary>挂屏: a second key of a browser, which outlasts its session and opens nothing but the reading of the command screen.</summary>
+internal static class ScreenKey
+{
+    public const string Kind = "screen",
+        Cookie = "qj_screen",
+        Address = "/api/screen";
+
+    private const int LongestDays = 90;
+
+    internal sealed record Request(int Days);
+
+    internal sealed record Part(string Code, string Name);
+
+    /// <param name="Title">The bureau of the area.</param>
+    /// <param name="Region">Its division code.</param>
+    /// <param name="Parts">Its counties, or cities; none for a county.</param>
+    /// <param name="Now">The house's clock.</param>
+    /// <param name="HungUntil">When the key of this browser ends; null without one.</param>
+    internal sealed record Scene(string Title, string Region, IReadOnlyList<Part> Parts, DateTimeOffset Now, DateTimeOffset? HungUntil);
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        var screen = app.MapGroup(Address).WithTags("screen");
+        screen.MapGet("/area", Read).Requires(Duty.ReadDuty);
+        screen.MapPost("/key", Hang).Requires(Duty.WatchCrews);
+        screen.MapDelete("/key", TakeDown).Requires(Duty.ReadDuty);
+    }
+
+    public static bool Opens(HttpRequest request) => HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments(Address);
+
+    /// <summary>The wall that a request comes from. It has the area of the post and is nobody's person, so no sealed case shows on it.</summary>
+    public static async Task<Caller?> CallerOf(HttpContext http, Sessions sessions, string? address) =>
+        await Find(http, sessions) is var (_, account, posts) ? Sessions.CallerOf(account, posts, address) with { PersonId = Kind } : null;
+
+    private static async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(HttpContext http, Sessions sessions) =>
+        http.Request.Cookies[Cookie] is { } secret ? await sessions.Find(secret, asked: true, http.RequestAborted, ofScreen: true) : null;
+
+    private static async Task<Ok<Scene>> Read(
+        HttpContext http,
+        Sessions sessions,
+        SignInDb db,
+        IOfficers officers,
+        IDivisions divisions,
+        CancellationToken stop
+    )
+    {
+        var (area, code) = (db.Caller.Division, db.Caller.DivisionCode);
+        var bureau = await officers.OrganisationFor(code, OrganisationKind.Branch, stop) ?? await officers.OrganisationFor(code, OrganisationKind.Bureau, stop);
+        var parts = area.Length >= 6 ? [] : divisions.Below(area.Length == 0 ? null : code);
+        return TypedResults.Ok(
+            new Scene(
+                bureau?.Name ?? divisions.NameOf(code),
+                code[..6],
+                [.. parts.Select(part => new Part(part.Code, part.Name))],
+                db.Now,
+                (await Find(http, sessions))?.Session.EndsAt
+            )
+        );
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Hang(Request request, SignInDb db, HttpContext http, CancellationToken stop)
+    {
+        if (request.Days is < 1 or > LongestDays)
+            return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{LongestDays}之间。").ToProblem();
+        var (me, secret) = (db.Caller, Sessions.NewSecret());
+        var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == me.PersonId, stop);
+        await Forget(db, http, stop);
+        db.Sessions.Add(
+            new Session
+            {
+                Hash = Sessions.HashOf(secret),
+                AccountId = account.Id,
+                PostId = me.PostId,
+                Kind = Kind,
+                Name = "驾驶舱",
+                CreatedAt = db.Now,
+                SeenAt = db.Now,
+                EndsAt = db.Now.AddDays(request.Days),
+                Address = me.Address,
+            }
+        );
+        await db.Commit(new Act("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), stop);
+        http.Response.Cookies.Append(
+            Cookie,
+            secret,
+            new CookieOptions
+            {
+                HttpOnly = true,
+                SameSite = SameSiteMode.Strict,
+                Secure = http.Request.IsHttps,
+                Path = Address,
+                MaxAge = TimeSpan.FromDays(request.Days),
+                IsEssential = true,
+            }
+        );
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> TakeDown(SignInDb db, HttpContext http, CancellationToken stop)
+    {
+        await Forget(db, http, stop);
+        await db.Commit(new Act("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), stop);
+        http.Response.Cookies.Delete(Cookie, new CookieOptions { Path = Address });
+        return TypedResults.NoContent();
+    }
+
+    private static async Task Forget(SignInDb db, HttpContext http, CancellationToken stop)
+    {
+        var hash = Sessions.HashOf(http.Request.Cookies[Cookie] ?? "");
+        db.Sessions.RemoveRange(await db.Sessions.Where(each => each.Hash == hash && each.Kind == Kind).ToListAsync(stop));
+    }
+}
