@@ -96,11 +96,20 @@ export function file(path: string) { return exchange('GET', path) }
 /** Sends a form that the server itself described by its fields. */
 export const post = (path: string, body: Readonly<Record<string, unknown>>) => exchange('POST', path, body)
 
-/** Sends one part of a long file as it is. A line that died without a word answers nothing for ever: after five minutes it counts as cut. */
-export function putBytes(path: string, bytes: Blob) {
+// A line that died without a word answers nothing for ever: after so long it counts as cut.
+function exchangeWithin(millis: number, method: string, path: string, body?: unknown) {
   const limit = new AbortController()
-  const timer = setTimeout(() => limit.abort(), 5 * 60_000)
-  return exchange('PUT', path, bytes, limit.signal).finally(() => clearTimeout(timer))
+  const timer = setTimeout(() => limit.abort(), millis)
+  return exchange(method, path, body, limit.signal).finally(() => clearTimeout(timer))
+}
+
+/** Sends one part of a long file as it is. */
+export const putBytes = (path: string, bytes: Blob) => exchangeWithin(5 * 60_000, 'PUT', path, bytes)
+
+/** {@link get} for a page that nobody attends: it gives up after 20 seconds. */
+export function getUnattended<const P extends string>(path: P & Served<'get', P>): Promise<Answer<P>>
+export function getUnattended(path: string) {
+  return exchangeWithin(20_000, 'GET', path)
 }
 
 /** Address of an act on a thing: `sendBack` is `/send-back`. */

@@ -25,7 +25,7 @@ declare module 'vue-router' {
     duty?: string
     /** Key in the session's `menuCounts` whose number stands beside the entry. */
     count?: string
-    /** Without the frame (sign-in). */
+    /** Without the frame, and without being sent to sign in (sign-in itself, the command screen). */
     bare?: boolean
   }
 }

@@ -4,6 +4,7 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { ThingOf } from '@/api/served'
 import { words } from '@/api/words'
+import ConveneButton from '@/features/matters/command/ConveneButton.vue'
 import DueClock from '@/ui/DueClock.vue'
 import LifePage from '@/ui/LifePage.vue'
 import RegionMap from '@/ui/RegionMap.vue'
@@ -46,6 +47,7 @@ const atHand = computed(() => near.data.value)
     ]">
     <template #default="{ thing }">
       <p class="said">{{ plainText(thing.matter) }}</p>
+      <p v-if="thing.state === 'responding'" class="said"><ConveneButton :about="{ emergencyId: id }" :topic="thing.title" size="small" /></p>
       <div class="two">
         <section>
           <h3>响应步骤</h3>

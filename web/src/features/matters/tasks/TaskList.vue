@@ -25,11 +25,12 @@ const columns: Column<TaskRow>[] = [
 
 <template>
   <ListPage name="tasks" title="任务" path="/api/tasks" :columns="columns" :states="taskTabs" search-for="任务、对象、编号" topic="tasks" sort="-initiatedAt"
-    :initial="{ mine: '', late: '' }" :row-path="row => `/tasks/${row.id}`" :row-title="row => row.number"
+    :initial="{ mine: '', late: '', out: '' }" :row-path="row => `/tasks/${row.id}`" :row-title="row => row.number"
     :empty="{ title: '还没有任务', detail: '线索核实后会发起任务，再研判、派发给两名持证执法人员。' }">
     <template #filters="{ filter }">
       <el-checkbox :model-value="filter.mine === 'true'" label="我承办的" @change="on => { filter.mine = on ? 'true' : '' }" />
       <el-checkbox :model-value="filter.late === 'true'" label="本环节逾期" @change="on => { filter.late = on ? 'true' : '' }" />
+      <el-checkbox :model-value="filter.out === 'true'" label="今天在外" @change="on => { filter.out = on ? 'true' : '' }" />
     </template>
     <template #actions>
       <el-button v-if="session.may('readCases')" @click="$router.push('/tasks/week')">排班日历</el-button>

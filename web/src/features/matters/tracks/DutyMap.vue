@@ -2,8 +2,11 @@
 import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
+import PlaceCard from '@/features/matters/command/PlaceCard.vue'
+import TaskBoard from '@/features/matters/command/TaskBoard.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapPoint } from '@/ui/map/points'
+import { regionsOf } from '@/ui/map/regions'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -24,10 +27,16 @@ const tick = useNow()
 const now = computed(() => Math.max(tick.value + (load.data.value?.ahead ?? 0), toMillis(load.data.value?.now ?? 0)))
 const outings = computed(() => load.data.value?.outings ?? [])
 
+const board = useLoad(() => get('/api/command/board'))
+useLive('tasks', () => void board.reload(), 3000)
+const waiting = computed(() => board.data.value?.tasks ?? [])
+const regions = useLoad(() => regionsOf(load.data.value!.region), false)
+watch(() => load.data.value?.region, () => regions.reload())
+
 const chosenId = ref('')
 const chosen = computed(() => outings.value.find(one => one.id === chosenId.value))
-const talk = useLoad(async () => (chosenId.value ? (await get(`/api/tasks/${chosenId.value}/outing`)).outing : null), false)
-const track = useLoad(async () => (chosenId.value ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
+const talk = useLoad(async () => (chosen.value ? (await get(`/api/tasks/${chosenId.value}/outing`)).outing : null), false)
+const track = useLoad(async () => (chosen.value ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
 const tracks = computed(() => track.data.value?.tracks ?? [])
 useLive('outings', () => void talk.reload(), 1000)
 // Each look at places is a line in the trail.
@@ -35,15 +44,16 @@ for (const topic of ['outings', 'tasks']) useLive(topic, () => void Promise.all(
 
 const look = ref('')
 const selected = ref<string>()
-watch(selected, id => { chosenId.value = outings.value.find(one => id?.startsWith(one.id))?.id ?? chosenId.value })
-watch(chosenId, async () => {
+watch(selected, id => { chosenId.value = [...outings.value, ...waiting.value].find(one => id?.startsWith(one.id))?.id ?? chosenId.value })
+watch(chosenId, id => { if (waiting.value.some(one => one.id === id)) selected.value = id })
+watch(() => chosen.value?.id, async () => {
   talk.data.value = track.data.value = undefined
   await Promise.all([talk.reload(), track.reload()])
   look.value = lookAt(tracks.value, chosen.value?.fence) || look.value
 })
 
 const fences = computed(() => outings.value.flatMap(one => one.fence ?? []))
-const points = computed(() => outings.value.flatMap((one): MapPoint[] => [
+const crews = computed(() => outings.value.flatMap((one): MapPoint[] => [
   ...one.fence ? [{ id: one.id, lon: one.fence.longitude, lat: one.fence.latitude, label: one.target, ...words.TaskState[one.state] }] : [],
   ...one.crew.flatMap(({ personId, name, last }) => (last
     ? [{
@@ -52,17 +62,30 @@ const points = computed(() => outings.value.flatMap((one): MapPoint[] => [
       }]
     : [])),
 ]))
+const points = computed((): MapPoint[] => [
+  ...crews.value,
+  ...waiting.value.flatMap(({ id, target, site, state }) => (site
+    ? [{ id, lon: site.longitude, lat: site.latitude, label: target, sign: '派', ...words.TaskState[state] }]
+    : [])),
+  // Where somebody is who has no task, the house does not know.
+  ...(board.data.value?.units ?? []).flatMap(({ id, name, division, free }) => {
+    const middle = regions.data.value?.find(region => region.code === division)?.middle
+    const word = `${free.length} 人空闲，画在辖区中间`
+    return middle ? [{ id, lon: middle[0], lat: middle[1], label: name, sign: '闲', word, tone: 'accent' as const }] : []
+  }),
+])
 </script>
 
 <template>
   <LoadState :load="load" :rows="14">
     <template #default="{ data }">
       <div class="duty-map">
+        <TaskBoard v-model="chosenId" :load="board" @moved="board.reload(); load.reload()" />
         <TrackMap v-model:selected="selected" v-model:look="look" class="picture" :region="data.region" :tracks="tracks" :fences="fences" :points="points" />
         <aside class="card side" aria-label="在外的执法人员">
           <h1>执法动态 <small class="hint">{{ data.count }} 项任务{{ data.count > outings.length ? `，只列出 ${outings.length} 项` : '' }}</small></h1>
           <p class="hint">位置只在本人开启轨迹、应用在屏幕上时才有。查看位置和轨迹记入审计。</p>
-          <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。<RouterLink to="/tasks">去派发任务</RouterLink></p>
+          <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
           <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosen }">
             <button type="button" :aria-expanded="one === chosen" @click="chosenId = one === chosen ? '' : one.id">
               <span class="head"><b>{{ plainText(one.target) }}</b><StateTag v-bind="words.TaskState[one.state]" /></span>
@@ -80,6 +103,7 @@ const points = computed(() => outings.value.flatMap((one): MapPoint[] => [
               <template v-if="talk.data.value">
                 <StayTable :times="talk.data.value.times" :tracks="tracks" :fence="one.fence" />
                 <CrewTalk class="talk" :task-id="one.id" :outing="talk.data.value" @done="talk.reload()" />
+                <PlaceCard class="talk" :task-id="one.id" />
               </template>
             </div>
           </section>
@@ -90,9 +114,9 @@ const points = computed(() => outings.value.flatMap((one): MapPoint[] => [
 </template>
 
 <style scoped>
-.duty-map { display: flex; gap: var(--gap-3); height: calc(100vh - 124px); min-height: 460px; }
+.duty-map { display: flex; gap: var(--gap-3); height: calc(100vh - 166px); min-height: 460px; }
 .picture { flex: 1; min-width: 0; }
-.side { flex: none; width: 470px; overflow-y: auto; }
+.side { flex: none; width: 410px; overflow-y: auto; }
 section { margin-top: var(--gap-2); border: 1px solid var(--line); border-radius: var(--radius); } section.chosen { border-color: var(--accent); }
 section > button {
   display: flex; flex-direction: column; gap: 2px; width: 100%; padding: var(--gap-2) var(--gap-3); border: 0; background: none; color: inherit; font: inherit;
@@ -101,5 +125,5 @@ section > button {
 .head { display: flex; align-items: baseline; justify-content: space-between; gap: var(--gap-2); width: 100%; }
 .last { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .more { padding: 0 var(--gap-3) var(--gap-3); } .talk { margin-top: var(--gap-3); }
-@media (max-width: 1000px) { .duty-map { flex-direction: column; height: auto; } .picture { flex: none; height: 420px; } .side { width: auto; } }
+@media (max-width: 1200px) { .duty-map { flex-direction: column; height: auto; } .picture { flex: none; height: 420px; } .side { width: auto; } }
 </style>

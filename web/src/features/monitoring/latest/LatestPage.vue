@@ -26,7 +26,7 @@ const divisions = useDivisions()
 const now = useNow()
 const asked = computed(() => page.route.query)
 const text = (key: string) => (typeof asked.value[key] === 'string' ? String(asked.value[key]) : '')
-const state = computed(() => text('state') as LatestState | '')
+const state = computed(() => text('state') as LatestState | 'within' | '')
 const kind = computed(() => (text('kind') in kindWords ? text('kind') as LatestKind : 'hour'))
 // A link to all outlets in a state shows them all; who comes by the menu begins with waste gas.
 const medium = computed(() => (text('medium') in mediumWords ? text('medium') as Medium : state.value || text('medium') === 'all' ? '' : 'air'))
@@ -72,7 +72,8 @@ const resort = () => { order.value = rows.value.map(row => row.id) }
 
 const says = (row: LatestRow) => !q.value.trim()
   || [row.enterpriseName, row.name, row.code, row.industryName].some(word => word.toLowerCase().includes(q.value.trim().toLowerCase()))
-const fits = (row: LatestRow) => (!state.value || row.state === state.value) && says(row)
+const isWithin = (row: LatestRow) => row.state === 'normal' || row.state === 'near'
+const fits = (row: LatestRow) => (!state.value || (state.value === 'within' ? isWithin(row) : row.state === state.value)) && says(row)
 const shown = computed(() => placed.value.filter(row => (!medium.value || row.medium === medium.value) && fits(row)))
 const countOf = (key: Medium, inState?: LatestState) => rows.value.filter(row => row.medium === key && (!inState || row.state === inState)).length
 const states = Object.entries(words.LatestState) as [LatestState, { word: string }][]
@@ -136,6 +137,9 @@ const save = () => act(() => download('/api/readings/latest/export', {
               <button type="button" :aria-pressed="!state" @click="go({ state: '' })">全部 <b>{{ data.items.length }}</b></button>
               <button v-for="[key, { word }] in states" :key="key" type="button" :aria-pressed="state === key" @click="go({ state: state === key ? '' : key })">
                 <StateSquare :state="key" />{{ word }} <b>{{ data.counts[key] ?? 0 }}</b>
+              </button>
+              <button v-if="state === 'within'" type="button" aria-pressed="true" @click="go({ state: '' })">
+                未超限 <b>{{ data.items.filter(isWithin).length }}</b>
               </button>
               <span class="hint">一格一个排放口，点格子到那一行</span>
             </div>

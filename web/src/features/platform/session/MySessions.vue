@@ -16,6 +16,7 @@ type Mine = Schemas['SessionEndpointsTokenView']
 const load = useLoad(() => get('/api/tokens'))
 const model = ref({ name: '', days: 90 })
 const made = ref('')
+const kinds: Record<string, string> = { token: '令牌', screen: '挂屏' }
 
 async function save() {
   made.value = (await call('POST', '/api/tokens', model.value)).token
@@ -24,7 +25,7 @@ async function save() {
 }
 
 async function end(row: Mine) {
-  const word = row.kind === 'token' ? '令牌' : '会话'
+  const word = kinds[row.kind] ?? '会话'
   if (!await confirmAct(`结束${word}“${plainText(row.name)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
   await act(() => call('DELETE', `/api/tokens/${row.id}`), '已结束')
   await load.reload()
@@ -49,9 +50,9 @@ const copy = () => act(() => navigator.clipboard.writeText(made.value), '已复�
         <template #default="{ data }">
           <el-table :data="data" row-key="id">
             <TableColumn v-slot="{ row }" :of="data" label="名称或浏览器" min-width="240" show-overflow-tooltip>
-              {{ plainText(row.kind === 'token' ? row.name : browserName(row.name)) }}
+              {{ plainText(row.kind === 'browser' ? browserName(row.name) : row.name) }}
             </TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="类型" width="90">{{ row.kind === 'token' ? '令牌' : '浏览器' }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="data" label="类型" width="90">{{ kinds[row.kind] ?? '浏览器' }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="来自" width="150">{{ row.address ?? '未记录' }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="建立" width="140"><DateTimeText :value="row.createdAt" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="最近使用" width="140"><DateTimeText :value="row.seenAt" /></TableColumn>

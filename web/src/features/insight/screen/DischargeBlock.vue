@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { inject } from 'vue'
+import ScreenBlock from './ScreenBlock.vue'
+import { sumIn, viewKey, type Outlets, type Tally } from './screen'
+import TallyLink from './TallyLink.vue'
+import type { Feed } from './useFeed'
+
+/** How the outlets of one medium stand. Its colours are those of the dots on the map. */
+defineProps<{ medium: 'air' | 'water', feed: Feed<Outlets> }>()
+const { division } = inject(viewKey)!
+
+const count = (tally: Tally) => sumIn(tally.parts, division.value)
+const states = ['over', 'near', 'missing', 'marked', 'stopped'] as const
+const shown = (of: Outlets['air']) => states.filter(state => count(of[state]))
+</script>
+
+<template>
+  <ScreenBlock v-slot="{ data: { [medium]: of } }" :title="medium === 'air' ? '废气' : '废水'" :feed="feed" :until="feed.data?.until">
+    <p v-if="count(of.within) + count(of.over)" class="figure">
+      <TallyLink class="big" :tally="of.within" /> <span class="quiet">/ <TallyLink :tally="of.all" /> 个未超限</span>
+    </p>
+    <p v-else class="figure quiet none">{{ count(of.all) ? '没有有效数据' : '没有联网的排放口' }}</p>
+    <div class="bar" aria-hidden="true">
+      <i v-for="state in shown(of)" :key="state" :class="state" :style="{ flexGrow: count(of[state]) }" />
+      <i v-if="count(of.within) > count(of.near)" class="fine" :style="{ flexGrow: count(of.within) - count(of.near) }" />
+    </div>
+    <p class="notes">
+      <TallyLink v-for="state in shown(of).slice(0, 3)" :key="state" v-slot="{ value }" :class="state" :tally="of[state]">
+        {{ of[state].title }} {{ value }}
+      </TallyLink>
+    </p>
+  </ScreenBlock>
+</template>
+
+<style scoped>
+.figure { white-space: nowrap; }
+.figure > span { font-size: 26px; }
+.none { font-size: 34px; line-height: 78px; }
+.bar { display: flex; gap: 3px; height: 16px; margin: 4px 0 6px; }
+i { flex-basis: 5px; background: currentcolor; }
+.fine { color: var(--band); }
+i.missing { border: 2px solid; background: none; }
+</style>

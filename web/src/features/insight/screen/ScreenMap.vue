@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Schemas } from '@/api/served'
+import { freePlace } from '@/ui/map/freePlace'
+import type { Place } from '@/ui/map/reach'
+import type { Region } from '@/ui/map/regions'
+import { apart, liesIn, type Numbered, type Outlets } from './screen'
+
+/** Plain SVG, with one path for all dots of a colour: thousands of outlets are six elements, and nothing has to be disposed of. */
+const props = defineProps<{
+  regions: readonly Region[]
+  /** The one that fills the picture; empty for all. */
+  county: string
+  outlets?: Outlets
+  /** All of them; those of `shown` bear their number. */
+  matters: readonly Numbered[]
+  shown: readonly Numbered[]
+  drilled?: Numbered
+  crews: readonly Schemas['CountMattersParty'][]
+  width: number
+  height: number
+}>()
+const emit = defineEmits<{ county: [code: string], drill: [id: string] }>()
+
+const MARGIN = 8
+const dots = computed(() => props.outlets?.dots ?? [])
+
+const project = computed(() => {
+  const chosen = props.regions.filter(one => one.code === props.county)
+  const borders = (chosen.length ? chosen : props.regions).flatMap(one => one.rings.flat())
+  // Without borders the outlets say where the area is.
+  const places = borders.length ? borders : dots.value.map((dot): Place => [dot.longitude, dot.latitude])
+  const [[west, east], [south, north]] = [0, 1].map(axis => places.reduce(
+    ([least, most], place) => [Math.min(least, place[axis]!), Math.max(most, place[axis]!)] as Place, [180, -180] as Place)) as [Place, Place]
+  const narrow = Math.cos((south + north) / 2 * Math.PI / 180)
+  const scale = Math.min((props.width - 2 * MARGIN) / Math.max(0.05, (east - west) * narrow), (props.height - 2 * MARGIN) / Math.max(0.05, north - south))
+  return (lon: number, lat: number) => ({
+    x: Math.round(props.width / 2 + (lon - (west + east) / 2) * narrow * scale), y: Math.round(props.height / 2 - (lat - (south + north) / 2) * scale),
+  })
+})
+const at = (site: { longitude: number, latitude: number }) => project.value(site.longitude, site.latitude)
+const pathOf = (places: readonly { x: number, y: number }[]) => places.map(({ x, y }) => `M${x} ${y}h0`).join('')
+
+const lands = computed(() => props.regions.map(one => ({
+  ...one, path: one.rings.map(ring => `M${ring.map(place => Object.values(project.value(...place)).join(' ')).join('L')}Z`).join(''),
+})))
+const layers = computed(() => (['stopped', 'normal', 'marked', 'missing', 'near', 'over'] as const)
+  .map(state => ({ state, path: pathOf(dots.value.filter(dot => dot.state === state).map(at)) })))
+const others = computed(() => props.matters.flatMap(matter => (matter.site && !props.shown.includes(matter) ? [{ matter, ...at(matter.site) }] : [])))
+const signs = computed(() => apart<{ x: number, y: number, matter?: Numbered, crew?: Schemas['CountMattersParty'] }>([
+  ...props.shown.flatMap(matter => (matter.site ? [{ matter, ...at(matter.site) }] : [])),
+  ...props.crews.flatMap(crew => (crew.site ? [{ crew, ...at(crew.site) }] : [])),
+], 54))
+
+const names = computed(() => {
+  // A sign counts as nine dots, so a name gives way to it first.
+  const around = [-24, 0, 24].flatMap(across => [-24, 0, 24].map(down => [across, down] as const))
+  const taken = [...dots.value.map(at), ...signs.value.flatMap(({ left, top }) => around.map(([across, down]) => ({ x: left + across, y: top + down })))]
+    .map(({ x, y }) => [x, -y])
+  return props.regions.flatMap(({ code, name, middle, rings }) => {
+    if (!middle) return []
+    const { x, y } = project.value(...middle)
+    const border = rings.flat().map(place => project.value(...place)).map(corner => [corner.x, -corner.y])
+    const [across, down] = freePlace([x, -y], [...taken, ...border], 2)
+    return [{ code, name, x: x + 2 * across, y: y + 2 * down }]
+  })
+})
+</script>
+
+<template>
+  <svg :viewBox="`0 0 ${width} ${height}`" :width="width" :height="height" role="group" aria-label="地图，边界仅作示意">
+    <path v-for="one in lands" :key="one.code" :d="one.path" class="land" :data-county="one.code"
+      :class="{ lit: drilled && liesIn(drilled.division, one.code), aside: county && one.code !== county }" @click="emit('county', one.code)" />
+    <g class="dots">
+      <path v-for="{ state, path } in layers" :key="state" :d="path" :class="state" />
+      <path :d="layers[3]!.path" class="hollow" />
+    </g>
+    <circle v-for="{ matter, x, y } in others" :key="matter.id" :cx="x" :cy="y" r="13" class="other" :class="matter.attention"
+      @click="emit('drill', matter.id)">
+      <title>{{ matter.number }} {{ matter.target }}</title>
+    </circle>
+    <text v-for="one in names" :key="one.code" :x="one.x" :y="one.y" class="name" :class="{ quiet: county && one.code !== county }" role="button" tabindex="0"
+      @click="emit('county', one.code)" @keydown.enter="emit('county', one.code)">
+      {{ one.name }}
+    </text>
+    <g v-for="{ matter, crew, x, y, left, top } in signs" :key="matter?.id ?? crew?.taskId" :transform="`translate(${left} ${top})`">
+      <path :d="`M0 0L${x - left} ${y - top}`" class="stem" />
+      <g v-if="matter" class="pin" :class="matter.attention" @click="emit('drill', matter.id)">
+        <circle v-if="matter.fresh || matter === (drilled ?? shown[0])" r="35" class="ring" />
+        <circle r="26" /><text>{{ matter.number }}</text>
+      </g>
+      <a v-else-if="crew" class="crew" :class="crew.onSite ? 'there' : 'coming'" :href="`/tasks/${crew.taskId}`" target="_blank" :aria-label="crew.target">
+        <title>{{ crew.names.join('、') }}{{ crew.onSite ? '正在' : '今天去' }}{{ crew.target }}</title>
+        <circle r="20" class="ring" /><circle cy="-5" r="5.5" /><path d="M-10 10a10 8 0 0 1 20 0z" />
+      </a>
+    </g>
+  </svg>
+</template>
+
+<style scoped>
+svg { display: block; }
+.land { fill: var(--land); stroke: var(--border); stroke-width: 2; stroke-linejoin: round; cursor: pointer; }
+.land.lit, .land:hover { fill: var(--land-lit); }
+.land.aside { fill: var(--page); stroke: var(--line); }
+.dots path { stroke: currentcolor; stroke-width: 10; stroke-linecap: round; pointer-events: none; }
+.dots .over, .dots .near, .dots .missing { stroke-width: 14; }
+.dots .hollow { stroke: var(--land); stroke-width: 9; }
+.other { fill: transparent; stroke: currentcolor; stroke-width: 2; cursor: pointer; }
+text { fill: currentcolor; text-anchor: middle; dominant-baseline: central; cursor: pointer; }
+.name { font-size: 30px; stroke: var(--land); stroke-width: 5; paint-order: stroke; }
+.stem { stroke: var(--ink-2); stroke-width: 2; }
+.pin, .crew { fill: currentcolor; cursor: pointer; }
+.pin text { fill: var(--page); font-size: 30px; font-weight: 700; }
+.ring { fill: var(--page); stroke: currentcolor; stroke-width: 3; }
+</style>

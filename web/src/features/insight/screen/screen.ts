@@ -1,0 +1,45 @@
+import type { InjectionKey, Ref } from 'vue'
+import type { Schemas } from '@/api/served'
+import { minuteText, spanText, toMillis, type Instant } from '@/ui/words'
+
+export type Tally = Schemas['Tally']
+export type Outlets = Schemas['ShowOutletsAnswer']
+export type Matter = Schemas['Pressing']
+/** With the number that joins list and map. */
+export type Numbered = Matter & { number: number, fresh: boolean }
+
+/** What every block of the screen goes by: the division that is shown, the house's clock, and how far that is ahead of this machine's. */
+export const viewKey: InjectionKey<{ division: Ref<string>, now: Ref<number>, ahead: Ref<number> }> = Symbol('screen')
+
+/** Whether a division code lies in another: 611002 in 611000. */
+export const liesIn = (code: string, division: string) => code.startsWith(division.replace(/(00)+$/, ''))
+
+export const sumIn = (parts: Readonly<Record<string, number>>, division: string) =>
+  Object.entries(parts).reduce((sum, [code, count]) => sum + (liesIn(code, division) ? count : 0), 0)
+
+/** Always with its division: a list would else start from the one that was chosen last. */
+export const rowsIn = (tally: Tally, division: string) => `${tally.path}${tally.path.includes('?') ? '&' : '?'}division=${division}`
+
+/** Percent of the running outlets from which each hour came, the oldest first; empty where none runs. */
+export function onlineIn(arrivals: Outlets['arrivals'], division: string) {
+  const here = arrivals.filter(one => liesIn(one.division, division))
+  const running = here.reduce((sum, one) => sum + one.running, 0)
+  const line = (here[0]?.came ?? []).map((_, hour) => Math.round(1000 * here.reduce((sum, one) => sum + one.came[hour]!, 0) / running) / 10)
+  return { running, line, now: line[line.length - 1] }
+}
+
+export const clockText = (at: Instant) => minuteText(at).slice(11)
+
+export const attentionText = ({ attention, since, word }: Matter, now: number) =>
+  (attention === 'nobody' ? `${spanText(Math.max(60_000, now - toMillis(since)))}${word}` : word)
+
+/** Signs that would cover one another step aside, the later ones; where all places near by are taken, one stays. */
+export function apart<Sign extends { x: number, y: number }>(signs: readonly Sign[], room: number) {
+  const steps = [[0, 0], [1, 0], [-1, 0], [0, -1], [0, 1], [1, -1], [-1, -1], [1, 1], [-1, 1]] as const
+  const laid: (Sign & { left: number, top: number })[] = []
+  for (const sign of signs) {
+    const places = steps.map(([across, down]) => ({ left: sign.x + across * room, top: sign.y + down * room }))
+    laid.push({ ...sign, ...places.find(({ left, top }) => laid.every(one => Math.hypot(one.left - left, one.top - top) > room - 1)) ?? places[0]! })
+  }
+  return laid
+}

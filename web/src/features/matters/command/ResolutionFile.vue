@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { useRoute } from 'vue-router'
+import { words } from '@/api/words'
+import LifePage from '@/ui/LifePage.vue'
+import { minuteText, plainText } from '@/ui/words'
+import { usePeople } from './people'
+
+const id = String(useRoute().params.id)
+const { owner } = usePeople()
+</script>
+
+<template>
+  <LifePage :path="`/api/resolutions/${id}`" topic="resolutions" :title="it => it.text.length > 30 ? `${it.text.slice(0, 30)}…` : it.text"
+    :subtitle="() => '议定事项'" :state="it => words.ResolutionState[it.state]" :due="it => it.dueOn"
+    :fit="() => ({ ownerId: owner })" :given="(it, act) => act === 'change' ? { ownerId: it.ownerId, dueOn: it.dueOn } : {}"
+    :facts="it => [
+      ['事项', it.text], ['负责人', it.owner], ['交办时间', minuteText(it.givenAt)], ['完成期限', it.dueOn],
+      [it.state === 'done' ? '完成情况' : '理由', it.result], ['结束时间', it.endedAt && minuteText(it.endedAt)],
+    ]">
+    <template #default="{ thing }">
+      <p>来自会商：<RouterLink :to="`/joint-sessions/${thing.sessionId}`">{{ plainText(thing.topic) }}</RouterLink></p>
+      <p v-if="thing.taskId">检查任务：<RouterLink :to="`/tasks/${thing.taskId}`">{{ thing.taskNumber }}</RouterLink></p>
+    </template>
+  </LifePage>
+</template>
+
+<style scoped>
+p { margin-top: var(--gap-3); }
+</style>
