@@ -105,7 +105,7 @@ internal static class DeskBench
         }
     }
 
-    private static IncomingReading Reading(Simulator.Plants.Plant plant, PeriodKind kind, DateTime at)
+    internal static IncomingReading Reading(Simulator.Plants.Plant plant, PeriodKind kind, DateTime at)
     {
         var packer = new PartPacker();
         packer.Begin();

@@ -13,6 +13,7 @@ return args.FirstOrDefault() switch
     "alarm" => AlarmBench.Run(args),
     "desk" => DeskBench.Run(args),
     "exam" => ExamBench.Run(args),
+    "screen" => ScreenBench.Run(args),
     "judge" => JudgeBench.Run(args),
     "import" => ImportBench.Run(args),
     "sources" => SourceBench.Run(args),
@@ -36,6 +37,7 @@ static int Usage()
     Console.WriteLine("alarm [loggers] [alarms]");
     Console.WriteLine("desk");
     Console.WriteLine("exam [examinees] [postgres connection]");
+    Console.WriteLine("screen [loggers]");
     Console.WriteLine("judge [outlets]");
     Console.WriteLine("import [rows]");
     Console.WriteLine("sources [sources] [vehicles]");

@@ -57,6 +57,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
                 await act(stop);
                 return true;
             });
+        all &= await Done("CommandRoom", () => new CommandRoom(As, clock).Command(stop));
         all &= await Done("Storeroom", () => new Storeroom(As, clock).Fill(stop));
         all &= await Done("Inspectorate", () => new Inspectorate(As, clock).Inspect(stop));
         return all;

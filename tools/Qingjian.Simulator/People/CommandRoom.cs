@@ -1,0 +1,161 @@
+using System.Text.Json;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>The command room of the demo city: one crew on site, one on its way, a task that waits, and a joint session with its decisions.</summary>
+internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
+{
+    private const string Topic = "山阳水泥企业夜间治理设施停运";
+
+    /// <summary>Once in the life of the city.</summary>
+    public async Task<bool> Command(CancellationToken stop)
+    {
+        await using var lead = await signIn("zhidui", stop);
+        if ((await lead.Get($"api/joint-sessions?q={Topic}", stop)).GetProperty("total").GetInt32() > 0)
+            return true;
+        var cement = await Source(lead, "611024", "水泥", stop);
+        await Decide(lead, await Convene(lead, cement, stop), stop);
+        await Send(lead, cement, "夜间除尘、脱硝设施用电停运，核对中控记录和现场工况", ("窦文博", "邹子涵", "zhifa3"), arrives: true, stop);
+        await Send(lead, await Source(lead, "611002", "", stop), "核对自动监测设备的运维和校准记录", ("曹建国", "秦佳佳", "shangzhou"), arrives: false, stop);
+        return true;
+    }
+
+    private async Task<string> Convene(Person lead, string enterpriseId, CancellationToken stop)
+    {
+        var people = await People(lead, stop);
+        var begun = await lead.Post(
+            "api/joint-sessions",
+            new
+            {
+                topic = Topic,
+                heldAt = clock.GetUtcNow().AddMinutes(-40),
+                place = "市局指挥中心，山阳分局视频参加",
+                people = new[] { people["施春梅"], people["何俊杰"], people["邹子涵"] },
+                others = "山阳县供电公司 演示值长",
+                enterpriseId,
+            },
+            stop
+        );
+        return $"api/joint-sessions/{Text(begun, "id")}";
+    }
+
+    private async Task Decide(Person lead, string session, CancellationToken stop)
+    {
+        var (people, today) = (await People(lead, stop), DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime));
+        (string, string)[] remarks =
+        [
+            ("何俊杰", "用电监控显示，夜间窑在运行，除尘和脱硝设施的用电却降到零；同一时段的排放数据没有升高，两者对不上。"),
+            ("邹子涵", "企业电话里说是电表故障，还没有拿出检修记录。"),
+            ("韩立新", "先把数据固定下来，再到现场核对，不事先通知。"),
+        ];
+        foreach (var (speaker, text) in remarks)
+            await Take(
+                lead,
+                session,
+                "remark",
+                version => new
+                {
+                    version,
+                    speaker,
+                    text,
+                },
+                stop
+            );
+        (string, string, int, bool)[] motions =
+        [
+            ("导出近7日的用电曲线和小时数据，标出对不上的时段", "何俊杰", 1, false),
+            ("向供电公司调取同一时段的电量记录", "施春梅", 3, false),
+            ("夜间不打招呼检查一次治理设施的运行", "邹子涵", 5, true),
+        ];
+        foreach (var (text, owner, days, visit) in motions)
+            await Take(
+                lead,
+                session,
+                "decide",
+                version => new
+                {
+                    version,
+                    text,
+                    ownerId = people[owner],
+                    dueOn = today.AddDays(days),
+                    visit,
+                },
+                stop
+            );
+        await Take(lead, session, "conclude", version => new { version }, stop);
+        var first = Text((await lead.Get(session, stop)).GetProperty("thing").GetProperty("motions")[0], "id");
+        await using var engineer = await signIn("jiankong", stop);
+        await Take(engineer, $"api/resolutions/{first}", "finish", version => new { version, result = "已导出，对不上的时段都在夜间，已交支队。" }, stop);
+    }
+
+    private async Task Send(
+        Person lead,
+        string enterpriseId,
+        string content,
+        (string Lead, string Second, string Account) crew,
+        bool arrives,
+        CancellationToken stop
+    )
+    {
+        var people = await People(lead, stop);
+        var (first, second) = (people[crew.Lead], people[crew.Second]);
+        var foundAt = clock.GetUtcNow().AddMinutes(-30);
+        var clue = await lead.Post(
+            "api/clues",
+            new
+            {
+                sourceCode = "auto_monitoring",
+                foundAt,
+                enterpriseId,
+                element = "air",
+                content,
+            },
+            stop
+        );
+        var verified = await Take(lead, $"api/clues/{Text(clue, "id")}", "verify", version => new { version, opinion = "立即现场核查。" }, stop);
+        var task = $"api/tasks/{Text(verified, "taskId")}";
+        await Take(
+            lead,
+            task,
+            "triage",
+            version => new
+            {
+                version,
+                priority = "urgent",
+                alert = false,
+            },
+            stop
+        );
+        await Take(
+            lead,
+            task,
+            "dispatch",
+            version => new
+            {
+                version,
+                lead = first,
+                second,
+            },
+            stop
+        );
+        await using var officer = await signIn(crew.Account, stop);
+        await Take(officer, task, "accept", version => new { version }, stop);
+        await lead.Post($"{task}/messages", new { id = Guid.NewGuid().ToString("N"), text = "先看中控室的历史曲线，再看设备。" }, stop);
+        if (arrives)
+            await Take(officer, task, "arrive", version => new { version }, stop);
+    }
+
+    private static async Task<JsonElement> Take(Person who, string thing, string act, Func<long, object> body, CancellationToken stop) =>
+        await who.Post($"{thing}/{act}", body((await who.Get(thing, stop)).GetProperty("version").GetInt64()), stop);
+
+    private static async Task<string> Source(Person lead, string division, string name, CancellationToken stop) =>
+        Text((await lead.Get($"api/readings/latest?division={division}&medium=air&q={name}", stop)).GetProperty("items")[0], "enterpriseId");
+
+    private static async Task<Dictionary<string, string>> People(Person lead, CancellationToken stop) =>
+        (await lead.Get("api/joint-sessions/people", stop))
+            .EnumerateArray()
+            .DistinctBy(each => Text(each, "name"))
+            .ToDictionary(each => Text(each, "name"), each => Text(each, "personId"));
+
+    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
+}
