@@ -10,9 +10,8 @@ namespace Qingjian.Cases.Ordinary.Labels;
 /// <param name="Late">Only with a decision, a service or a new inspection that should have been.</param>
 /// <param name="Label">Only with this label; several with commas between, all of which it must bear.</param>
 /// <param name="Person">Only those in which this person has a role.</param>
-internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, string? Person = null)
 /// <param name="Underway">Only those between filing and closing.</param>
-internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, bool Underway = false)
+internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, string? Person = null, bool Underway = false)
 {
     public static readonly Tabs<Case, CaseState> Tabs = new(c => c.State);
 

@@ -52,7 +52,6 @@ const columns: Column<RowOf<'/api/cases'>>[] = [
         <el-option v-for="name in labels.data.value" :key="name" :value="name" :label="name" />
       </el-select>
       <el-tag v-if="filter.person" closable @close="filter.person = undefined">只看一人参与的</el-tag>
-      <template v-if="session.may('handleTasks')">
       <el-tag v-if="filter.underway" closable @close="filter.underway = filter.late = undefined">{{ filter.late ? '在办且逾期' : '在办' }}</el-tag>
       <template v-if="session.may('handleTasks') && !filter.underway">
         <el-button text @click="labelling = true">存为标签</el-button>
