@@ -109,6 +109,7 @@ public static class RegistryModule
         services.AddScoped<IOverviewSource, SourcesOverview>();
         services.AddScoped<IPatrols, PatrolQuestions>();
         services.AddScoped<IOfficerRoll, OfficerRoll>().AddScoped<IPersonnel, Personnel>();
+        services.AddScoped<IWorkplaces, Workplaces>().AddScoped<IDataset, HeadCountSet>();
         services.AddScoped<IOfficers, OfficerQuestions>().AddScoped<IAgencies, Agencies>().AddScoped<IEnterpriseNames, EnterpriseNames>();
         return services;
     }

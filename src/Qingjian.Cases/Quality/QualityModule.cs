@@ -29,6 +29,8 @@ internal static class QualityModule
         services.AddSingleton(new MoreMatters(Tables)).AddSingleton<ScoringLaw>();
         services.AddScoped<FileReader>().AddScoped<VisitReader>().AddScoped<QualityFigures>();
         services.AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
+        services.AddScoped<IDataset, KindSet>().AddScoped<IDataset, FineSet>().AddScoped<IDataset, RemedySet>();
+        services.AddScoped<IDataset, DiscretionSet>().AddScoped<IDataset, ScoreSet>();
         services.AddLife<MattersDb, ReviewRound>(ScoringLives.Round).AddLife<MattersDb, FileReview>(ScoringLives.File);
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
         return services.Hears<CaseDecided, KeepTallies>().Hears<CaseClosed, KeepTallies>().Hears<CaseDecisionUndone, CountUndone>();

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Schedule;
 
@@ -21,6 +22,8 @@ internal static class TracksModule
             .AddScoped<Fences>()
             .AddScoped<CrewLine>()
             .AddScoped<IInboxSource, AlongInbox>()
+            .AddScoped<IDataset, PresenceSet>()
+            .AddRecurring<KeepPresence>(TimeSpan.FromHours(1))
             .AddRecurring<EraseTracks>(TimeSpan.FromHours(1))
             .AddRecurring<WatchStreams>(TimeSpan.FromMinutes(1));
 
@@ -44,6 +47,7 @@ internal static class TracksModule
     public static void Map(ModelBuilder model)
     {
         model.Entity<TrackStretch>().HasKey(stretch => new { stretch.PersonId, stretch.Id });
+        model.Entity<Presence>().HasKey(seen => new { seen.InspectionId, seen.PersonId });
         model.Entity<CrewMessage>().HasKey(message => new { message.PersonId, message.Id });
         model.Entity<TaskStream>().HasKey(stream => stream.TaskId);
     }

@@ -31,11 +31,8 @@ internal sealed class VisitReader(MattersDb db, RecordingLaw recordings, TrackLa
     }
 
     /// <summary>Whether points that are trusted lie in the time of the record, and none within the fence. No points say nothing.</summary>
-    public static bool Absent(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules)
-    {
-        var track = Track.Of(points.Where(point => point.At >= record.StartedAt && point.At <= record.EndedAt), rules);
-        return track.Lines.Count > 0 && Stay.Of(track, fence, rules) is null;
-    }
+    public static bool Absent(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules) =>
+        Presence.Of(record, points, fence, rules) == false;
 
     private async Task<bool> Absent(Inspection record, CancellationToken stop)
     {

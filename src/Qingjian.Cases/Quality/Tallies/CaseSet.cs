@@ -3,11 +3,12 @@ using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>Cases of the ordinary procedure by the day of filing.</summary>
-internal sealed class CaseSet(MattersDb db, InquiryLaw law) : IDataset
+internal sealed class CaseSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces) : IDataset
 {
     private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Duty.ReadCases)
     {
@@ -28,6 +29,16 @@ internal sealed class CaseSet(MattersDb db, InquiryLaw law) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
-        CountedCase.Of(db.Set<Case>().Where(file => file.FiledOn != null).In(slice.Division).Between(slice, file => file.FiledOn), false, db, law, stop);
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+        await HandledRow.Placed(
+            await CountedCase.Of(
+                db.Set<Case>().Where(file => file.FiledOn != null).In(slice.Division).Between(slice, file => file.FiledOn),
+                false,
+                db,
+                law,
+                stop
+            ),
+            workplaces,
+            stop
+        );
 }

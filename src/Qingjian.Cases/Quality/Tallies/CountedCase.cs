@@ -18,15 +18,23 @@ internal sealed record CountedCase(
     Member Cause,
     CaseState State,
     CaseTally? Tally
-) : CountedRow(Title, Path, Division, Day)
+) : HandledRow(Title, Path, Division, Day)
 {
     public static readonly IReadOnlyList<Dimension> Dimensions =
     [
         Dimension.One<CountedCase>("agency", "办案机关", row => row.Agency),
+        Unit,
+        Level,
         Dimension.One<CountedCase>("source", "案件来源", row => row.Source),
         Dimension.One<CountedCase>("cause", "违法行为", row => row.Cause),
         Dimension.One<CountedCase>("state", "状态", row => Member.Word<CaseState>(row.State)),
     ];
+
+    /// <summary>Its days exceed the time that the law gives before any extension; null where the dataset does not ask.</summary>
+    public bool? Lengthy { get; init; }
+
+    /// <summary>It was decided after the last day of its clock, extensions and pauses heeded; null likewise.</summary>
+    public bool? Late { get; init; }
 
     /// <summary>Some cases, each on its day of filing or of decision.</summary>
     public static Task<IReadOnlyList<CountedRow>> Of(IQueryable<Case> cases, bool decided, MattersDb db, InquiryLaw law, CancellationToken stop)
@@ -70,7 +78,7 @@ internal sealed record CountedCase(
                 )
                 {
                     EnterpriseId = file.EnterpriseId,
-                    Officers = [.. file.Roles.Where(role => role.Role == CaseRoleKind.Investigator).Select(role => new Member(role.PersonId, role.Name))],
+                    Officers = Investigators(file.Roles),
                 },
                 stop
             );

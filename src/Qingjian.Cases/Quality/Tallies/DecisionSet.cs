@@ -1,15 +1,20 @@
+using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>Decisions of the ordinary procedure that stand, by the day on which they were first made.</summary>
-internal sealed class DecisionSet(MattersDb db, InquiryLaw law) : IDataset
+internal sealed class DecisionSet(MattersDb db, InquiryLaw law, Rulebook book, IWorkplaces workplaces) : IDataset
 {
+    private const string Clock = "decision";
     private const string Net = "立案至决定的日数，扣除不计入的期间";
 
     private static readonly DatasetModel Described = new("decisions", "处罚决定", "决定日期", Duty.ReadCases)
@@ -31,6 +36,10 @@ internal sealed class DecisionSet(MattersDb db, InquiryLaw law) : IDataset
             Measure.Over<CountedCase>(Aggregate.NinthDecile, "p90-days", "九成案件的办案时长", "日", $"{Net}；九成案件不超过这个数", row =>
                 row.Tally!.WholeDays
             ),
+            Measure.Rate<CountedCase>("lengthy-share", "超过基本期限的占比", "办案时长超过法定基本办案期限（不含延长）的决定 ÷ 办案时长已知的决定", row =>
+                row.Lengthy
+            ),
+            Measure.Rate<CountedCase>("late-share", "超期办案率", "在办案期限（含批准的延长）届满后作出的决定 ÷ 办案期限已知的决定", row => row.Late),
             Measure.Over<CountedCase>(Aggregate.Mean, "deviation", "裁量偏离度", "%", "（罚款 − 建议数额）÷ 建议数额，取平均", row =>
                 row.Tally!.DeviationPermille / 10m
             ),
@@ -39,9 +48,23 @@ internal sealed class DecisionSet(MattersDb db, InquiryLaw law) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
         var decided = new TallyFilter().Of(slice, db).Select(tally => tally.Id);
-        return CountedCase.Of(db.Set<Case>().Where(file => decided.Contains(file.Id)), true, db, law, stop);
+        var rows = await CountedCase.Of(db.Set<Case>().Where(file => decided.Contains(file.Id)), true, db, law, stop);
+        var clocks = await db.Set<DeadlineInstance>()
+            .Where(clock => clock.Key == Clock && decided.Contains(clock.OwnerId))
+            .OrderBy(clock => clock.OpenedAt)
+            .Select(clock => new { clock.OwnerId, clock.DueOn })
+            .ToListAsync(stop);
+        var due = clocks.ToLookup(clock => clock.OwnerId, clock => clock.DueOn);
+        return await HandledRow.Placed(rows.Cast<CountedCase>().Select(row => Timed(row, due[row.Tally!.Id].LastOrDefault())), workplaces, stop);
     }
+
+    private CountedCase Timed(CountedCase row, DateOnly? dueOn) =>
+        row with
+        {
+            Lengthy = row.Tally is { WholeDays: { } days, FiledOn: { } filed } && book.DeadlinesOn(filed)?.Find(Clock) is { } rule ? days > rule.Limit : null,
+            Late = dueOn is { } last ? row.Day > last : null,
+        };
 }

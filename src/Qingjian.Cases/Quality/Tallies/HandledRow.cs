@@ -1,0 +1,34 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Cases.Quality.Tallies;
+
+/// <summary>A counted row of a case. Papers go out in the name of the bureau, so which organisation did the work follows from the officers.</summary>
+internal abstract record HandledRow(string Title, string Path, string Division, DateOnly? Day) : CountedRow(Title, Path, Division, Day)
+{
+    public static readonly Dimension Unit = Dimension.Many<HandledRow>("unit", "承办人所在机构", row =>
+        row.Workplaces.Select(place => new Member(place.Id, place.Name))
+    );
+
+    /// <summary>That of the first officer.</summary>
+    public static readonly Dimension Level = Dimension.One<HandledRow>("level", "办案层级", row => row.Workplaces is not [var first, ..] ? Member.None
+        : DivisionScope.Prefix(first.Division).Length < 6 ? new("city", "市级")
+        : new("county", "区县级"));
+
+    private IReadOnlyList<Workplace> Workplaces { get; init; } = [];
+
+    public static IReadOnlyList<Member> Investigators(IEnumerable<CaseRole> roles) =>
+        [.. roles.Where(role => role.Role == CaseRoleKind.Investigator).Select(role => new Member(role.PersonId, role.Name))];
+
+    /// <summary>The same rows, knowing where their officers work.</summary>
+    public static async Task<IReadOnlyList<CountedRow>> Placed(IEnumerable<CountedRow> rows, IWorkplaces workplaces, CancellationToken stop)
+    {
+        var places = await workplaces.OfPeople(stop);
+        return
+        [
+            .. rows.Select(row => (HandledRow)row with { Workplaces = [.. row.Officers.Select(one => places.GetValueOrDefault(one.Key)).OfType<Workplace>()] }),
+        ];
+    }
+}

@@ -1,0 +1,73 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Tracks;
+
+/// <summary>Holds sealed records against the tracks of their officers, once for each time that stretches have come.</summary>
+internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, SecretBox box) : IRecurring
+{
+    private const int Batch = 100;
+
+    public async Task Run(CancellationToken stop)
+    {
+        var rules = law.Rules;
+        var from = rules.KeptFrom(db.Now);
+        var behind = await db
+            .Inspections.Where(record => record.State == InspectionState.Sealed && record.StartedAt >= from)
+            .Where(record =>
+                db.Set<TrackStretch>().Count(stretch => stretch.TaskId == record.TaskId)
+                > (db.Set<Presence>().Where(seen => seen.InspectionId == record.Id).Max(seen => (int?)seen.Stretches) ?? 0)
+            )
+            .Select(record => record.Id)
+            .ToListAsync(stop);
+        foreach (var ids in behind.Chunk(Batch))
+        {
+            await Compare([.. ids], rules, stop);
+            try
+            {
+                await db.Commit(new Act("track.compare", "list", "tracks", $"核对轨迹与笔录{ids.Length}份"), stop);
+            }
+            catch (DbUpdateException)
+            {
+                // Another program on the same house is at it.
+                return;
+            }
+            await db.Forget();
+        }
+    }
+
+    private async Task Compare(List<string> ids, TrackRules rules, CancellationToken stop)
+    {
+        var records = await db.Inspections.AsNoTracking().Where(record => ids.Contains(record.Id)).ToListAsync(stop);
+        var taskIds = records.ConvertAll(record => record.TaskId);
+        var sites = await fences.Of(await db.Tasks.AsNoTracking().Where(task => taskIds.Contains(task.Id)).ToListAsync(stop), stop);
+        var stretches = (await db.Set<TrackStretch>().AsNoTracking().Where(each => taskIds.Contains(each.TaskId)).ToListAsync(stop)).ToLookup(each =>
+            each.TaskId
+        );
+        var kept = await db.Set<Presence>().Where(seen => ids.Contains(seen.InspectionId)).ToDictionaryAsync(seen => (seen.InspectionId, seen.PersonId), stop);
+        foreach (var record in records)
+        foreach (var member in record.Crew)
+        {
+            var seen = kept.GetValueOrDefault((record.Id, member.PersonId))
+                ?? db.Add(
+                    new Presence
+                    {
+                        InspectionId = record.Id,
+                        PersonId = member.PersonId,
+                        Name = member.Name,
+                        Title = $"{record.Number} {record.Target}",
+                        Division = record.Division,
+                        EnterpriseId = record.EnterpriseId,
+                        VisitedOn = BeijingTime.DayOf(record.StartedAt),
+                    }
+                ).Entity;
+            var points = stretches[record.TaskId].Where(each => each.PersonId == member.PersonId).SelectMany(each => each.Open(box));
+            seen.There = sites.GetValueOrDefault(record.TaskId) is { } fence ? Presence.Of(record, points, fence, rules) : null;
+            seen.Stretches = stretches[record.TaskId].Count();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+
+namespace Qingjian.Matters.Tracks;
+
+/// <summary>Officers on visits, as far as their tracks tell whether they were there. For those who may see tracks.</summary>
+internal sealed class PresenceSet(MattersDb db) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool There) : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("presence", "轨迹核对", "检查日期", Duty.WatchCrews)
+    {
+        OfEnterprises = true,
+        OfOfficers = true,
+        Measures =
+        [
+            Measure.Count<Row>("count", "可核对的人次", "人次", "在笔录的时间内留有可信轨迹的执法人员，每份笔录每人算一次", _ => true),
+            Measure.Rate<Row>("there-rate", "轨迹到场率", "轨迹进入过现场的人次 ÷ 在笔录的时间内留有可信轨迹的人次；没有轨迹的不计", row => row.There),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+        db.Set<Presence>()
+            .AsNoTracking()
+            .Where(seen => seen.There != null)
+            .In(slice.Division)
+            .Between(slice, seen => (DateOnly?)seen.VisitedOn)
+            .ToCounted(
+                seen => new Row(seen.Title, $"/inspections/{seen.InspectionId}", seen.Division, seen.VisitedOn, seen.There == true)
+                {
+                    EnterpriseId = seen.EnterpriseId,
+                    Officers = [new(seen.PersonId, seen.Name)],
+                },
+                stop
+            );
+}

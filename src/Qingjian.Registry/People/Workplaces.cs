@@ -1,0 +1,17 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Registry.People;
+
+/// <summary>Reads once a request. Beyond the caller's area too: officers of the city handle cases of a county.</summary>
+internal sealed class Workplaces(RegistryDb db) : IWorkplaces
+{
+    private Dictionary<string, Workplace>? known;
+
+    public async Task<IReadOnlyDictionary<string, Workplace>> OfPeople(CancellationToken stop) =>
+        known ??= await (
+            from person in db.People.IgnoreQueryFilters()
+            join unit in db.Organisations on person.OrganisationId equals unit.Id
+            select new { person.Id, Place = new Workplace(unit.Id, unit.ShortName, unit.Division) }
+        ).ToDictionaryAsync(each => each.Id, each => each.Place, stop);
+}
