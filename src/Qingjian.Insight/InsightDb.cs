@@ -2,6 +2,8 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
+using Qingjian.Insight.Drills;
+using Qingjian.Insight.Evaluation;
 using Qingjian.Insight.Follows;
 using Qingjian.Insight.Letters;
 using Qingjian.Insight.Reports;
@@ -48,6 +50,8 @@ internal sealed class InsightDb(DbContextOptions<InsightDb> options, CallerConte
             typical.Property(t => t.Editors).AsJson();
         });
         modelBuilder.Entity<PublicTypicalCase>();
+        EvaluationModule.Tables(modelBuilder);
+        DrillsModule.Tables(modelBuilder);
         modelBuilder.Entity<Report>(report =>
         {
             report.Property(r => r.Figures).AsJson();

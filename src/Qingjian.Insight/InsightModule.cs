@@ -7,6 +7,8 @@ using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
+using Qingjian.Insight.Drills;
+using Qingjian.Insight.Evaluation;
 using Qingjian.Insight.Follows;
 using Qingjian.Insight.Indicators;
 using Qingjian.Insight.Letters;
@@ -18,6 +20,7 @@ using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
@@ -42,6 +45,9 @@ public static class InsightModule
         services.AddLife<InsightDb, CreditBatch>(BatchLife.Table).AddSingleton<CreditFormats>();
         services.AddLife<InsightDb, JointLetter>(LetterLife.Table);
         services.AddLife<InsightDb, TypicalCase>(TypicalLife.Table).AddScoped<TypicalSource>();
+        services.AddScoped<IDataset, PublicationSet>();
+        services.AddEvaluation();
+        services.AddDrills();
         services.AddRecurring<TellFollowers>(TellFollowers.Every);
         services.AddOptions<PublicOptions>().Configure(house => house.Address = configuration["Site:PublicAddress"] ?? "");
         services.AddMessageKind("report.sent", "分析报告");
@@ -80,6 +86,9 @@ public static class InsightModule
         var ofCase = app.MapGroup("/api/case-publicity").WithTags("publications");
         ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Duty.ReadCases);
         PostAnnouncement.Map(ofCase);
+
+        app.MapEvaluation();
+        app.MapDrills();
 
         PublicPowers.Map(app.MapGroup("/api/public/enforcement").WithTags("public"));
         app.MapGroup("/api/public/announcements").WithTags("public").MapGet("/", ReadAnnouncements.Public).Open();

@@ -130,6 +130,8 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
             or "texts"
             or "calculators"
             or "track-rules"
+            or "evaluation"
+            or "case-sources"
             or "complaint-rewards"
             or "problem-steps"
             or "transfers"

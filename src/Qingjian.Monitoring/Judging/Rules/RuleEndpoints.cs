@@ -298,6 +298,8 @@ internal static class RuleEndpoints
             "measures" => "配套措施",
             "recording-rules" => "音像记录",
             "track-rules" => "执法轨迹",
+            "evaluation" => "效能评估",
+            "case-sources" => "案源结构参照",
             "complaint-rewards" => "举报奖励",
             "transfers" => "案件移送",
             "crime-triggers" => "涉嫌犯罪提示",

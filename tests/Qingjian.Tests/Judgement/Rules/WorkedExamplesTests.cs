@@ -182,6 +182,8 @@ public class WorkedExamplesTests
                 or "violation-elements"
                 or "texts"
                 or "track-rules"
+                or "evaluation"
+                or "case-sources"
                 or "problem-steps"
                 or "transfers"
                 or "emergency-steps"

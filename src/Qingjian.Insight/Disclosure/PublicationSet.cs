@@ -1,0 +1,66 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Disclosure;
+
+/// <summary>Penalties that had to be published, by the day of the decision. A corrected text does not make the first one late.</summary>
+internal sealed class PublicationSet(InsightDb db) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, PublicationState State, bool? InTime)
+        : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("publications", "决定公开", "决定日期", Duty.ReadCases)
+    {
+        OfEnterprises = true,
+        Dimensions = [Dimension.One<Row>("state", "状态", row => Member.Word<PublicationState>(row.State))],
+        Measures =
+        [
+            Measure.Count<Row>("count", "应公开的决定", "件", "处罚决定，不含依法不予公开的和公开前已被撤销的", _ => true),
+            Measure.Rate<Row>("in-time-rate", "公开及时率", "在法定期限内公开的处罚决定 ÷ 已公开或者公开期限已过的处罚决定", row => row.InTime),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var today = BeijingTime.DayOf(db.Now);
+        return db
+            .Publications.Where(one => one.PublishedAt != null || one.State == PublicationState.Prepared || one.State == PublicationState.Withholding)
+            .In(slice.Division)
+            .Between(slice, one => (DateOnly?)one.DecidedOn)
+            .Select(one => new
+            {
+                one.CaseId,
+                one.OnTheSpot,
+                one.Number,
+                one.Title,
+                one.Division,
+                one.PartyId,
+                one.DecidedOn,
+                one.DueOn,
+                one.State,
+                FirstAt = db.Steps.Where(step => step.ObjectId == one.Id && step.Kind == "publication.publish").Min(step => (DateTimeOffset?)step.At)
+                    ?? one.PublishedAt,
+            })
+            .ToCounted(
+                one => new Row(
+                    $"{one.Number} {one.Title}",
+                    one.OnTheSpot ? $"/spot-penalties/{one.CaseId}" : $"/cases/{one.CaseId}",
+                    one.Division,
+                    one.DecidedOn,
+                    one.State,
+                    one.DueOn is not { } due ? null
+                        : one.FirstAt is { } at ? BeijingTime.DayOf(at) <= due
+                        : today > due ? false
+                        : null
+                )
+                {
+                    EnterpriseId = one.PartyId,
+                },
+                stop
+            );
+    }
+}

@@ -1,0 +1,30 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>Changes days, rule or people of a running drill. No score that was entered is lost by it.</summary>
+internal sealed class AmendDrill(InsightDb db, DrillForm form) : ActOn<Drill, AmendDrill.Request>
+{
+    internal sealed record Request(
+        long Version,
+        string Title,
+        DateOnly FromDay,
+        DateOnly ToDay,
+        IReadOnlyList<DrillItem> Items,
+        IReadOnlyList<string> PersonIds,
+        string Reason
+    ) : IAsk, IReasoned;
+
+    public override async Task<Refusal?> Do(Drill thing, Request ask, Work work)
+    {
+        if (await form.Fill(thing, new(ask.Title, ask.FromDay, ask.ToDay, ask.Items, ask.PersonIds), work.Stop) is { } why)
+            return why;
+        var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == thing.Id).ToListAsync(work.Stop);
+        if (scores.Find(score => !thing.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)
+            return Refusal.OfField("drill-scored", "items", $"“{lost.Item}”已经录入了成绩，不能删除、改名或者把满分改到成绩以下。请先清除这些成绩。");
+        work.Say($"修改方案，{thing.Participants.Count}人参加").Keep(thing.Items);
+        return null;
+    }
+}

@@ -1,0 +1,34 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>A drill begins, for the area of whoever holds it.</summary>
+internal static class BeginDrill
+{
+    internal sealed record Begun(string Id);
+
+    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+        DrillPlan plan,
+        InsightDb db,
+        DrillForm form,
+        Desk<Drill> desk,
+        CancellationToken stop
+    )
+    {
+        var drill = new Drill
+        {
+            Id = NewId.Make(),
+            Division = db.Caller.DivisionCode,
+            OrganiserId = db.Caller.OrganisationId,
+            BegunAt = db.Now,
+        };
+        if (await form.Fill(drill, plan, stop) is { } why)
+            return why.ToProblem();
+        await desk.Keep(drill, desk.Begin(drill, "begin", $"发起，{drill.Participants.Count}人参加", stop).Keep(drill.Items));
+        return TypedResults.Ok(new Begun(drill.Id));
+    }
+}

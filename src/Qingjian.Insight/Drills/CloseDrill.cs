@@ -1,0 +1,45 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>Freezes the ranks and names the honours. Equals share an honour; without points there is none.</summary>
+internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, CloseDrill.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("个人荣誉称号", Most = 30)] string OfficerHonour,
+        [Asks("授予个人的前几名", Hint = "并列的一并授予；不授予的填0")] int Officers,
+        [Asks("集体荣誉称号", Most = 30)] string UnitHonour,
+        [Asks("授予集体的前几名")] int Units
+    ) : IAsk;
+
+    public override Task<Refusal?> Not(Drill thing, Work work) =>
+        Task.FromResult(
+            work.Today < thing.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(thing.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
+        );
+
+    public override async Task<Refusal?> Do(Drill thing, Request ask, Work work)
+    {
+        if (ask.Officers < 0 || ask.Units < 0)
+            return Refusal.OfField("drill-honours", ask.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
+        if (!(await rank.Of(thing, work.Stop)).Try(out var counted, out var why))
+            return why;
+        var ranks = counted with
+        {
+            Officers =
+            [
+                .. counted.Officers.Select(one => one.Rank <= ask.Officers && one.Points > 0 ? one with { Honour = Typed.Line(ask.OfficerHonour) } : one),
+            ],
+            Units = [.. counted.Units.Select(one => one.Rank <= ask.Units && one.Points > 0 ? one with { Honour = Typed.Line(ask.UnitHonour) } : one)],
+        };
+        db.Add(new KeptRanks { Id = thing.Id, Ranks = ranks });
+        work.Say($"公布名次，表彰个人{ranks.Officers.Count(one => one.Honour is not null)}名、集体{ranks.Units.Count(one => one.Honour is not null)}个")
+            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ranks, HouseJson.Options))));
+        return null;
+    }
+}

@@ -1,0 +1,77 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>What people say of a drill, when it begins and when it is amended.</summary>
+/// <param name="PersonIds">Who takes part; none for everybody of the area whose certificate holds today.</param>
+internal sealed record DrillPlan(string Title, DateOnly FromDay, DateOnly ToDay, IReadOnlyList<DrillItem> Items, IReadOnlyList<string> PersonIds);
+
+/// <summary>Checks a plan and writes it into its drill.</summary>
+internal sealed class DrillForm(Counter counter, IPersonnel personnel)
+{
+    private const int MostItems = 20,
+        MostPoints = 1000,
+        MostValue = 1_000_000_000;
+
+    /// <summary>What can be scored: every measure of work that names its officers, and that all who see the ranks may read.</summary>
+    public IEnumerable<MeasureHead> Measures =>
+        from model in counter.Models
+        where model is { OfOfficers: true, DayWord: not null } && Duties.Of(Role.SuperiorReader).Contains(model.Needs)
+        from measure in model.Measures
+        select MeasureHead.Of(measure) with
+        {
+            Key = $"{model.Key}.{measure.Key}",
+        };
+
+    public async Task<Refusal?> Fill(Drill drill, DrillPlan plan, CancellationToken stop)
+    {
+        var title = Typed.Line(plan.Title);
+        if (title.Length is 0 or > 60)
+            return Refusal.OfField("drill-title", "title", "请填写活动名称，不超过60个字。");
+        if (plan.FromDay.Year is < 2000 or > 2100 || plan.ToDay < plan.FromDay || plan.ToDay >= plan.FromDay.AddYears(2))
+            return Refusal.OfField("drill-days", "fromDay", "请选择活动的起止日期，最长两年。");
+        List<DrillItem> items =
+        [
+            .. plan.Items.Select(item => item with { Title = Typed.Line(item.Title), Measure = item.Measure is "" ? null : item.Measure }),
+        ];
+        if (Fault(items) is { } fault)
+            return Refusal.OfField("drill-items", "items", fault);
+
+        var area = DivisionScope.Prefix(drill.Division);
+        var present = (await personnel.Present(stop)).Where(person => person.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
+        // Who was entered stays as he was, also after he has moved or left.
+        var known = drill
+            .Participants.UnionBy(present.Select(one => new DrillParticipant(one.Id, one.Name, one.Division, one.OrganisationId, one.Organisation)), one =>
+                one.Id
+            )
+            .ToDictionary(one => one.Id);
+        var ids = (plan.PersonIds.Count > 0 ? plan.PersonIds : present.Where(person => person.Certified).Select(person => person.Id)).Distinct().ToList();
+        if (ids.Count == 0 || !ids.TrueForAll(known.ContainsKey))
+            return Refusal.OfField("drill-people", "personIds", "请从本地区的在岗人员中选择参加人员。");
+
+        (drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants) = (title, plan.FromDay, plan.ToDay, items, ids.ConvertAll(id => known[id]));
+        drill.Guests = NameList.Of(drill.Participants.Select(one => DivisionScope.Prefix(one.Division).PadRight(6, '0')));
+        return null;
+    }
+
+    private string? Fault(List<DrillItem> items)
+    {
+        if (items.Count is 0 or > MostItems)
+            return $"请设置1到{MostItems}个计分项目。";
+        var (offered, titles) = (Measures.Select(measure => measure.Key).ToHashSet(), ImportDrillScores.OwnColumns.ToHashSet());
+        return items.Select((item, at) => Why(item) is { } why ? $"第{at + 1}项{why}" : null).FirstOrDefault(fault => fault is not null);
+
+        string? Why(DrillItem item) =>
+            item.Title.Length is 0 or > 20 ? "请填写名称，不超过20个字。"
+            : !titles.Add(item.Title) ? $"的名称“{item.Title}”已被使用，请换一个。"
+            : item.Measure is { } key && !offered.Contains(key) ? "的指标不能用于计分，请重新选择。"
+            : item.Points is 0 or < -MostPoints or > MostPoints ? $"请填写分值：不为0，在负{MostPoints}到{MostPoints}之间。"
+            : item is { Measure: null, Most: null } ? "是录入的成绩，请在上限处填写满分。"
+            : item.Most is <= 0 or > MostValue ? "的上限应大于0且不超过十亿，请改正。"
+            : null;
+    }
+}

@@ -1,0 +1,53 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract.Imports;
+using static Qingjian.Insight.Drills.DrillState;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>大练兵 and contests.</summary>
+internal static class DrillsModule
+{
+    public static readonly Life<Drill, DrillState> Life = new Life<Drill, DrillState>("drill", "练兵比武")
+        .Act<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Duty.RunTraining, From(Running))
+        .Act<CloseDrill, CloseDrill.Request>("close", "公布名次", Duty.RunTraining, From(Running).To(Closed))
+        .Act<AmendDrill, AmendDrill.Request>("amend", "修改方案", Duty.RunTraining, From(Running))
+        .Act<Reasoned>("cancel", "取消活动", Duty.RunTraining, From(Running).To(Cancelled));
+
+    public static void AddDrills(this IServiceCollection services) =>
+        services.AddLife<InsightDb, Drill>(Life).AddScoped<DrillForm>().AddScoped<RankDrill>().AddScoped<IImportKind, ImportDrillScores>();
+
+    public static void MapDrills(this IEndpointRouteBuilder app)
+    {
+        var drills = app.MapGroup("/api/drills").WithTags("drills");
+        drills.MapPost("/", BeginDrill.Handle).Requires(Duty.RunTraining);
+        drills.MapLife(Life, ReadDrills.Register);
+        ReadDrills.Map(drills);
+    }
+
+    public static void Tables(ModelBuilder model)
+    {
+        model.Entity<Drill>(drill =>
+        {
+            drill.Property(each => each.Items).AsJson();
+            drill.Property(each => each.Participants).AsJson();
+        });
+        model
+            .Entity<DrillScore>()
+            .HasKey(score => new
+            {
+                score.DrillId,
+                score.PersonId,
+                score.Item,
+            });
+        model.Entity<KeptRanks>().Property(kept => kept.Ranks).AsJson();
+    }
+}

@@ -1,0 +1,54 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Evaluation;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>Enters, corrects or clears one score; the time line keeps what it was.</summary>
+internal sealed class EnterDrillScore(InsightDb db) : ActOn<Drill, EnterDrillScore.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("参加人员")] string PersonId,
+        [Asks("项目")] string Item,
+        [Asks("成绩", Optional = true, Hint = "不填则清除已录入的成绩")] decimal? Score = null
+    ) : IAsk;
+
+    public override Task<bool> Useful(Drill thing, Work work) => Task.FromResult(thing.Items.Any(item => item.Measure is null));
+
+    public override async Task<Refusal?> Do(Drill thing, Request ask, Work work)
+    {
+        if (thing.Participants.FirstOrDefault(one => one.Id == ask.PersonId) is not { } person)
+            return Refusal.OfField("drill-person", "personId", "请从参加人员中选择。");
+        if (thing.Items.FirstOrDefault(each => each.Title == ask.Item && each.Measure is null) is not { } item)
+            return Refusal.OfField("drill-item", "item", "请选择一个需要录入成绩的项目。");
+        if (DrillScore.Unfit(item, person.Id, ask.Score, work.Caller) is { } unfit)
+            return unfit;
+        var kept = await db.Set<DrillScore>()
+            .SingleOrDefaultAsync(each => each.DrillId == thing.Id && each.PersonId == person.Id && each.Item == item.Title, work.Stop);
+        var was = kept is null ? "" : $"（原为{Gauge.Number(kept.Score)}分）";
+        if (ask.Score is { } score)
+        {
+            (
+                kept
+                ?? db.Add(
+                    new DrillScore
+                    {
+                        DrillId = thing.Id,
+                        PersonId = person.Id,
+                        Item = item.Title,
+                    }
+                ).Entity
+            ).Score = score;
+            work.Say($"录入{person.Name}的{item.Title}{Gauge.Number(score)}分{was}");
+            return null;
+        }
+        if (kept is null)
+            return Refusal.OfField("drill-score", "score", "请填写成绩。");
+        db.Remove(kept);
+        work.Say($"清除{person.Name}的{item.Title}{was}");
+        return null;
+    }
+}

@@ -1,0 +1,141 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Evaluation;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract.Imports;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>A sheet of results: a person a row, an item a column. It fills gaps; a score is corrected by hand, on the time line.</summary>
+internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImportKind
+{
+    private const string Activity = "活动",
+        Person = "姓名",
+        Unit = "单位";
+
+    /// <summary>Headings that no item can have.</summary>
+    public static readonly IReadOnlyList<string> OwnColumns = [Activity, Person, Unit];
+
+    private static readonly Dictionary<string, string> Titles = [];
+
+    public string Key => "drill-scores";
+    public string Name => "练兵比武成绩";
+    public Duty Duty => Duty.RunTraining;
+    public int Order => 96;
+    public ModuleDb Db => db;
+
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    {
+        var drills = await Running(stop);
+        return
+        [
+            new(Activity, "进行中的活动的名称。只有一项活动时可以不填；不填的与上一行相同。", Example: drills.FirstOrDefault()?.Title ?? "", Width: 28)
+            {
+                Also = ["活动名称"],
+            },
+            new(Person, "参加人员的姓名。", Required: true, Width: 12) { Also = ["参赛人员", "选手", "人员"] },
+            new(Unit, "所在机构的简称；有同名人员时必填。", Width: 18) { Also = ["所在单位", "机构", "代表队"] },
+            .. Entered(drills)
+                .Select(title => new TemplateColumn(title, "这一项的成绩；没有参加的不填。", Width: 14) { Also = [$"{title}成绩", $"{title}得分"] }),
+        ];
+    }
+
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    {
+        var drills = await Running(stop);
+        var ids = drills.ConvertAll(each => each.Id);
+        var known = await db.Set<DrillScore>()
+            .AsNoTracking()
+            .Where(each => ids.Contains(each.DrillId))
+            .ToDictionaryAsync(each => (each.DrillId, each.PersonId, each.Item), each => each.Score, stop);
+        var drill = drills is [var only] ? only : null;
+        return row =>
+        {
+            var cells = new Cells(columns, row);
+            if (cells.Optional(Activity) is { } named)
+                drill = drills.FindAll(each => Typed.NameKey(each.Title) == Typed.NameKey(named)) is [var one] ? one : null;
+            if (drill is null)
+                cells.Fault(Activity, "请写明一项进行中的活动的全名；有同名活动的，请先修改其中一项的名称。");
+            var person = drill is null ? null : Participant(drill, cells);
+            var scores = person is null ? [] : Scores(drill!, person, columns.Skip(OwnColumns.Count), cells, known);
+            if (cells.Check.IsGood)
+                scores.ForEach(score => known[(score.DrillId, score.PersonId, score.Item)] = score.Score);
+            return ValueTask.FromResult(cells.Close(Titles, () =>
+                {
+                    db.AddRange(scores);
+                    var said = string.Join('、', scores.Select(score => $"{score.Item}{Gauge.Number(score.Score)}分"));
+                    return Task.FromResult<Act?>(new("drill.import", "drill", scores[0].DrillId, $"导入{person!.Name}的{said}"));
+                }));
+        };
+    }
+
+    public Task Taken(CancellationToken stop)
+    {
+        live.Raise(DrillsModule.Life.Topic);
+        return Task.CompletedTask;
+    }
+
+    // Guests only watch.
+    private Task<List<Drill>> Running(CancellationToken stop) =>
+        db.Set<Drill>()
+            .AsNoTracking()
+            .In(db.Caller.DivisionCode)
+            .Where(each => each.State == DrillState.Running)
+            .OrderBy(each => each.BegunAt)
+            .ToListAsync(stop);
+
+    private static IEnumerable<string> Entered(List<Drill> drills) =>
+        drills.SelectMany(drill => drill.Items).Where(item => item.Measure is null).Select(item => item.Title).Distinct();
+
+    private static DrillParticipant? Participant(Drill drill, Cells cells)
+    {
+        var (name, unit) = (Typed.NameKey(cells.Text(Person)), Typed.NameKey(cells.Text(Unit)));
+        var named = drill.Participants.Where(one => Typed.NameKey(one.Name) == name).ToList();
+        if ((named.Count > 1 ? named.FindAll(one => Typed.NameKey(one.Unit) == unit) : named) is [var person])
+            return person;
+        if (named.Count == 0)
+            cells.Fault(Person, "参加人员中没有这个人，请核对姓名。");
+        else
+            cells.Fault(Unit, $"有同名的参加人员（{string.Join('、', named.Select(one => one.Unit))}），请写明单位；同一单位的请在活动页面录入。");
+        return null;
+    }
+
+    private List<DrillScore> Scores(
+        Drill drill,
+        DrillParticipant person,
+        IEnumerable<TemplateColumn> columns,
+        Cells cells,
+        Dictionary<(string, string, string), decimal> known
+    )
+    {
+        var scores = new List<DrillScore>();
+        foreach (var title in columns.Select(column => column.Title))
+        {
+            if (cells.Number(title) is not { } score)
+                continue;
+            if (drill.Items.FirstOrDefault(each => each.Title == title && each.Measure is null) is not { } item)
+                cells.Fault(title, $"“{drill.Title}”没有这个项目，请清空这一格。");
+            else if (DrillScore.Unfit(item, person.Id, score, db.Caller) is { } unfit)
+                cells.Fault(title, unfit.Message);
+            else if (!known.TryGetValue((drill.Id, person.Id, title), out var was))
+                scores.Add(
+                    new()
+                    {
+                        DrillId = drill.Id,
+                        PersonId = person.Id,
+                        Item = title,
+                        Score = score,
+                    }
+                );
+            else if (was != score)
+                cells.Fault(title, $"已经录入了{Gauge.Number(was)}分；要更正，请在活动页面录入。");
+        }
+        if (scores.Count == 0 && cells.Check.IsGood)
+            cells.Fault(Person, "这一行没有新的成绩，不需要导入。");
+        return scores;
+    }
+}

@@ -1,0 +1,107 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Drills;
+
+/// <summary>Drills: their list, what a plan can be made of, and the ranks of one.</summary>
+internal static class ReadDrills
+{
+    internal sealed record Row(string Id, string Title, DateOnly FromDay, DateOnly ToDay, IReadOnlyList<DrillItem> Items, int People, DrillState State);
+
+    internal sealed record Choices(IEnumerable<MeasureHead> Measures, IEnumerable<Candidate> People);
+
+    internal sealed record Candidate(string Id, string Name, string Organisation);
+
+    public static readonly Register<Drill, Row> Register = new("练兵比武", Duty.ReadReports, d => d.BegunAt, d => RowOf(d))
+    {
+        ["title"] = new("活动", row => row.Title, 36),
+        ["fromDay"] = new("开始日期", row => row.FromDay, 12),
+        ["toDay"] = new("结束日期", row => row.ToDay, 12),
+        ["people"] = new("参加人数", row => row.People, 10),
+        ["state"] = new("状态", row => row.State.InChinese(), 12),
+    };
+
+    public static void Map(RouteGroupBuilder drills)
+    {
+        drills.MapGet("/choices", Offer).Requires(Duty.RunTraining);
+        drills.MapGet("/{id}/ranks", Ranks).Requires(Duty.ReadReports);
+        drills.MapGet("/{id}/ranks/export", Export).Requires(Duty.ReadReports);
+    }
+
+    private static Row RowOf(Drill drill) => new(drill.Id, drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants.Count, drill.State);
+
+    private static async Task<Ok<Choices>> Offer(DrillForm form, IPersonnel personnel, CancellationToken stop) =>
+        TypedResults.Ok(
+            new Choices([.. form.Measures], (await personnel.Present(stop)).Select(person => new Candidate(person.Id, person.Name, person.Organisation)))
+        );
+
+    private static async Task<Results<Ok<DrillRanks>, ProblemHttpResult>> Ranks(string id, InsightDb db, RankDrill rank, CancellationToken stop)
+    {
+        if (await Find(id, db, stop) is not { } drill)
+            return Problems.NotFound();
+        if (!(await RanksOf(drill, db, rank, stop)).Try(out var ranks, out var why))
+            return why.ToProblem();
+        // A guest sees all points, and the rows of his own area's people alone.
+        var officers = ranks.Officers.Select(one =>
+            one.Person.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
+                ? one
+                : one with
+                {
+                    Marks = [.. one.Marks.Select(mark => mark with { Path = null })],
+                }
+        );
+        return TypedResults.Ok(ranks with { Officers = [.. officers] });
+    }
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+        string id,
+        [AsParameters] SheetRequest sheet,
+        InsightDb db,
+        RankDrill rank,
+        CancellationToken stop
+    )
+    {
+        if (await Find(id, db, stop) is not { } drill)
+            return Problems.NotFound();
+        if (!(await RanksOf(drill, db, rank, stop)).Try(out var ranks, out var why))
+            return why.ToProblem();
+        var units = ranks.Units.ToDictionary(unit => unit.Id);
+        var columns = new SheetColumns<OfficerRank>
+        {
+            ["rank"] = new("名次", row => row.Rank, 8),
+            ["name"] = new("姓名", row => row.Person.Name, 12),
+            ["unit"] = new("单位", row => row.Person.Unit, 18),
+            ["points"] = new("总分", row => row.Points, 10),
+            ["honour"] = new("荣誉", row => row.Honour),
+            ["unitRank"] = new("单位名次", row => units[row.Person.UnitId].Rank, 10),
+            ["unitPoints"] = new("单位人均得分", row => units[row.Person.UnitId].Points),
+            ["unitHonour"] = new("单位荣誉", row => units[row.Person.UnitId].Honour),
+        };
+        foreach (var (at, item) in drill.Items.Index())
+        {
+            columns[$"value{at}"] = new(item.Title, row => row.Marks[at].Value);
+            columns[$"points{at}"] = new($"{item.Title}计分", row => row.Marks[at].Points);
+        }
+        var act = new Act("drill.export", "drill", id, $"导出{drill.Title}的名次");
+        return await sheet.Answer($"{drill.Title}名次", drill.State.InChinese(), columns, ranks.Officers, act, stop);
+    }
+
+    private static Task<Drill?> Find(string id, InsightDb db, CancellationToken stop) =>
+        db.Set<Drill>().AsNoTracking().SingleOrDefaultAsync(drill => drill.Id == id, stop);
+
+    private static async Task<Outcome<DrillRanks>> RanksOf(Drill drill, InsightDb db, RankDrill rank, CancellationToken stop) =>
+        drill.State == DrillState.Closed
+            ? (await db.Set<KeptRanks>().AsNoTracking().SingleAsync(kept => kept.Id == drill.Id, stop)).Ranks
+            : await rank.Of(drill, stop);
+}

@@ -1,0 +1,64 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Evaluation.Improving;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Concluding;
+
+/// <summary>Gives a weak spot to somebody. An owner in a county answers for the figure of his county.</summary>
+internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IDivisions divisions, ImprovementFigures figures)
+    : ActOn<ConcludedEvaluation, AssignImprovement.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("薄弱环节", Most = 100, Example = "例如：立案审查超期较多")] string Title,
+        [Asks("改进要求", Most = 2000)] string Demand,
+        [Asks("衡量的指标", Hint = "责任人在区县的，按该区县的数据衡量")] string Gauge,
+        [Asks("责任人")] string OwnerId,
+        [Asks("完成期限")] DateOnly DueOn,
+        [Asks("目标值", Optional = true)] decimal? Target = null
+    ) : IAsk;
+
+    public override async Task<Refusal?> Do(ConcludedEvaluation thing, Request ask, Work work)
+    {
+        var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == thing.Id, work.Stop)).Sheet;
+        if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == ask.Gauge) is not { } gauge)
+            return Refusal.OfField("improvement-gauge", "gauge", "请从这次评估的指标中选择一项。");
+        var owner = await personnel.Find(ask.OwnerId, work.Stop);
+        var division = owner?.Division.StartsWith(DivisionScope.Prefix(thing.Division), StringComparison.Ordinal) == true ? owner.Division : thing.Division;
+        if (Improvement.Unfit(owner, division, ask.DueOn, work.Today) is { } unfit)
+            return unfit;
+        var extent = sheet.Extent with { Division = division };
+        var evaluated = new TakenFigure(extent, gauge.Now);
+        if (division != thing.Division && !(await figures.Take(ask.Gauge, extent, work.Stop)).Try(out evaluated, out var why))
+            return why;
+        var item = new Improvement
+        {
+            Id = NewId.Make(),
+            Division = division,
+            Area = extent.AreaName(divisions),
+            EvaluationId = thing.Id,
+            EvaluationTitle = thing.Title,
+            Title = Typed.Line(ask.Title),
+            Demand = Typed.Text(ask.Demand),
+            Gauge = ask.Gauge,
+            GaugeTitle = gauge.Head.Title,
+            Unit = gauge.Head.Unit,
+            Target = ask.Target,
+            Evaluated = evaluated,
+            OwnerId = owner!.Id,
+            OwnerName = owner.Name,
+            AssignedBy = work.Caller.PersonId,
+            AssignedAt = work.Now,
+            DueAt = BeijingTime.EndOf(ask.DueOn),
+        };
+        work.Say($"交办改进事项：{item.Title}")
+            .At($"/improvements/{item.Id}")
+            .Begins(item, "assign", $"交给{owner.Name}，{BeijingTime.InChinese(ask.DueOn)}前完成");
+        return null;
+    }
+}

@@ -1,0 +1,71 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Concluding;
+
+/// <summary>Counts an area and period once more and keeps the figures, with their digest in the evidence log.</summary>
+internal static class ConcludeEvaluation
+{
+    internal sealed record Request(
+        [Asks("名称", Most = 60, Example = "例如：第三季度执法效能评估")] string Title,
+        [Asks("评估结论", Most = 4000, Hint = "总体情况和薄弱环节")] string Conclusion,
+        DateOnly? From = null,
+        DateOnly? To = null,
+        string? Division = null
+    );
+
+    internal sealed record Concluded(string Id);
+
+    public static async Task<Results<Ok<Concluded>, ProblemHttpResult>> Handle(
+        Request request,
+        InsightDb db,
+        Desk<ConcludedEvaluation> desk,
+        IDivisions divisions,
+        IAgencies agencies,
+        IServiceScopeFactory scopes,
+        CancellationToken stop
+    )
+    {
+        if (AskedFields.Fault(request) is { } fault)
+            return fault.ToProblem();
+        if (!new AskedExtent(request.Division, request.From, request.To).Settle(db, divisions).Try(out var extent, out var why))
+            return why.ToProblem();
+        await using var reader = scopes.AsReaderOf(extent.Division);
+        if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().Of(extent, stop)).Try(out var sheet, out why))
+            return why.ToProblem();
+        var evaluation = new ConcludedEvaluation
+        {
+            Id = NewId.Make(),
+            Division = extent.Division,
+            Area = sheet.Area,
+            Agency = (await agencies.For(extent.Division, stop))?.Name ?? "生态环境局",
+            Title = Typed.Line(request.Title),
+            FromDay = extent.From,
+            ToDay = extent.To,
+            Conclusion = Typed.Text(request.Conclusion),
+            ConcludedBy = db.Caller.PersonId,
+            ConcludedByName = db.Caller.Name,
+            ConcludedAt = db.Now,
+        };
+        db.Add(
+            new KeptSheet
+            {
+                Id = evaluation.Id,
+                Division = extent.Division,
+                Sheet = sheet,
+            }
+        );
+        var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, HouseJson.Options)));
+        await desk.Keep(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", stop).Fixed(digest));
+        return TypedResults.Ok(new Concluded(evaluation.Id));
+    }
+}

@@ -1,0 +1,58 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Concluding;
+
+internal enum EvaluationState
+{
+    [Says("待交办改进", Tone.Near)]
+    Concluded,
+
+    [Says("已交办改进", Tone.Good)]
+    Assigned,
+
+    [Says("已作废", Tone.Paused)]
+    Withdrawn,
+}
+
+/// <summary>An evaluation with its conclusion. Its figures lie in a <see cref="KeptSheet"/> and never change.</summary>
+internal sealed class ConcludedEvaluation : ILiving<EvaluationState>
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string Area { get; init; }
+
+    /// <summary>In whose name its paper is made.</summary>
+    public required string Agency { get; init; }
+    public required string Title { get; init; }
+    public DateOnly FromDay { get; init; }
+    public DateOnly ToDay { get; init; }
+    public required string Conclusion { get; init; }
+    public required string ConcludedBy { get; init; }
+    public required string ConcludedByName { get; init; }
+    public DateTimeOffset ConcludedAt { get; init; }
+    public EvaluationState State { get; set; }
+    public long Version { get; set; }
+
+    public Standing Standing() =>
+        new(
+            "evaluation",
+            "效能评估",
+            Title,
+            ConcludedByName,
+            State.InChinese(),
+            $"/evaluations/{Id}",
+            State == EvaluationState.Concluded ? [new Turn("交办改进事项", ConcludedAt) { Of = Duty.ApproveReports, People = [ConcludedBy] }] : []
+        );
+}
+
+/// <summary>A row of its own: with a thousand officers it is too large to be carried through each act.</summary>
+internal sealed class KeptSheet : IScoped
+{
+    /// <summary>That of the evaluation.</summary>
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required EvaluationSheet Sheet { get; init; }
+}

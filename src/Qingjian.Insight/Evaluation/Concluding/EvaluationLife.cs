@@ -1,0 +1,13 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using static Qingjian.Insight.Evaluation.Concluding.EvaluationState;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Insight.Evaluation.Concluding;
+
+internal static class EvaluationLife
+{
+    public static readonly Life<ConcludedEvaluation, EvaluationState> Table = new Life<ConcludedEvaluation, EvaluationState>("evaluation", "效能评估")
+        .Act<AssignImprovement, AssignImprovement.Request>("assign", "交办改进事项", Duty.ApproveReports, From(Concluded, Assigned).To(Assigned))
+        .Act<Reasoned>("withdraw", "作废", Duty.ApproveReports, From(Concluded).To(Withdrawn));
+}

@@ -1,0 +1,117 @@
+using Qingjian.Insight.Evaluation.Improving;
+using Qingjian.Platform.Papers;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Concluding;
+
+/// <summary>A concluded evaluation as a report. Single officers are not in it.</summary>
+internal static class EvaluationPaper
+{
+    private const string Green = "1F6F5C",
+        Grey = "A9B3AE";
+
+    public static byte[] Write(string title, ConcludedEvaluation evaluation, EvaluationSheet sheet, IReadOnlyList<ReadImprovements.Row> improvements)
+    {
+        (string Heading, IEnumerable<Block> Blocks)[] parts =
+        [
+            ("评估结论", Conclusion(evaluation, sheet)),
+            ("主要指标", [Measures(sheet)]),
+            ("案件来源", Sources(sheet)),
+            ("各地区和各机构", [.. Table(sheet, "counties", 5), .. Table(sheet, "units", 5)]),
+            ("案件类型和检查发现率", [.. Table(sheet, "kinds", 1), .. Table(sheet, "triggers", 2)]),
+            ("超标和举报多而立案少的地区、行业", Warnings(sheet)),
+            ("改进事项", Improvements(improvements)),
+        ];
+        var blocks = parts.SelectMany((part, at) => part.Blocks.Prepend(new Paragraph($"{ChineseNumber.Of(at + 1)}、{part.Heading}", ParagraphKind.Heading)));
+        var signed = new SignOff(evaluation.Agency, BeijingTime.DayOf(evaluation.ConcludedAt));
+        return PaperWriter.Write(new("EVALUATION", evaluation.Agency, title, null, [.. blocks, signed]), PaperLook.Report, evaluation.ConcludedAt);
+    }
+
+    private static IEnumerable<Block> Conclusion(ConcludedEvaluation evaluation, EvaluationSheet sheet) =>
+        [
+            .. evaluation.Conclusion.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(line => new Paragraph(line)),
+            new Paragraph(
+                $"评估范围为{sheet.Area}，期间为{SheetLines.Days(sheet.Extent)}，上期为{SheetLines.Days(sheet.Before)}。数据统计于{PaperWords.Of(sheet.AsOf)}，"
+                    + $"依据{string.Join('、', sheet.Rules.Select(rule => $"{rule.Title}（{BeijingTime.InChinese(rule.From)}版）"))}。",
+                ParagraphKind.Note
+            ),
+        ];
+
+    private static DataTable Measures(EvaluationSheet sheet) =>
+        new(
+            [26, 46, 14, 14],
+            [
+                ["指标", "口径", "本期", "上期"],
+                .. sheet.Gauges.Select(each =>
+                    new[] { $"{each.Head.Title}（{each.Head.Unit}）", each.Head.Definition, Gauge.Number(each.Now.Value), Gauge.Number(each.Before.Value) }
+                ),
+            ],
+            2
+        );
+
+    private static IEnumerable<Block> Sources(EvaluationSheet sheet)
+    {
+        var all = sheet.Sources[0];
+        if (all.Cases.Rows == 0)
+            return [new Paragraph("这段时间没有立案。")];
+        ChartSeries[] shares =
+        [
+            new(sheet.Area, [.. all.Shares.Select(share => share.Percent ?? 0)], Green),
+            new(sheet.Reference, [.. all.Shares.Select(share => share.Reference ?? 0)], Grey),
+        ];
+        return
+        [
+            new Diagram(new("各来源的案件占比（%）", [.. all.Shares.Select(share => share.Name)], shares), 60),
+            new DataTable(
+                [16, 30, 18, 18, 18],
+                [
+                    ["层级", "来源", "立案（件）", "占比（%）", "参照（%）"],
+                    .. from level in sheet.Sources
+                    where level.Cases.Rows > 0
+                    from share in level.Shares
+                    select new[] { level.Name, share.Name, Gauge.Number(share.Cases.Value), Gauge.Number(share.Percent), Gauge.Number(share.Reference) },
+                ],
+                2
+            ),
+        ];
+    }
+
+    private static IEnumerable<Block> Table(EvaluationSheet sheet, string key, int columns)
+    {
+        var table = sheet.Breakdowns.Single(each => each.Key == key);
+        return
+        [
+            new Paragraph(table.Title, ParagraphKind.Caption),
+            new DataTable(
+                [25, .. Enumerable.Repeat(75 / columns, columns)],
+                [
+                    [table.Heading, .. table.Columns.Take(columns).Select(column => $"{column.Title}（{column.Unit}）")],
+                    .. table
+                        .Lines.Append(new("", "合计", table.Total))
+                        .Select(line => line.Cells.Take(columns).Select(cell => Gauge.Number(cell.Value)).Prepend(line.Name).ToList()),
+                ],
+                1
+            ),
+        ];
+    }
+
+    private static IEnumerable<Block> Warnings(EvaluationSheet sheet) =>
+        sheet
+            .Breakdowns.SelectMany(table => table.Lines)
+            .Where(line => line.Warning is not null)
+            .Select(line => new Paragraph($"{line.Name}：{line.Warning}。"))
+            .DefaultIfEmpty(new("没有达到提示条件的地区和行业。"));
+
+    private static IEnumerable<Block> Improvements(IReadOnlyList<ReadImprovements.Row> items) =>
+        items
+            .Where(item => item.State != ImprovementState.Cancelled)
+            .Select(
+                (item, at) =>
+                    new Paragraph(
+                        $"（{ChineseNumber.Of(at + 1)}）{item.Title}。{item.Demand.ReplaceLineEndings("").TrimEnd('。')}。"
+                            + (item.Target is { } target ? $"{item.GaugeTitle}的目标为{Gauge.Number(target)}{item.Unit}。" : "")
+                            + $"责任人{item.OwnerName}，{BeijingTime.InChinese(BeijingTime.DayOf(item.DueAt))}前完成。"
+                    )
+            )
+            .DefaultIfEmpty(new("尚未交办。"));
+}

@@ -1,0 +1,92 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Evaluation.Improving;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Audit;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Concluding;
+
+/// <summary>Concluded evaluations: their list, and of each the figures as they were, its improvements, its table and its paper.</summary>
+internal static class ReadConcluded
+{
+    internal sealed record Row(
+        string Id,
+        string Division,
+        string Area,
+        string Title,
+        DateOnly FromDay,
+        DateOnly ToDay,
+        string Conclusion,
+        string ConcludedByName,
+        DateTimeOffset ConcludedAt,
+        EvaluationState State
+    );
+
+    public static readonly Register<ConcludedEvaluation, Row> Register = new(
+        "评估结论",
+        Duty.ReadReports,
+        e => e.ConcludedAt,
+        e => new Row(e.Id, e.Division, e.Area, e.Title, e.FromDay, e.ToDay, e.Conclusion, e.ConcludedByName, e.ConcludedAt, e.State)
+    )
+    {
+        ["title"] = new("名称", row => row.Title, 36),
+        ["area"] = new("地区", row => row.Area),
+        ["fromDay"] = new("开始日期", row => row.FromDay, 12),
+        ["toDay"] = new("结束日期", row => row.ToDay, 12),
+        ["state"] = new("状态", row => row.State.InChinese(), 12),
+        ["concludedByName"] = new("评估人", row => row.ConcludedByName, 12),
+        ["concludedAt"] = new("作出结论", row => row.ConcludedAt, 20),
+    };
+
+    public static void Map(RouteGroupBuilder concluded)
+    {
+        concluded.MapGet("/{id}/sheet", Sheet).Requires(Duty.ReadReports);
+        concluded.MapGet("/{id}/improvements", Improvements).Requires(Duty.ReadReports);
+        concluded.MapGet("/{id}/export", Export).Requires(Duty.ReadReports);
+        concluded.MapGet("/{id}/paper", Paper).Requires(Duty.ReadReports);
+    }
+
+    private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(string id, InsightDb db, CancellationToken stop) =>
+        await Find(id, db, stop) is var (_, sheet) ? TypedResults.Ok(sheet) : Problems.NotFound();
+
+    private static async Task<Results<Ok<List<ReadImprovements.Row>>, ProblemHttpResult>> Improvements(string id, InsightDb db, CancellationToken stop) =>
+        await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, stop)
+            ? TypedResults.Ok(await ReadImprovements.Of(id, db, stop))
+            : Problems.NotFound();
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+        string id,
+        [AsParameters] SheetRequest request,
+        InsightDb db,
+        CancellationToken stop
+    ) => await Find(id, db, stop) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, stop) : Problems.NotFound();
+
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken stop)
+    {
+        if (await Find(id, db, stop) is not var (evaluation, sheet))
+            return Problems.NotFound();
+        var title = TitleOf(evaluation);
+        await trail.Note(new Act("evaluation.export", "evaluation", id, $"下载{title}"), stop);
+        return TypedResults.File(
+            EvaluationPaper.Write(title, evaluation, sheet, await ReadImprovements.Of(id, db, stop)),
+            "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+            $"{title}.docx"
+        );
+    }
+
+    private static string TitleOf(ConcludedEvaluation evaluation) =>
+        evaluation.State == EvaluationState.Withdrawn ? $"{evaluation.Title}（已作废）" : evaluation.Title;
+
+    private static async Task<(ConcludedEvaluation, EvaluationSheet)?> Find(string id, InsightDb db, CancellationToken stop) =>
+        await db.Set<ConcludedEvaluation>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is { } evaluation
+            ? (evaluation, (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == id, stop)).Sheet)
+            : null;
+}

@@ -1,0 +1,114 @@
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation;
+
+/// <summary>Counts an evaluation. What the caller may not read is left out.</summary>
+internal sealed class DrawUpSheet(
+    Reckoner reckoner,
+    EvaluationLaw law,
+    IDivisions divisions,
+    IWorkplaces workplaces,
+    IServiceScopeFactory scopes,
+    CallerContext caller,
+    TimeProvider clock
+)
+{
+    public async Task<Outcome<EvaluationSheet>> Of(Extent extent, CancellationToken stop)
+    {
+        var (listed, before) = (Gauges.All.Where(each => reckoner.Offers(each.Key)).ToList(), extent.Before());
+        var keys = listed.ConvertAll(each => each.Key);
+        // Reading takes most of the time, so the period before is read beside this one.
+        var earlier = Task.Run(() => Totals(keys, before, stop), stop);
+        if (await reckoner.Read(keys, extent, stop) is { } tooMany)
+        {
+            await earlier;
+            return tooMany;
+        }
+
+        var (thresholds, reference) = (law.Thresholds.On(extent.To), law.Sources.On(extent.To));
+        var breakdowns = new List<Breakdown>();
+        foreach (var table in Gauges.Tables.Where(table => table.Measures.Any(reckoner.Offers)))
+            breakdowns.Add(await Break(table, extent, stop));
+        foreach (var table in Gauges.Blind)
+            breakdowns.Add(BlindSpots.Mark(await Break(table, extent, stop), thresholds.Body));
+        if (!(await earlier).Try(out var then, out var why))
+            return why;
+        var gauges = new List<Gauge>();
+        foreach (var (group, key, better) in listed)
+        {
+            var now = await reckoner.Of(key, extent, null, null, stop);
+            gauges.Add(new(group, now.Head, better, now.Total, then[key], Gauge.WorkingOf(now.Head, now.Total)));
+        }
+        return new EvaluationSheet(
+            extent.AreaName(divisions),
+            extent,
+            before,
+            clock.GetUtcNow(),
+            gauges,
+            breakdowns,
+            reference.Body.Name,
+            [
+                await Sources("合计", null, source => source.CityCases + source.CountyCases),
+                await Sources("市级", "level:city", source => source.CityCases),
+                await Sources("区县级", "level:county", source => source.CountyCases),
+            ],
+            [new(thresholds.Title, thresholds.From, thresholds.Sha256), new(reference.Title, reference.From, reference.Sha256)]
+        );
+
+        async Task<SourceLevel> Sources(string level, string? where, Func<ReferenceSource, int> cases)
+        {
+            var (own, theirs) = (await reckoner.Of("cases.count", extent, "source", where, stop), reference.Body.Sources);
+            var shares =
+                from source in theirs.Select(each => new Member(each.Code, each.Name)).UnionBy(own.Members, member => member.Key)
+                let cell = own.Of(source)
+                select new SourceShare(
+                    source.Name,
+                    cell,
+                    Percent(cell.Rows, own.Total.Rows),
+                    Percent(theirs.Where(each => each.Code == source.Key).Sum(cases), theirs.Sum(cases))
+                );
+            return new(level, own.Total, [.. shares]);
+        }
+    }
+
+    private async Task<Outcome<Dictionary<string, CountedCell>>> Totals(List<string> keys, Extent extent, CancellationToken stop)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        var same = scope.ServiceProvider.GetRequiredService<CallerContext>();
+        (same.Current, same.Segment) = (caller.Current, caller.Segment);
+        var other = scope.ServiceProvider.GetRequiredService<Reckoner>();
+        if (await other.Read(keys, extent, stop) is { } why)
+            return why;
+        var totals = new Dictionary<string, CountedCell>();
+        foreach (var key in keys)
+            totals[key] = (await other.Of(key, extent, null, null, stop)).Total;
+        return totals;
+    }
+
+    private async Task<Breakdown> Break(Gauges.Table table, Extent extent, CancellationToken stop)
+    {
+        var columns = new List<Reckoned>();
+        foreach (var key in table.Measures.Where(reckoner.Offers))
+            columns.Add(await reckoner.Of(key, extent, Gauges.DimensionOf(table, key), null, stop));
+        var places = table.By == "officer" ? await workplaces.OfPeople(stop) : null;
+        var lines = columns
+            .SelectMany(column => column.Members)
+            .DistinctBy(member => member.Key)
+            .Select(member => new BreakdownLine(
+                member.Key,
+                member.Name,
+                columns.ConvertAll(column => column.Of(member)),
+                places?.GetValueOrDefault(member.Key)?.Name
+            ))
+            .OrderByDescending(line => Periods.Has(table.By) ? 0 : line.Cells[0].Value)
+            .ThenBy(line => line.Key, StringComparer.Ordinal);
+        return new(table.Key, table.Title, table.Heading, columns.ConvertAll(column => column.Head), [.. lines], columns.ConvertAll(column => column.Total));
+    }
+
+    private static decimal? Percent(int part, int whole) => whole == 0 ? null : Math.Round(100m * part / whole, 2, MidpointRounding.AwayFromZero);
+}

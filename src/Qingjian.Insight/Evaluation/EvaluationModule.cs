@@ -1,0 +1,50 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Evaluation.Concluding;
+using Qingjian.Insight.Evaluation.Improving;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Insight.Evaluation;
+
+/// <summary>执法效能评估: the figures of an area and period, evaluations that were concluded, and the improvements that they end in.</summary>
+internal static class EvaluationModule
+{
+    public static void AddEvaluation(this IServiceCollection services)
+    {
+        services.AddSingleton<EvaluationLaw>().AddScoped<Reckoner>().AddScoped<DrawUpSheet>().AddScoped<IntegrityHints>().AddSingleton<ImprovementFigures>();
+        services.AddLife<InsightDb, ConcludedEvaluation>(EvaluationLife.Table).AddLife<InsightDb, Improvement>(ImprovementLife.Table);
+    }
+
+    public static void MapEvaluation(this IEndpointRouteBuilder app)
+    {
+        ReadEvaluation.Map(Group("/api/evaluation"));
+
+        var concluded = Group("/api/evaluations");
+        concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Duty.ApproveReports);
+        concluded.MapLife(EvaluationLife.Table, ReadConcluded.Register);
+        ReadConcluded.Map(concluded);
+
+        var improvements = Group("/api/improvements");
+        improvements.MapLife(ImprovementLife.Table, ReadImprovements.Register);
+        ReadImprovements.Map(improvements);
+
+        RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("evaluation");
+    }
+
+    public static void Tables(ModelBuilder model)
+    {
+        model.Entity<ConcludedEvaluation>();
+        model.Entity<KeptSheet>().Property(kept => kept.Sheet).AsJson();
+        model.Entity<Improvement>(item =>
+        {
+            item.Property(each => each.Evaluated).AsJson();
+            item.Property(each => each.Reached).AsJson();
+        });
+    }
+}

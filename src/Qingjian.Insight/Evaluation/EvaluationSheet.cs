@@ -1,0 +1,68 @@
+using System.Globalization;
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
+
+namespace Qingjian.Insight.Evaluation;
+
+/// <summary>All figures of one area and period. A concluded evaluation keeps it as it is, definitions included.</summary>
+/// <param name="Before">The period that the gauges are compared with.</param>
+/// <param name="AsOf">When it was counted.</param>
+/// <param name="Reference">Whose case sources stand beside one's own.</param>
+/// <param name="Rules">The law files that it was counted by.</param>
+internal sealed record EvaluationSheet(
+    string Area,
+    Extent Extent,
+    Extent Before,
+    DateTimeOffset AsOf,
+    IReadOnlyList<Gauge> Gauges,
+    IReadOnlyList<Breakdown> Breakdowns,
+    string Reference,
+    IReadOnlyList<SourceLevel> Sources,
+    IReadOnlyList<RuleUsed> Rules
+);
+
+/// <summary>One measure of the whole area.</summary>
+/// <param name="Better">1 where more is better, -1 where less is, else 0.</param>
+/// <param name="Working">The formula with its numbers.</param>
+internal sealed record Gauge(string Group, MeasureHead Head, int Better, CountedCell Now, CountedCell Before, string Working)
+{
+    public static string Number(decimal? value) => value?.ToString("0.##", CultureInfo.InvariantCulture) ?? "无数据";
+
+    public static string WorkingOf(MeasureHead head, CountedCell cell) =>
+        cell.Value is null
+            ? "没有可以计算的记录"
+            : head.How switch
+            {
+                Aggregate.Count => $"{cell.Rows}条记录",
+                Aggregate.Sum => $"{cell.Rows}条记录之和",
+                Aggregate.Median => $"{cell.Rows}条记录的中位数",
+                Aggregate.NinthDecile => $"{cell.Rows}条记录的第90百分位数",
+                Aggregate.Mean => $"{Number(cell.Part)} ÷ {Number(cell.Whole)}",
+                _ => $"{Number(cell.Part)} ÷ {Number(cell.Whole)} × 100%",
+            };
+}
+
+/// <summary>Some measures by one dimension.</summary>
+/// <param name="Heading">What a line is.</param>
+internal sealed record Breakdown(
+    string Key,
+    string Title,
+    string Heading,
+    IReadOnlyList<MeasureHead> Columns,
+    IReadOnlyList<BreakdownLine> Lines,
+    IReadOnlyList<CountedCell> Total
+);
+
+/// <param name="Cells">One for each column.</param>
+/// <param name="About">Said below the name: the organisation of an officer.</param>
+/// <param name="Warning">Why it is pointed out; null where it is not.</param>
+internal sealed record BreakdownLine(string Key, string Name, IReadOnlyList<CountedCell> Cells, string? About = null, string? Warning = null);
+
+/// <summary>Where the cases of one level came from.</summary>
+internal sealed record SourceLevel(string Name, CountedCell Cases, IReadOnlyList<SourceShare> Shares);
+
+/// <param name="Percent">Of the level's cases; null where it has none.</param>
+/// <param name="Reference">The same of the reference.</param>
+internal sealed record SourceShare(string Name, CountedCell Cases, decimal? Percent, decimal? Reference);
+
+internal sealed record RuleUsed(string Title, DateOnly From, string Sha256);

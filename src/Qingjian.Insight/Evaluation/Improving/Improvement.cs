@@ -1,0 +1,102 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Improving;
+
+internal enum ImprovementState
+{
+    [Says("改进中", Tone.Accent)]
+    Assigned,
+
+    [Says("待验收", Tone.Near)]
+    Reported,
+
+    [Says("已验收", Tone.Good)]
+    Accepted,
+
+    [Says("已撤销", Tone.Paused)]
+    Cancelled,
+}
+
+/// <summary>The value of a measure, with the area and days that it is of.</summary>
+internal sealed record TakenFigure(Extent Extent, CountedCell Cell);
+
+/// <summary>改进事项: a weak spot of an evaluation, with who mends it by when, and the measure that shows whether he did.</summary>
+internal sealed class Improvement : ILiving<ImprovementState>
+{
+    public required string Id { get; init; }
+    public required string Division { get; init; }
+    public required string Area { get; init; }
+    public required string EvaluationId { get; init; }
+    public required string EvaluationTitle { get; init; }
+    public required string Title { get; init; }
+    public required string Demand { get; init; }
+
+    /// <summary>Key of the measure, as <see cref="Gauges"/> has it.</summary>
+    public required string Gauge { get; init; }
+    public required string GaugeTitle { get; init; }
+    public required string Unit { get; init; }
+    public decimal? Target { get; init; }
+
+    /// <summary>The figure in the period of the evaluation.</summary>
+    public required TakenFigure Evaluated { get; init; }
+
+    /// <summary>The figure since, as it stood when the work was accepted.</summary>
+    public TakenFigure? Reached { get; set; }
+    public required string OwnerId { get; set; }
+    public required string OwnerName { get; set; }
+    public required string AssignedBy { get; init; }
+    public DateTimeOffset AssignedAt { get; init; }
+    public DateTimeOffset DueAt { get; set; }
+    public string Report { get; set; } = "";
+    public DateTimeOffset? ReportedAt { get; set; }
+    public ImprovementState State { get; set; }
+    public long Version { get; set; }
+
+    /// <summary>Why an item of an area cannot be given to somebody until a day; null when it can.</summary>
+    public static Refusal? Unfit(Employee? owner, string division, DateOnly dueOn, DateOnly today) =>
+        owner is not { Left: false } || !division.StartsWith(DivisionScope.Prefix(owner.Division), StringComparison.Ordinal)
+            ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖这个地区的机构的在岗人员。")
+        : dueOn < today || dueOn > today.AddYears(5) ? Refusal.OfField("improvement-due", "dueOn", "完成期限应在今天起的五年之内，请改正。")
+        : null;
+
+    /// <summary>Why the caller may not judge this work, or null.</summary>
+    public Refusal? OwnWork(Caller caller) =>
+        caller.PersonId == OwnerId
+            ? Refusal.Of("improvement-own", "责任人不能验收、调整或者撤销自己的改进事项，请由其他负责人办理。") with
+            {
+                OfPerson = true,
+            }
+            : null;
+
+    public Standing Standing() => new("improvement", "改进事项", Title, EvaluationTitle, State.InChinese(), $"/improvements/{Id}", Turns());
+
+    private Turn[] Turns() =>
+        State switch
+        {
+            ImprovementState.Assigned =>
+            [
+                new("报告改进情况", AssignedAt)
+                {
+                    Of = Duty.ReadReports,
+                    People = [OwnerId],
+                    Due = DueAt,
+                    Urges = true,
+                },
+                new("催办", DueAt)
+                {
+                    Box = InboxBox.Urged,
+                    Of = Duty.ApproveReports,
+                    People = [AssignedBy],
+                    Except = [OwnerId],
+                    Due = DueAt,
+                    ShowsFrom = DueAt,
+                },
+            ],
+            ImprovementState.Reported => [new("验收", ReportedAt ?? AssignedAt) { Of = Duty.ApproveReports, Except = [OwnerId] }],
+            _ => [],
+        };
+}

@@ -1,0 +1,24 @@
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Improving;
+
+/// <summary>Counts the measure of an item, the same for its owner and for whoever accepts it.</summary>
+internal sealed class ImprovementFigures(IServiceScopeFactory scopes)
+{
+    public async Task<Outcome<TakenFigure>> Take(string gauge, Extent extent, CancellationToken stop)
+    {
+        await using var reader = scopes.AsReaderOf(extent.Division);
+        var reckoner = reader.ServiceProvider.GetRequiredService<Reckoner>();
+        if (await reckoner.Read([gauge], extent, stop) is { } why)
+            return why;
+        return new TakenFigure(extent, (await reckoner.Of(gauge, extent, null, null, stop)).Total);
+    }
+
+    /// <summary>From the day after the evaluated period until today.</summary>
+    public Task<Outcome<TakenFigure>> Since(Improvement item, DateOnly today, CancellationToken stop)
+    {
+        var evaluated = item.Evaluated.Extent;
+        return Take(item.Gauge, evaluated with { From = evaluated.To < today ? evaluated.To.AddDays(1) : today, To = today }, stop);
+    }
+}

@@ -1,0 +1,103 @@
+using System.Linq.Expressions;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Improving;
+
+/// <summary>Improvement items: their list, the figure of one as it stands, and who can own one.</summary>
+internal static class ReadImprovements
+{
+    internal sealed record Row(
+        string Id,
+        string Division,
+        string Area,
+        string EvaluationId,
+        string EvaluationTitle,
+        string Title,
+        string Demand,
+        string GaugeTitle,
+        string Unit,
+        decimal? Target,
+        TakenFigure Evaluated,
+        TakenFigure? Reached,
+        string OwnerId,
+        string OwnerName,
+        DateTimeOffset DueAt,
+        string Report,
+        ImprovementState State
+    );
+
+    internal sealed record Owner(string Id, string Name, string Organisation);
+
+    private static readonly Expression<Func<Improvement, Row>> View = i => new Row(
+        i.Id,
+        i.Division,
+        i.Area,
+        i.EvaluationId,
+        i.EvaluationTitle,
+        i.Title,
+        i.Demand,
+        i.GaugeTitle,
+        i.Unit,
+        i.Target,
+        i.Evaluated,
+        i.Reached,
+        i.OwnerId,
+        i.OwnerName,
+        i.DueAt,
+        i.Report,
+        i.State
+    );
+
+    public static readonly Register<Improvement, Row> Register = new("改进事项", Duty.ReadReports, i => i.AssignedAt, View)
+    {
+        ["title"] = new("薄弱环节", row => row.Title, 36),
+        ["area"] = new("地区", row => row.Area),
+        ["gaugeTitle"] = new("指标", row => row.GaugeTitle, 20),
+        ["evaluated"] = new("评估时", row => row.Evaluated.Cell.Value, 12),
+        ["target"] = new("目标", row => row.Target, 12),
+        ["reached"] = new("验收时", row => row.Reached?.Cell.Value, 12),
+        ["ownerName"] = new("责任人", row => row.OwnerName, 12),
+        ["state"] = new("状态", row => row.State.InChinese(), 10),
+        ["dueAt"] = new("完成期限", row => BeijingTime.DayOf(row.DueAt), 12),
+    };
+
+    public static void Map(RouteGroupBuilder improvements)
+    {
+        improvements.MapGet("/owners", Owners).Requires(Duty.ApproveReports);
+        improvements.MapGet("/{id}/figure", Figure).Requires(Duty.ReadReports);
+    }
+
+    /// <summary>Those of one evaluation, in the order in which they were assigned.</summary>
+    public static Task<List<Row>> Of(string evaluationId, InsightDb db, CancellationToken stop) =>
+        db.Set<Improvement>()
+            .Where(item => item.EvaluationId == evaluationId)
+            .OrderBy(item => item.AssignedAt)
+            .ThenBy(item => item.Id)
+            .Select(View)
+            .ToListAsync(stop);
+
+    private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, CancellationToken stop) =>
+        TypedResults.Ok((await personnel.Present(stop)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
+
+    private static async Task<Results<Ok<TakenFigure>, ProblemHttpResult>> Figure(
+        string id,
+        InsightDb db,
+        ImprovementFigures figures,
+        CancellationToken stop
+    ) =>
+        await db.Set<Improvement>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) switch
+        {
+            null => Problems.NotFound(),
+            { Reached: { } reached } => TypedResults.Ok(reached),
+            var item => (await figures.Since(item, BeijingTime.DayOf(db.Now), stop)).ToAnswer(),
+        };
+}

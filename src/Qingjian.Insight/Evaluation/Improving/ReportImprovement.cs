@@ -1,0 +1,27 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation.Improving;
+
+internal sealed class ReportImprovement : ActOn<Improvement, ReportImprovement.Request>
+{
+    internal sealed record Request(long Version, [Asks("采取的措施和效果", Most = 2000)] string Report) : IAsk;
+
+    public override Task<Refusal?> Not(Improvement thing, Work work) =>
+        Task.FromResult(
+            thing.OwnerId == work.Caller.PersonId
+                ? null
+                : Refusal.Of("improvement-not-owner", $"改进情况由责任人{thing.OwnerName}报告。") with
+                {
+                    OfPerson = true,
+                }
+        );
+
+    public override Task<Refusal?> Do(Improvement thing, Request ask, Work work)
+    {
+        (thing.Report, thing.ReportedAt) = (Typed.Text(ask.Report), work.Now);
+        work.Say(work.Now > thing.DueAt ? "逾期报告改进情况" : "报告改进情况").Because(thing.Report);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,71 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation;
+
+/// <summary>Patterns in the work of an officer that whoever leads should ask about. They prove nothing, and are kept nowhere.</summary>
+internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
+{
+    /// <param name="Pattern">What the records show.</param>
+    /// <param name="Advice">What may explain it, and what could be done.</param>
+    /// <param name="Rows">The records.</param>
+    internal sealed record Hint(string Kind, string Officer, string Pattern, string Advice, CountedCell Rows);
+
+    /// <param name="Conditions">When something is pointed out, in words.</param>
+    internal sealed record Found(string Conditions, IReadOnlyList<Hint> Hints);
+
+    // Nobody chose the crew of a draw, and a case or a problem is rightly followed up by those who know it.
+    private static readonly string[] Unchosen = ["double_random", "recheck", "case"];
+
+    public async Task<Outcome<Found>> Of(Extent extent, CancellationToken stop)
+    {
+        if (await reckoner.Read(["inspections.count", "discretion.count"], extent, stop) is { } why)
+            return why;
+        var rule = law.Thresholds.On(extent.To).Body;
+        return new Found(
+            $"一人检查同一企业{rule.RepeatVisits}次以上，且占该企业检查的{rule.RepeatPercent}%以上（双随机、回头看和案件调查不计）；"
+                + $"一人承办的罚款决定有{rule.OneEndDecisions}件以上，且{rule.OneEndPercent}%以上在法定幅度的同一端。",
+            [
+                .. (await Repeated(extent, rule, stop))
+                    .Concat(await AtOneEnd(extent, rule, stop))
+                    .OrderByDescending(hint => hint.Rows.Rows)
+                    .ThenBy(hint => hint.Rows.Path, StringComparer.Ordinal),
+            ]
+        );
+    }
+
+    private async Task<IEnumerable<Hint>> Repeated(Extent extent, Thresholds rule, CancellationToken stop)
+    {
+        var triggers = (await reckoner.Of("inspections.count", extent, "trigger", null, stop)).Members.Select(member => member.Key).Except(Unchosen);
+        var chosen = $"trigger:{string.Join('|', triggers.Order(StringComparer.Ordinal))}";
+        var all = await reckoner.Of("inspections.count", extent, "enterprise", chosen, stop);
+        var pairs = await reckoner.Select("inspections", extent.Question("count", "officer,enterprise", chosen), stop);
+        return from pair in pairs.Parts()
+            where pair.Rows.Count >= rule.RepeatVisits && pair.Members.All(member => member.Key.Length > 0)
+            let visits = all.Of(pair.Members[1]).Rows
+            where 100 * pair.Rows.Count >= rule.RepeatPercent * visits
+            select new Hint(
+                "多次检查同一企业",
+                pair.Members[0].Name,
+                $"{pair.Members[1].Name}的{visits}次检查中参加了{pair.Rows.Count}次",
+                "可能是分工固定或者人手有限，可以考虑轮换检查人员。",
+                pairs.Cells(pair)[0]
+            );
+    }
+
+    private async Task<IEnumerable<Hint>> AtOneEnd(Extent extent, Thresholds rule, CancellationToken stop)
+    {
+        var all = await reckoner.Of("discretion.count", extent, "officer", null, stop);
+        var pairs = await reckoner.Select("discretion", extent.Question("count", "officer,place", "place:lowest|highest"), stop);
+        return from pair in pairs.Parts()
+            let fines = all.Of(pair.Members[0]).Rows
+            where pair.Members[0].Key.Length > 0 && fines >= rule.OneEndDecisions && 100 * pair.Rows.Count >= rule.OneEndPercent * fines
+            select new Hint(
+                "裁量集中在一端",
+                pair.Members[0].Name,
+                $"承办的{fines}件罚款决定中有{pair.Rows.Count}件在{pair.Members[1].Name}",
+                "可能是案情相近，可以抽看几份案卷的裁量理由。",
+                pairs.Cells(pair)[0]
+            );
+    }
+}

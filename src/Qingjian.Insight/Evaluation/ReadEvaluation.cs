@@ -1,0 +1,49 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Sheets;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Insight.Evaluation;
+
+/// <summary>效能评估 as the records stand now.</summary>
+internal static class ReadEvaluation
+{
+    public static void Map(RouteGroupBuilder evaluation)
+    {
+        evaluation.MapGet("/", Sheet).Requires(Duty.ReadReports);
+        evaluation.MapGet("/export", Export).Requires(Duty.ReadReports);
+        evaluation.MapGet("/hints", Hints).Requires(Duty.KeepStaffFiles);
+    }
+
+    private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(
+        [AsParameters] AskedExtent asked,
+        InsightDb db,
+        IDivisions divisions,
+        DrawUpSheet draw,
+        CancellationToken stop
+    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await draw.Of(extent, stop)).ToAnswer() : why.ToProblem();
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+        [AsParameters] AskedExtent asked,
+        [AsParameters] SheetRequest request,
+        InsightDb db,
+        IDivisions divisions,
+        DrawUpSheet draw,
+        CancellationToken stop
+    ) =>
+        asked.Settle(db, divisions).Try(out var extent, out var why) && (await draw.Of(extent, stop)).Try(out var sheet, out why)
+            ? await SheetLines.Export(sheet, "执法效能评估", "list", request, stop)
+            : why.ToProblem();
+
+    private static async Task<Results<Ok<IntegrityHints.Found>, ProblemHttpResult>> Hints(
+        [AsParameters] AskedExtent asked,
+        InsightDb db,
+        IDivisions divisions,
+        IntegrityHints hints,
+        CancellationToken stop
+    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await hints.Of(extent, stop)).ToAnswer() : why.ToProblem();
+}

@@ -1,0 +1,79 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Evaluation;
+
+/// <summary>One measure, in all and for any member of a dimension.</summary>
+/// <param name="Head">Its key names dataset and measure.</param>
+/// <param name="Members">Those that have rows; of periods, all.</param>
+/// <param name="Of">Answers for a member without rows too.</param>
+internal sealed record Reckoned(MeasureHead Head, CountedCell Total, IReadOnlyList<Member> Members, Func<Member, CountedCell> Of);
+
+/// <summary>Works out measures that are named <c>dataset.measure</c>, and the one that spans two datasets: cases per head.</summary>
+internal sealed class Reckoner(Counter counter)
+{
+    public const string PerHead = "decisions.per-head";
+    private const string Decisions = "decisions.count",
+        Heads = "head-count.average";
+
+    /// <summary>Whether the caller may read the dataset of a measure.</summary>
+    public bool Offers(string key) => counter.Models.Any(model => model.Key == Parts(key).Dataset);
+
+    /// <summary>Reads the datasets of some measures, each once; says why not. Comes before <see cref="Of"/>.</summary>
+    public async Task<Refusal?> Read(IEnumerable<string> keys, Extent extent, CancellationToken stop)
+    {
+        foreach (var dataset in keys.SelectMany(key => key == PerHead ? [Decisions, Heads] : new[] { key }).Select(key => Parts(key).Dataset).Distinct())
+            if (!(await counter.Select(dataset, extent.Question(""), stop)).Try(out _, out var why))
+                return why;
+        return null;
+    }
+
+    public async Task<Reckoned> Of(string key, Extent extent, string? by, string? where, CancellationToken stop)
+    {
+        if (key == PerHead)
+            return Divide(await Of(Decisions, extent, by, where, stop), await Of(Heads, extent, by, where, stop));
+        var (dataset, measure) = Parts(key);
+        var selection = await Select(dataset, extent.Question(measure, by, where), stop);
+        var parts = selection.Parts().ToDictionary(part => part.Members[0].Key);
+        return new(
+            MeasureHead.Of(selection.Measures[0]) with
+            {
+                Key = key,
+            },
+            CountedCell.Of(selection.Measures[0], selection.Rows, selection.Question.PathTo(dataset, measure)),
+            [.. Periods.Has(by ?? "") ? Periods.Between(selection.By[0], extent.From, extent.To) : parts.Values.Select(part => part.Members[0])],
+            member => selection.Cells(parts.GetValueOrDefault(member.Key) ?? new([member], []))[0]
+        );
+    }
+
+    /// <summary>The rows of a dataset that has been read.</summary>
+    public async Task<Selection> Select(string dataset, CountQuestion question, CancellationToken stop) =>
+        (await counter.Select(dataset, question, stop)).Try(out var selection, out var why) ? selection : throw new InvalidOperationException(why.Message);
+
+    private static (string Dataset, string Measure) Parts(string key) => key.Split('.', 2) is [var dataset, var measure] ? (dataset, measure) : (key, "");
+
+    private static Reckoned Divide(Reckoned cases, Reckoned heads)
+    {
+        return new(
+            new(PerHead, "人均办案量", "件", "作出决定的普通程序案件 ÷ 平均在岗人数", Aggregate.Mean),
+            Each(cases.Total, heads.Total),
+            [.. cases.Members.UnionBy(heads.Members, member => member.Key)],
+            member => Each(cases.Of(member), heads.Of(member))
+        );
+
+        static CountedCell Each(CountedCell done, CountedCell people) =>
+            people.Part > 0
+                ? done with
+                {
+                    Value = Math.Round(done.Part / people.Part, 2, MidpointRounding.AwayFromZero),
+                    Whole = people.Part,
+                }
+                : done with
+                {
+                    Value = null,
+                    Whole = 0,
+                    Rows = 0,
+                };
+    }
+}

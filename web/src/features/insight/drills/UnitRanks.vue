@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Schemas } from '@/api/served'
+import { numberText } from '@/ui/words'
+
+/** Organisations by the mean of their people's points; a click on these shows the people. */
+const props = defineProps<{ units: readonly Schemas['UnitRank'][] }>()
+const chosen = defineModel<string>('chosen', { required: true })
+const most = computed(() => Math.max(0, ...props.units.map(one => one.points)) || 1)
+</script>
+
+<template>
+  <h3>单位名次 <span class="hint">按参加人员的平均得分</span></h3>
+  <ol aria-label="单位名次" tabindex="0">
+    <li v-for="one in units" :key="one.id">
+      <b>{{ one.rank }}</b>
+      <span>{{ one.name }} <span class="hint">{{ one.people }}人</span> <mark v-if="one.honour">{{ one.honour }}</mark></span>
+      <span class="plot" aria-hidden="true"><i :style="{ width: `${100 * Math.max(0, one.points) / most}%` }" /></span>
+      <button type="button" class="as-link" :aria-pressed="chosen === one.id" @click="chosen = one.id">{{ numberText(one.points, 2) }}分</button>
+    </li>
+  </ol>
+</template>
+
+<style scoped>
+h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 14px; } .hint { font-weight: 400; }
+ol { max-height: 260px; overflow-y: auto; margin: 0; padding: 0; list-style: none; font-size: 13px; }
+li { display: grid; grid-template-columns: 28px minmax(0, 250px) minmax(40px, 1fr) 72px; align-items: center; gap: var(--gap-2); padding: 3px 0; }
+.plot { height: 12px; background: var(--page); } i { display: block; height: 100%; background: var(--series-1); }
+button { text-align: right; } mark { padding: 0 6px; border-radius: var(--radius); background: #fdf6e3; color: var(--near-text); font-size: 12px; }
+</style>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { download, get } from '@/api/client'
+import type { Schemas } from '@/api/served'
+import { useDivisions } from '@/frame/divisions'
+import { useSession } from '@/frame/session'
+import AskForm from '@/ui/AskForm.vue'
+import DayRange from '@/ui/DayRange.vue'
+import LoadState from '@/ui/LoadState.vue'
+import { act } from '@/ui/say'
+import { useLoad } from '@/ui/useLoad'
+import { thisYear, today } from '@/ui/words'
+import { daysText } from './figures'
+import IntegrityHints from './IntegrityHints.vue'
+import SheetParts from './SheetParts.vue'
+
+/** 效能评估 of an area and period as the records stand now. Period and part stand in the address. */
+const [route, router, divisions, session] = [useRoute(), useRouter(), useDivisions(), useSession()]
+const said = (name: string) => (route.query[name] ? String(route.query[name]) : undefined)
+const from = ref<string | undefined>(said('from') ?? `${thisYear()}-01-01`)
+const to = ref<string | undefined>(said('to') ?? today())
+const part = ref(said('part') ?? 'whole')
+watch([from, to, part], () => void router.replace({ query: { from: from.value, to: to.value, part: part.value } }))
+watch(() => route.query, () => { [from.value, to.value, part.value] = [said('from') ?? from.value, said('to') ?? to.value, said('part') ?? part.value] })
+
+const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value }))
+const load = useLoad(() => get('/api/evaluation', asked.value))
+watch(asked, () => void load.reload())
+const concluding = ref(false)
+</script>
+
+<template>
+  <div class="evaluation">
+    <header>
+      <h1>执法效能评估</h1>
+      <DayRange v-model:from="from" v-model:to="to" />
+      <el-button @click="act(() => download('/api/evaluation/export', asked), '已导出')">导出</el-button>
+      <el-button v-if="session.may('approveReports') && !divisions.segment" type="primary" :disabled="!load.data.value || load.loading.value"
+        @click="concluding = true">
+        作出评估结论
+      </el-button>
+    </header>
+    <LoadState :load="load">
+      <template #default="{ data }">
+        <SheetParts v-model:part="part" :sheet="data">
+          <IntegrityHints v-if="session.may('keepStaffFiles')" :asked="asked" />
+        </SheetParts>
+        <AskForm v-model:open="concluding" path="/api/evaluations" title="作出评估结论" verb="作出结论"
+          :next="`${data.area} ${daysText(data.extent)} 的数据将原样保存，不含保密案件和轨迹`"
+          :along="{ division: data.extent.division, from: data.extent.from, to: data.extent.to }"
+          @done="answer => router.push(`/evaluations/${(answer as Schemas['ConcludeEvaluationConcluded']).id}`)" />
+      </template>
+    </LoadState>
+  </div>
+</template>
+
+<style scoped>
+.evaluation { display: flex; flex-direction: column; gap: var(--gap-2); min-width: 0; }
+header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2); } h1 { flex: 1; white-space: nowrap; } header .el-button { margin: 0; }
+</style>
