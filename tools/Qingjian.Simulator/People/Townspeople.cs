@@ -52,6 +52,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
     {
         var all = true;
         foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, new TalentPool(As, clock).Fill })
+        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, Evaluate })
             all &= await Done(act.Method.Name, async () =>
             {
                 await act(stop);
@@ -103,6 +104,8 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
     private Task<Person> As(string name, CancellationToken stop) => Person.SignIn(pages, name, password, stop);
 
     private Task StaffFiles(CancellationToken stop) => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(stop);
+
+    private Task Evaluate(CancellationToken stop) => new EvaluationOffice(As, DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime)).Work(stop);
 
     // The system of a plant marks by its own token: one in time, two too late.
     private async Task PlantMarks(CancellationToken stop)

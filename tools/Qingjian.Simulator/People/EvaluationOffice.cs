@@ -1,0 +1,107 @@
+using System.Text.Json;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>The demo city evaluates its year so far, assigns an improvement and holds a drill. The scores of the quiz are invented.</summary>
+internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Person>> signIn, DateOnly today)
+{
+    private const string Quiz = "知识竞赛";
+
+    public async Task Work(CancellationToken stop)
+    {
+        await using var lead = await signIn("zhidui", stop);
+        await Evaluate(lead, stop);
+        await Drill(lead, stop);
+    }
+
+    private async Task Evaluate(Person lead, CancellationToken stop)
+    {
+        var asked = new
+        {
+            title = $"{today.Year}年执法效能评估（演示）",
+            conclusion = "自动监控发现的超标已经下发督办，企业按期反馈的比例还不高，需要加强跟踪。",
+        };
+        var path = await Once(lead, "api/evaluations", asked.title, asked, stop);
+        var file = await lead.Get(path, stop);
+        if (file.GetProperty("thing").GetProperty("state").GetString() != "concluded")
+            return;
+        var owners = (await lead.Get("api/improvements/owners", stop)).EnumerateArray();
+        var item = new
+        {
+            version = file.GetProperty("version").GetInt64(),
+            title = "督办单按期反馈率偏低",
+            demand = "逐家提醒没有按期反馈的企业，每周通报一次。",
+            gauge = "orders.in-time-rate",
+            ownerId = Id(owners.First(one => one.GetProperty("name").GetString() == "秦雪峰")),
+            dueOn = today.AddDays(30),
+            target = 90,
+        };
+        await lead.Post($"{path}/assign", item, stop);
+    }
+
+    private async Task Drill(Person lead, CancellationToken stop)
+    {
+        var plan = new
+        {
+            title = $"{today.Year}年执法大练兵（演示）",
+            fromDay = new DateOnly(today.Year, 1, 1),
+            toDay = new DateOnly(today.Year, 12, 31),
+            items = new object[]
+            {
+                new
+                {
+                    title = "现场检查",
+                    measure = "inspections.count",
+                    points = 0.5,
+                    most = 60,
+                },
+                new
+                {
+                    title = "发现问题",
+                    measure = "inspections.found",
+                    points = 2,
+                },
+                new
+                {
+                    title = "办理案件",
+                    measure = "decisions.count",
+                    points = 5,
+                },
+                new
+                {
+                    title = Quiz,
+                    points = 0.3,
+                    most = 100,
+                },
+            },
+            personIds = Array.Empty<string>(),
+        };
+        var path = await Once(lead, "api/drills", plan.title, plan, stop);
+        var file = await lead.Get(path, stop);
+        var version = file.GetProperty("version").GetInt64();
+        if (version > 1)
+            return;
+        var people = (await lead.Get($"{path}/ranks", stop)).GetProperty("officers").EnumerateArray().Select(one => one.GetProperty("person"));
+        // Nobody enters his own score.
+        var own = file.GetProperty("steps")[0].GetProperty("personName").GetString();
+        foreach (var (at, person) in people.Where(one => one.GetProperty("name").GetString() != own).Index())
+            await lead.Post(
+                $"{path}/score",
+                new
+                {
+                    version = version++,
+                    personId = Id(person),
+                    item = Quiz,
+                    score = 62 + (at * 17 % 37),
+                },
+                stop
+            );
+    }
+
+    private static async Task<string> Once(Person lead, string list, string title, object begun, CancellationToken stop) =>
+        (await lead.Get($"{list}?q={Uri.EscapeDataString(title)}", stop)).GetProperty("items").EnumerateArray().ToList() is [var found, ..]
+            ? $"{list}/{Id(found)}"
+            : $"{list}/{Id(await lead.Post(list, begun, stop))}";
+
+    private static string Id(JsonElement thing) => thing.GetProperty("id").GetString()!;
+}
