@@ -19,6 +19,7 @@ return args.FirstOrDefault() switch
     "sources" => SourceBench.Run(args),
     "matters" => MatterBench.Run(args),
     "cases" => CaseBench.Run(args),
+    "evaluation" => EvaluationBench.Run(args),
     "whole" => WholeBench.Run(args),
     "dossier" => DossierBench.Run(args),
     "draw" => DrawBench.Run(args),
@@ -43,6 +44,7 @@ static int Usage()
     Console.WriteLine("sources [sources] [vehicles]");
     Console.WriteLine("matters [clues and tasks]");
     Console.WriteLine("cases [cases]");
+    Console.WriteLine("evaluation [percent of the size]");
     Console.WriteLine(WholeBench.Usage);
     Console.WriteLine("dossier [papers] [photos] [pages]");
     Console.WriteLine("draw [objects] [inspectors]");
