@@ -77,25 +77,23 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
             personIds = Array.Empty<string>(),
         };
         var path = await Once(lead, "api/drills", plan.title, plan, stop);
-        var file = await lead.Get(path, stop);
-        var version = file.GetProperty("version").GetInt64();
-        if (version > 1)
-            return;
-        var people = (await lead.Get($"{path}/ranks", stop)).GetProperty("officers").EnumerateArray().Select(one => one.GetProperty("person"));
-        // Nobody enters his own score.
-        var own = file.GetProperty("steps")[0].GetProperty("personName").GetString();
-        foreach (var (at, person) in people.Where(one => one.GetProperty("name").GetString() != own).Index())
-            await lead.Post(
-                $"{path}/score",
-                new
-                {
-                    version = version++,
-                    personId = Id(person),
-                    item = Quiz,
-                    score = 62 + (at * 17 % 37),
-                },
-                stop
-            );
+        foreach (var (at, one) in (await lead.Get($"{path}/ranks", stop)).GetProperty("officers").EnumerateArray().Index())
+        {
+            var (file, person) = (await lead.Get(path, stop), one.GetProperty("person"));
+            // Nobody enters his own score.
+            var own = person.GetProperty("name").GetString() == file.GetProperty("steps").EnumerateArray().Last().GetProperty("personName").GetString();
+            var entered = one.GetProperty("marks").EnumerateArray().Last().GetProperty("value").ValueKind != JsonValueKind.Null;
+            if (own || entered || file.GetProperty("thing").GetProperty("state").GetString() != "running")
+                continue;
+            var score = new
+            {
+                version = file.GetProperty("version").GetInt64(),
+                personId = Id(person),
+                item = Quiz,
+                score = 62 + (at * 17 % 37),
+            };
+            await lead.Post($"{path}/score", score, stop);
+        }
     }
 
     private static async Task<string> Once(Person lead, string list, string title, object begun, CancellationToken stop) =>
