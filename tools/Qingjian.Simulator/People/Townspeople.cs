@@ -51,8 +51,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
     private async Task<bool> Acted(CancellationToken stop)
     {
         var all = true;
-        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, new TalentPool(As, clock).Fill })
-        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, Evaluate })
+        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, new TalentPool(As, clock).Fill, Evaluate })
             all &= await Done(act.Method.Name, async () =>
             {
                 await act(stop);

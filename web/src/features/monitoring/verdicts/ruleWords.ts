@@ -99,7 +99,6 @@ export const ruleWords: Readonly<Record<string, string>> = {
   corrections: '修正值', difference_from: '差值自（dB）', difference_to: '差值至（dB）', subtract: '减去（dB）', masked_within: '背景过高时可高出限值（dB）', least_samples: '最少次数',
   every_years: '周期（年）', garments: '品种', allowances: '配发标准', climate_zones: '气候区', first_pieces: '首次配发', renewed_pieces: '期满换发',
   service_years: '使用年限（年）', talent_grades: '梯队', goal_people: '目标（人）',
-  service_years: '使用年限（年）',
   blind_signals: '超标和举报达到（件）', blind_percent: '立案比例不高于总体的（%）', repeat_visits: '一人检查同一企业达到（次）', repeat_percent: '占该企业检查的（%）',
   one_end_decisions: '一人承办罚款决定达到（件）', one_end_percent: '在法定幅度同一端的占（%）', city_cases: '市级案件（件）', county_cases: '区县级案件（件）',
   cycles: '生产周期', cycle_hours: '周期不超过（小时）', apart_hours: '间隔（小时）', samples_in_hour: '每小时样品数', ducts: '圆形烟道', diameter_below: '直径小于（米）',
