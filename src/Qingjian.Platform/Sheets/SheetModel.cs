@@ -77,7 +77,15 @@ public sealed record SheetPlan(string Name, IReadOnlyList<double> Widths)
 
     /// <summary>Not shown.</summary>
     public bool Hidden { get; init; }
+
+    /// <summary>Drawn to the right of the columns; null for none.</summary>
+    public SheetChart? Chart { get; init; }
 }
+
+/// <summary>A chart on a sheet.</summary>
+/// <param name="Xml">The chart part.</param>
+/// <param name="Row">Row of its upper edge, from 0.</param>
+public sealed record SheetChart(byte[] Xml, int Row);
 
 /// <summary>One sheet of a file.</summary>
 /// <param name="Name">Name on its tab; empty for a text file.</param>

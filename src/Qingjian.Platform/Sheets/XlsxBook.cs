@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.IO.Packaging;
+using System.Text;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Spreadsheet;
 using Qingjian.Vocabulary;
@@ -63,8 +64,12 @@ public sealed class XlsxBook : IDisposable
                 writer.WriteElement(new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{Column(plan.Widths.Count - 1)}{row}" })));
             if (plan.Rules.Count > 0)
                 writer.WriteElement(Rules(plan));
+            if (plan.Chart is not null)
+                writer.WriteElement(new Drawing { Id = "rId1" });
             writer.WriteEndElement();
         });
+        if (plan.Chart is { } chart)
+            Draw(chart, plan.Widths.Count + 1);
     }
 
     /// <summary>A, B, … Z, AA: the letters of a column from 0.</summary>
@@ -119,6 +124,30 @@ public sealed class XlsxBook : IDisposable
         using var content = part.GetStream(FileMode.Create, FileAccess.Write);
         using var writer = OpenXmlWriter.Create(content);
         write(writer);
+    }
+
+    private void Draw(SheetChart chart, int column)
+    {
+        const string schemas = "http://schemas.openxmlformats.org/drawingml/2006/";
+        var frame = $"""
+            <wsDr xmlns="{schemas}spreadsheetDrawing" xmlns:a="{schemas}main" xmlns:c="{schemas}chart" xmlns:r="{Relation.TrimEnd('/')}"><oneCellAnchor>
+            <from><col>{column}</col><colOff>0</colOff><row>{chart.Row}</row><rowOff>0</rowOff></from><ext cx="5760000" cy="3240000"/>
+            <graphicFrame><nvGraphicFramePr><cNvPr id="2" name="图表"/><cNvGraphicFramePr/></nvGraphicFramePr>
+            <xfrm><a:off x="0" y="0"/><a:ext cx="0" cy="0"/></xfrm>
+            <a:graphic><a:graphicData uri="{schemas}chart"><c:chart r:id="rId1"/></a:graphicData></a:graphic></graphicFrame><clientData/></oneCellAnchor></wsDr>
+            """;
+        Hang(Hang(parts[$"worksheets/sheet{sheets.Count}.xml"], "drawing", "drawing", Encoding.UTF8.GetBytes(frame)), "chart", "drawingml.chart", chart.Xml);
+    }
+
+    // A part that is the only one of its kind below another.
+    private PackagePart Hang(PackagePart above, string name, string kind, byte[] xml)
+    {
+        var address = new Uri($"/xl/{name}s/{name}{sheets.Count}.xml", UriKind.Relative);
+        var part = package.CreatePart(address, $"application/vnd.openxmlformats-officedocument.{kind}+xml", CompressionOption.Fast);
+        using (var content = part.GetStream(FileMode.Create, FileAccess.Write))
+            content.Write(xml);
+        above.CreateRelationship(PackUriHelper.GetRelativeUri(above.Uri, address), TargetMode.Internal, Relation + name, "rId1");
+        return part;
     }
 
     private static void WriteRow(OpenXmlWriter writer, int number, IReadOnlyList<SheetCell> cells)

@@ -7,9 +7,9 @@ namespace Qingjian.Platform.Papers;
 
 /// <summary>A series of a chart.</summary>
 /// <param name="Name">In the legend.</param>
-/// <param name="Values">One for each category.</param>
+/// <param name="Values">One for each category; null leaves a gap.</param>
 /// <param name="Colour">RRGGBB.</param>
-public sealed record ChartSeries(string Name, IReadOnlyList<decimal> Values, string Colour);
+public sealed record ChartSeries(string Name, IReadOnlyList<decimal?> Values, string Colour);
 
 /// <summary>A chart as the office formats know it: its figures stand in the file, so that it is drawn by the reader's own program and stays sharp.</summary>
 /// <param name="Title">Above the chart.</param>
@@ -22,29 +22,13 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
     private static readonly XNamespace C = "http://schemas.openxmlformats.org/drawingml/2006/chart";
     private static readonly XNamespace A = "http://schemas.openxmlformats.org/drawingml/2006/main";
 
+    /// <summary>A pie of the first series in these colours, one for each category; null for bars or lines.</summary>
+    public IReadOnlyList<string>? Slices { get; init; }
+
     /// <summary>The chart part.</summary>
-    internal byte[] ToXml()
+    /// <param name="sheet">In a workbook, the sheet that holds its figures: categories from A2 down, each series in a further column below its name.</param>
+    public byte[] ToXml(string sheet = "S")
     {
-        var plot = Lines
-            ? new XElement(
-                C + "lineChart",
-                Val("grouping", "standard"),
-                Val("varyColors", "0"),
-                Series.Select(Draw),
-                Val("marker", "1"),
-                Val("axId", "1"),
-                Val("axId", "2")
-            )
-            : new XElement(
-                C + "barChart",
-                Val("barDir", Lying ? "bar" : "col"),
-                Val("grouping", "clustered"),
-                Val("varyColors", "0"),
-                Series.Select(Draw),
-                Val("gapWidth", "60"),
-                Val("axId", "1"),
-                Val("axId", "2")
-            );
         var root = new XElement(
             C + "chartSpace",
             new XAttribute(XNamespace.Xmlns + "c", C),
@@ -61,37 +45,12 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
                 new XElement(
                     C + "plotArea",
                     new XElement(C + "layout"),
-                    plot,
-                    new XElement(
-                        C + "catAx",
-                        Val("axId", "1"),
-                        new XElement(C + "scaling", Val("orientation", Lying ? "maxMin" : "minMax")),
-                        Val("delete", "0"),
-                        Val("axPos", Lying ? "l" : "b"),
-                        Val("majorTickMark", "none"),
-                        Val("minorTickMark", "none"),
-                        Val("tickLblPos", "nextTo"),
-                        Small(),
-                        Val("crossAx", "2"),
-                        Val("crosses", "autoZero")
-                    ),
-                    new XElement(
-                        C + "valAx",
-                        Val("axId", "2"),
-                        new XElement(C + "scaling", Val("orientation", "minMax"), Val("min", "0")),
-                        Val("delete", "0"),
-                        Val("axPos", Lying ? "b" : "l"),
-                        new XElement(C + "majorGridlines", Line("D9D9D9", 6350)),
-                        new XElement(C + "numFmt", new XAttribute("formatCode", "0"), new XAttribute("sourceLinked", "0")),
-                        Val("majorTickMark", "none"),
-                        Val("minorTickMark", "none"),
-                        Val("tickLblPos", "nextTo"),
-                        Small(),
-                        Val("crossAx", "1"),
-                        Val("crosses", Lying ? "max" : "autoZero")
-                    )
+                    Plot(Series.Select((series, at) => Draw(series, at, sheet))),
+                    Slices is null ? Axes() : null
                 ),
-                Series.Count > 1 ? new XElement(C + "legend", Val("legendPos", "b"), Val("overlay", "0"), Small()) : null,
+                Series.Count > 1 || Slices is not null
+                    ? new XElement(C + "legend", Val("legendPos", Slices is null ? "b" : "r"), Val("overlay", "0"), Small())
+                    : null,
                 Val("plotVisOnly", "1"),
                 Val("dispBlanksAs", "gap")
             )
@@ -99,7 +58,60 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
         return Encoding.UTF8.GetBytes(new XDocument(new XDeclaration("1.0", "UTF-8", "yes"), root).Declaration + root.ToString(SaveOptions.DisableFormatting));
     }
 
-    private XElement Draw(ChartSeries series, int at) =>
+    private XElement Plot(IEnumerable<XElement> drawn) =>
+        Slices is not null ? new(C + "pieChart", Val("varyColors", "1"), drawn.Take(1), Val("firstSliceAng", "0"))
+        : Lines ? new(C + "lineChart", Val("grouping", "standard"), Val("varyColors", "0"), drawn, Val("marker", "1"), Val("axId", "1"), Val("axId", "2"))
+        : new(
+            C + "barChart",
+            Val("barDir", Lying ? "bar" : "col"),
+            Val("grouping", "clustered"),
+            Val("varyColors", "0"),
+            drawn,
+            Val("gapWidth", "60"),
+            Val("axId", "1"),
+            Val("axId", "2")
+        );
+
+    private IEnumerable<XElement> Axes()
+    {
+        var values = Series.SelectMany(series => series.Values).OfType<decimal>().ToList();
+        var signed = values.Exists(value => value < 0);
+        yield return new(
+            C + "catAx",
+            Val("axId", "1"),
+            new XElement(C + "scaling", Val("orientation", Lying ? "maxMin" : "minMax")),
+            Val("delete", "0"),
+            Val("axPos", Lying ? "l" : "b"),
+            Val("majorTickMark", "none"),
+            Val("minorTickMark", "none"),
+            Val("tickLblPos", signed ? "low" : "nextTo"),
+            Small(),
+            Val("crossAx", "2"),
+            Val("crosses", "autoZero")
+        );
+        yield return new(
+            C + "valAx",
+            Val("axId", "2"),
+            new XElement(C + "scaling", Val("orientation", "minMax"), signed ? null : Val("min", "0")),
+            Val("delete", "0"),
+            Val("axPos", Lying ? "b" : "l"),
+            new XElement(C + "majorGridlines", Line("D9D9D9", 6350)),
+            new XElement(C + "numFmt", new XAttribute("formatCode", "General"), new XAttribute("sourceLinked", "0")),
+            Val("majorTickMark", "none"),
+            Val("minorTickMark", "none"),
+            Val("tickLblPos", "nextTo"),
+            Small(),
+            Val("crossAx", "1"),
+            Val("crosses", Lying ? "max" : "autoZero"),
+            Val("crossBetween", "between"),
+            // A few things are not counted in halves.
+            values.TrueForAll(value => decimal.IsInteger(value) && Math.Abs(value) <= 8)
+                ? Val("majorUnit", "1")
+                : null
+        );
+    }
+
+    private XElement Draw(ChartSeries series, int at, string sheet) =>
         new(
             C + "ser",
             Val("idx", at),
@@ -108,17 +120,15 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
                 C + "tx",
                 new XElement(
                     C + "strRef",
-                    new XElement(C + "f", $"S!${(char)('B' + at)}$1"),
+                    new XElement(C + "f", $"{sheet}!${(char)('B' + at)}$1"),
                     new XElement(C + "strCache", Val("ptCount", 1), Point(0, series.Name))
                 )
             ),
-            Lines ? Line(series.Colour, 22225) : new XElement(C + "spPr", Fill(series.Colour)),
-            Lines
-                ? new XElement(C + "marker", Val("symbol", "circle"), Val("size", "4"), new XElement(C + "spPr", Fill(series.Colour)))
-                : Val("invertIfNegative", "0"),
+            Look(series.Colour),
             new XElement(
                 C + "dLbls",
                 Small(),
+                Slices is null ? null : Val("dLblPos", "outEnd"),
                 Val("showLegendKey", "0"),
                 Val("showVal", Lines || Categories.Count > 16 ? "0" : "1"),
                 Val("showCatName", "0"),
@@ -130,7 +140,7 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
                 C + "cat",
                 new XElement(
                     C + "strRef",
-                    new XElement(C + "f", $"S!$A$2:$A${Categories.Count + 1}"),
+                    new XElement(C + "f", $"{sheet}!$A$2:$A${Categories.Count + 1}"),
                     new XElement(C + "strCache", Val("ptCount", Categories.Count), Categories.Select((name, point) => Point(point, name)))
                 )
             ),
@@ -138,17 +148,22 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
                 C + "val",
                 new XElement(
                     C + "numRef",
-                    new XElement(C + "f", $"S!${(char)('B' + at)}$2:${(char)('B' + at)}${Categories.Count + 1}"),
+                    new XElement(C + "f", $"{sheet}!${(char)('B' + at)}$2:${(char)('B' + at)}${Categories.Count + 1}"),
                     new XElement(
                         C + "numCache",
                         new XElement(C + "formatCode", "General"),
                         Val("ptCount", Categories.Count),
-                        series.Values.Select((value, point) => Point(point, value.ToString(CultureInfo.InvariantCulture)))
+                        series.Values.Select((value, point) => value is { } known ? Point(point, known.ToString(CultureInfo.InvariantCulture)) : null)
                     )
                 )
             ),
             Lines ? Val("smooth", "0") : null
         );
+
+    private IEnumerable<XElement> Look(string colour) =>
+        Slices is not null ? Slices.Select((slice, at) => new XElement(C + "dPt", Val("idx", at), Val("bubble3D", "0"), new XElement(C + "spPr", Fill(slice))))
+        : Lines ? [Line(colour, 22225), new XElement(C + "marker", Val("symbol", "circle"), Val("size", "4"), new XElement(C + "spPr", Fill(colour)))]
+        : [new XElement(C + "spPr", Fill(colour)), Val("invertIfNegative", "0")];
 
     private static XElement Val(string name, object value) => new(C + name, new XAttribute("val", value));
 
