@@ -1,5 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Announcements;
+using Qingjian.Insight.Boards;
+using Qingjian.Insight.Canvassing;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Drills;
@@ -52,6 +54,8 @@ internal sealed class InsightDb(DbContextOptions<InsightDb> options, CallerConte
         modelBuilder.Entity<PublicTypicalCase>();
         EvaluationModule.Tables(modelBuilder);
         DrillsModule.Tables(modelBuilder);
+        BoardsModule.Map(modelBuilder);
+        CanvassingModule.Map(modelBuilder);
         modelBuilder.Entity<Report>(report =>
         {
             report.Property(r => r.Figures).AsJson();

@@ -3,7 +3,10 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Analysis;
 using Qingjian.Insight.Announcements;
+using Qingjian.Insight.Boards;
+using Qingjian.Insight.Canvassing;
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
@@ -50,6 +53,7 @@ public static class InsightModule
         services.AddDrills();
         services.AddRecurring<TellFollowers>(TellFollowers.Every);
         services.AddOptions<PublicOptions>().Configure(house => house.Address = configuration["Site:PublicAddress"] ?? "");
+        services.AddAnalysis().AddBoards().AddCanvassing();
         services.AddMessageKind("report.sent", "分析报告");
         services.AddOptions<ReportOptions>().Bind(configuration.GetSection("Reports")).ValidateDataAnnotations().ValidateOnStart();
         services.AddScoped<DraftReport>().AddRecurring<DraftDueReports>(TimeSpan.FromMinutes(10));
@@ -94,6 +98,9 @@ public static class InsightModule
         app.MapGroup("/api/public/announcements").WithTags("public").MapGet("/", ReadAnnouncements.Public).Open();
         PublicTypicalCases.Map(app.MapGroup("/api/public/typical-cases").WithTags("public"));
         PublicCards.Map(app.MapGroup("/api/public/cards").WithTags("public"));
+        app.MapAnalysis();
+        app.MapBoards();
+        app.MapCanvassing();
         var reports = app.MapGroup("/api/reports").WithTags("reports");
         ReadReports.Map(reports);
         MakeReport.Map(reports);

@@ -1,3 +1,4 @@
+using Qingjian.Insight.Analysis;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
@@ -112,17 +113,8 @@ internal sealed class ReportFile
 internal static class ReportPeriod
 {
     /// <summary>First and last day of the period that a day lies in.</summary>
-    public static (DateOnly From, DateOnly To) Of(ReportKind kind, DateOnly day)
-    {
-        var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
-        var first = new DateOnly(day.Year, day.Month, 1);
-        return kind switch
-        {
-            ReportKind.Daily => (day, day),
-            ReportKind.Weekly => (monday, monday.AddDays(6)),
-            _ => (first, first.AddMonths(1).AddDays(-1)),
-        };
-    }
+    public static (DateOnly From, DateOnly To) Of(ReportKind kind, DateOnly day) =>
+        kind is ReportKind.Daily ? (day, day) : (kind is ReportKind.Weekly ? Rhythm.Week : Rhythm.Month).Around(day);
 
     public static string Title(ReportKind kind, string area, DateOnly from, DateOnly to) =>
         kind switch

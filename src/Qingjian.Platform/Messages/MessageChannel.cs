@@ -183,7 +183,11 @@ internal sealed class MessageSubscription : IScoped
     public bool Wants(OutsideNotice notice) =>
         notice.Division.StartsWith(Division, StringComparison.Ordinal)
         && (EnterpriseId is null || EnterpriseId == notice.EnterpriseId)
-        && (Level == "group" ? !notice.InPerson : notice.To.Contains(Level))
+        && (
+            notice.PostId is { } only ? PostId == only
+            : Level == "group" ? !notice.InPerson
+            : notice.To.Contains(Level)
+        )
         && (Kinds.Count == 0 || Kinds.Contains(notice.Kind))
         && (LeastLevel.Length == 0 || notice.Level.Length == 0 || MessageLevel.Rank(notice.Level) >= MessageLevel.Rank(LeastLevel));
 

@@ -20,6 +20,12 @@ public sealed record OutsideNotice(string Kind, string Level, string Number, str
 
     /// <summary>Work groups are not told: it is a matter of the enterprise alone.</summary>
     public bool InPerson { get; init; }
+
+    /// <summary>The only post that is told, whatever its level; its mail bears the link too. Null for all who subscribed.</summary>
+    public string? PostId { get; init; }
+
+    /// <summary>Scheme and host that this post uses, for the link where the house has no public address.</summary>
+    public string? Site { get; init; }
 }
 
 /// <summary>A kind of outside message that a room of the house tells.</summary>

@@ -30,7 +30,8 @@ internal sealed class PlaceMessages(PlatformDb db, IEnumerable<MessageKind> kind
         var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == fact.Kind, stop))?.Text ?? MessageText.Usual;
         foreach (var (channel, contact, address, subscription) in wanted)
         {
-            var text = MessageText.For(channel, template, name, fact, db.Now) + (channel.Kind == ChannelKind.WeComApp ? LinkTo(fact) : "");
+            var linked = channel.Kind == ChannelKind.WeComApp || (channel.Kind == ChannelKind.Email && fact.PostId is not null);
+            var text = MessageText.For(channel, template, name, fact, db.Now) + (linked ? LinkTo(fact) : "");
             db.Messages.Add(New(channel, contact, address, fact, text, db.Now, subscription));
         }
         await db.Commit(new Act("message.place", "message", fact.Number, $"{name}{fact.Number}：外发消息{wanted.Count}条待发"), stop);
@@ -52,7 +53,9 @@ internal sealed class PlaceMessages(PlatformDb db, IEnumerable<MessageKind> kind
     }
 
     private string LinkTo(OutsideNotice notice) =>
-        notice.Path is { } path && settings["Site:PublicAddress"] is { Length: > 0 } site ? $"\n{site.TrimEnd('/')}{path}" : "";
+        notice.Path is { } path && (settings["Site:PublicAddress"] is { Length: > 0 } known ? known : notice.Site) is { } site
+            ? $"\n{site.TrimEnd('/')}{path}"
+            : "";
 
     public static OutsideMessage New(
         MessageChannel channel,

@@ -1,0 +1,59 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>The answer to a question, the same for page, DOCX and XLSX.</summary>
+/// <param name="Title">Measures and dimensions in words.</param>
+/// <param name="Scope">Area, days and conditions in words.</param>
+/// <param name="Area">Division code.</param>
+/// <param name="Against">What it is held against, e.g. 上期; null for nothing.</param>
+/// <param name="Shape">The one that was asked for, or the nearest that fits.</param>
+/// <param name="Rows">Periods in their order, anything else by the first measure, the greatest first.</param>
+internal sealed record AnalysisAnswer(
+    string Title,
+    string Scope,
+    string Area,
+    DateOnly? From,
+    DateOnly? To,
+    string? Against,
+    AnalysisShape Shape,
+    IReadOnlyList<DimensionHead> By,
+    IReadOnlyList<MeasureHead> Measures,
+    IReadOnlyList<AnalysisRow> Rows,
+    IReadOnlyList<AnalysisCell> Total,
+    AnalysisPlot Plot
+)
+{
+    /// <summary>What the numbers say, in plain words.</summary>
+    public IReadOnlyList<string> Words { get; init; } = [];
+
+    /// <summary>What is left out or shown otherwise than asked, and why.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+}
+
+/// <param name="Members">One for each dimension.</param>
+/// <param name="Cells">One for each measure.</param>
+/// <param name="Share">Percent of the total of the first measure; null unless it is asked and the groups add up.</param>
+/// <param name="Rank">Place by the first measure, the same for equal values; null unless it is asked and there is a value.</param>
+internal sealed record AnalysisRow(IReadOnlyList<Member> Members, IReadOnlyList<AnalysisCell> Cells, decimal? Share = null, int? Rank = null);
+
+/// <param name="Before">The same number of the period that it is held against.</param>
+/// <param name="Change">Of a measure in percent the difference in points; else in percent of what it was, and null where that was nought.</param>
+internal sealed record AnalysisCell(CountedCell Now, CountedCell? Before, decimal? Change)
+{
+    public static AnalysisCell Of(Measure measure, CountedCell now, CountedCell? before) =>
+        new(now, before, measure.Unit == "%" ? now.Value - before?.Value : Percent(now.Value - before?.Value, before?.Value));
+
+    public static decimal? Percent(decimal? part, decimal? whole) =>
+        part is { } some && whole is { } all and not 0 ? Math.Round(100 * some / Math.Abs(all), 1, MidpointRounding.AwayFromZero) : null;
+}
+
+/// <summary>What a chart or a cross table shows.</summary>
+/// <param name="Categories">Along the axis, or down the table.</param>
+/// <param name="Totals">The first measure of each category.</param>
+internal sealed record AnalysisPlot(IReadOnlyList<Member> Categories, IReadOnlyList<AnalysisSeries> Series, IReadOnlyList<CountedCell> Totals);
+
+/// <param name="Cells">One for each category; null where an earlier period has no counterpart.</param>
+/// <param name="Earlier">It is of the period that the others are held against.</param>
+internal sealed record AnalysisSeries(string Name, IReadOnlyList<CountedCell?> Cells, CountedCell? Total, bool Earlier = false);

@@ -1,0 +1,34 @@
+using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>The area that an answer is about, and its parts.</summary>
+internal static class AnalysisAreas
+{
+    /// <summary>What is asked, as far as it is the caller's. An area beside his is refused: its rows are hidden from him, which would read as nought.</summary>
+    public static Outcome<string> Within(this IDivisions divisions, Caller caller, string? asked)
+    {
+        var own = caller.DivisionCode;
+        if (string.IsNullOrEmpty(asked))
+            return own;
+        var prefix = DivisionScope.Prefix(asked);
+        if (caller.Division.StartsWith(prefix, StringComparison.Ordinal))
+            return own;
+        if (prefix.StartsWith(caller.Division, StringComparison.Ordinal) && divisions.Find(asked) is not null)
+            return asked;
+        return Refusal.OfField("analysis-area", "division", "所选地区不在本岗位的管辖范围内，请改选本辖区。");
+    }
+
+    public static string Called(this IDivisions divisions, string area) => divisions.Find(area)?.Name ?? "全部地区";
+
+    /// <summary>The counties of a city or of a municipality, the cities of a province; none of anything else.</summary>
+    public static IReadOnlyList<Division> PartsOf(this IDivisions divisions, string area) =>
+        divisions.Find(area)?.Level is "province" or "city"
+            ? [.. divisions.Below(area).SelectMany(part => IsHeading(part) ? divisions.Below(part.Code) : [part]).Where(part => part.Code.Length == 6)]
+            : [];
+
+    // Rows of the statistics under which no bureau stands.
+    private static bool IsHeading(Division part) => part.Name is "市辖区" or "县" || part.Name.Contains("直辖", StringComparison.Ordinal);
+}

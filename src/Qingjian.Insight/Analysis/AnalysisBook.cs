@@ -1,0 +1,60 @@
+using Qingjian.Platform.Papers;
+using Qingjian.Platform.Sheets;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>Answers as XLSX: a sheet for each with its words, all its rows, and its chart beside them.</summary>
+internal static class AnalysisBook
+{
+    private const int LongestName = 24;
+
+    public static byte[] Write(AnalysisFile file)
+    {
+        using var stream = new MemoryStream();
+        using (var book = new XlsxBook(stream))
+            foreach (var (at, section) in file.Sections.Index())
+                Add(book, at + 1, section, $"{file.Agency}　{file.Title}");
+        return stream.ToArray();
+    }
+
+    private static void Add(XlsxBook book, int number, AnalysisSection section, string source)
+    {
+        // Office programs refuse a sheet with certain signs in its name.
+        var name = $"{number} {string.Concat(section.Heading.Where(char.IsLetterOrDigit).Take(LongestName))}".Trim();
+        List<IReadOnlyList<SheetCell>> lines =
+        [
+            [new(section.Heading, CellLook.Title)],
+            [new(source, CellLook.Note)],
+        ];
+        if (!section.Answer.Try(out var answer, out var why))
+        {
+            book.Add(new(name, [80]), [.. lines, [new($"未能统计：{why.Message}")]]);
+            return;
+        }
+        lines.Add([new(answer.Scope, CellLook.Note)]);
+        lines.AddRange(answer.Words.Concat(answer.Notes).Select(Line));
+        lines.Add([]);
+        var (top, chart, figures) = (lines.Count, AnalysisChart.Of(answer), $"图表{number}");
+        AnalysisGrid[] grids = answer.Shape is AnalysisShape.Pivot ? [AnalysisGrid.Crossed(answer), AnalysisGrid.Of(answer)] : [AnalysisGrid.Of(answer)];
+        foreach (var grid in grids)
+        {
+            lines.Add([.. grid.Heads.Select(head => new SheetCell(head, CellLook.Head))]);
+            lines.AddRange(grid.Rows.Select(Cells));
+            lines.Add([]);
+        }
+        lines.AddRange(answer.Measures.Select(measure => Line($"{measure.Title}：{measure.Definition}")));
+        var widths = Enumerable.Range(0, grids.Max(grid => grid.Heads.Count)).Select(column => column < answer.By.Count ? 26.0 : 16);
+        book.Add(new(name, [.. widths]) { Chart = chart is null ? null : new(chart.ToXml(figures), top) }, lines);
+        if (chart is not null)
+            book.Add(new(figures, [26]) { Hidden = true }, Figures(chart));
+    }
+
+    private static IEnumerable<IReadOnlyList<SheetCell>> Figures(PaperChart chart) =>
+        chart
+            .Categories.Select((category, at) => Cells([category, .. chart.Series.Select(series => (object?)series.Values[at])]))
+            .Prepend(Cells(["", .. chart.Series.Select(series => series.Name)]));
+
+    private static IReadOnlyList<SheetCell> Line(string text) => [new(text)];
+
+    private static IReadOnlyList<SheetCell> Cells(IEnumerable<object?> values) => [.. values.Select(value => new SheetCell(value))];
+}

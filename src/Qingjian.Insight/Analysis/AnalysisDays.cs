@@ -1,0 +1,100 @@
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>Which days are asked about.</summary>
+internal enum AnalysisPeriod
+{
+    [Says("本周")]
+    ThisWeek,
+
+    [Says("上周")]
+    LastWeek,
+
+    [Says("本月")]
+    ThisMonth,
+
+    [Says("上月")]
+    LastMonth,
+
+    [Says("本季度")]
+    ThisQuarter,
+
+    [Says("上季度")]
+    LastQuarter,
+
+    [Says("本年")]
+    ThisYear,
+
+    [Says("去年")]
+    LastYear,
+
+    [Says("近12个月")]
+    TwelveMonths,
+
+    [Says("指定日期")]
+    Days,
+}
+
+/// <summary>A period, as far as it has run. One that is still running is held against as much of an earlier one.</summary>
+/// <param name="From">Its first day.</param>
+/// <param name="To">The last that is counted.</param>
+/// <param name="End">Its last day.</param>
+internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
+{
+    private const int FirstYear = 2000,
+        LastYear = 2100;
+
+    /// <param name="today">What "last" is counted from.</param>
+    /// <param name="until">What "this" is counted from, and the last day that counts.</param>
+    public static Outcome<AnalysisDays> Of(AnalysisPeriod period, DateOnly? from, DateOnly? to, DateOnly today, DateOnly until)
+    {
+        if (period is AnalysisPeriod.Days && !(from <= to && from?.Year >= FirstYear && to?.Year <= LastYear))
+            return Refusal.OfField("analysis-days", "from", $"请选择开始和结束日期：在{FirstYear}年至{LastYear}年之间，开始不晚于结束。");
+        var month = Rhythm.Month.Around(until);
+        var (first, last) = period switch
+        {
+            AnalysisPeriod.ThisWeek => Rhythm.Week.Around(until),
+            AnalysisPeriod.LastWeek => Rhythm.Week.Before(today),
+            AnalysisPeriod.ThisMonth => month,
+            AnalysisPeriod.LastMonth => Rhythm.Month.Before(today),
+            AnalysisPeriod.ThisQuarter => Rhythm.Quarter.Around(until),
+            AnalysisPeriod.LastQuarter => Rhythm.Quarter.Before(today),
+            AnalysisPeriod.ThisYear => Rhythm.Year.Around(until),
+            AnalysisPeriod.LastYear => Rhythm.Year.Before(today),
+            AnalysisPeriod.TwelveMonths => (month.From.AddMonths(-11), month.To),
+            _ => (from!.Value, to!.Value),
+        };
+        return first > until
+            ? Refusal.OfField("analysis-ahead", "from", "这个时段还没有开始，没有数据可统计。请另选时段。")
+            : new AnalysisDays(first, last < until ? last : until, last);
+    }
+
+    /// <summary>The days that these are held against; null for none.</summary>
+    public AnalysisDays? Against(AnalysisCompare compare)
+    {
+        if (compare is AnalysisCompare.None)
+            return null;
+        var length = End.DayNumber - From.DayNumber + 1;
+        return compare is AnalysisCompare.YearBefore ? Back(12)
+            : From.Day == 1 && EndsMonth(End) ? Back(((End.Year - From.Year) * 12) + End.Month - From.Month + 1)
+            : new(From.AddDays(-length), To.AddDays(-length), End.AddDays(-length));
+    }
+
+    /// <summary>As people say them: 2026年11月, 2026年第3季度, 2026年11月9日至11月15日.</summary>
+    public string InWords() =>
+        (From, To) == Rhythm.Year.Around(From) ? $"{From.Year}年"
+        : (From, To) == Rhythm.Quarter.Around(From) ? $"{From.Year}年第{(From.Month + 2) / 3}季度"
+        : (From, To) == Rhythm.Month.Around(From) ? $"{From.Year}年{From.Month}月"
+        : From == To ? BeijingTime.InChinese(From)
+        : $"{BeijingTime.InChinese(From)}至{(From.Year == To.Year ? $"{To.Month}月{To.Day}日" : BeijingTime.InChinese(To))}";
+
+    private AnalysisDays Back(int months)
+    {
+        return new(From.AddMonths(-months), Last(To), Last(End));
+
+        DateOnly Last(DateOnly day) => EndsMonth(day) ? Rhythm.Month.Around(day.AddMonths(-months)).To : day.AddMonths(-months);
+    }
+
+    private static bool EndsMonth(DateOnly day) => day.AddDays(1).Day == 1;
+}

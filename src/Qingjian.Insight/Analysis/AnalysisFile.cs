@@ -1,0 +1,33 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Sheets;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>The kinds of file that answers are put out as.</summary>
+internal enum AnalysisFormat
+{
+    Docx,
+    Xlsx,
+}
+
+/// <summary>One answer of a file under its heading, or why there is none.</summary>
+internal sealed record AnalysisSection(string Heading, Outcome<AnalysisAnswer> Answer);
+
+/// <summary>Answers that are put out together.</summary>
+internal sealed record AnalysisFile(string Agency, string Title, IReadOnlyList<AnalysisSection> Sections, DateTimeOffset At)
+{
+    public static async Task<string> AgencyOf(Caller caller, IOfficers officers, CancellationToken stop) =>
+        (await officers.Organisation(caller.OrganisationId ?? "", stop))?.Name ?? caller.PostTitle;
+
+    public static FileContentHttpResult Download(byte[] content, string title, AnalysisFormat format) =>
+        format is AnalysisFormat.Xlsx
+            ? TypedResults.File(content, XlsxBook.MediaType, $"{title}.xlsx")
+            : TypedResults.File(content, "application/vnd.openxmlformats-officedocument.wordprocessingml.document", $"{title}.docx");
+
+    public FileContentHttpResult Download(AnalysisFormat format) =>
+        Download(format is AnalysisFormat.Xlsx ? AnalysisBook.Write(this) : AnalysisPaper.Write(this), Title, format);
+}

@@ -1,0 +1,59 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Audit;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>自助分析: a question to the described data model, answered for the page or as a file.</summary>
+internal static class AnalysisModule
+{
+    private const int MostRows = 400;
+
+    public static IServiceCollection AddAnalysis(this IServiceCollection services) => services.AddScoped<Analyst>();
+
+    public static void MapAnalysis(this IEndpointRouteBuilder app)
+    {
+        var analysis = app.MapGroup("/api/analysis").WithTags("analysis");
+        analysis.MapGet("/", Answer).Requires(Duty.ReadReports);
+        analysis.MapGet("/file", File).Requires(Duty.ReadReports);
+    }
+
+    private static async Task<Results<Ok<AnalysisAnswer>, ProblemHttpResult>> Answer(
+        [AsParameters] AnalysisAddress asked,
+        Analyst analyst,
+        CancellationToken stop
+    )
+    {
+        if (!(await analyst.Answer(asked.Question(), asked.Division, null, stop)).Try(out var answer, out var why))
+            return why.ToProblem();
+        if (answer.Rows.Count <= MostRows)
+            return TypedResults.Ok(answer);
+        var note = $"表格共{answer.Rows.Count}行，页面只列前{MostRows}行；导出的Excel文件里是全部。";
+        return TypedResults.Ok(answer with { Rows = [.. answer.Rows.Take(MostRows)], Notes = [.. answer.Notes, note] });
+    }
+
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> File(
+        [AsParameters] AnalysisAddress asked,
+        Word<AnalysisFormat>? format,
+        Analyst analyst,
+        IOfficers officers,
+        CallerContext caller,
+        AuditTrail trail,
+        TimeProvider clock,
+        CancellationToken stop
+    )
+    {
+        if (!(await analyst.Answer(asked.Question(), asked.Division, null, stop)).Try(out var answer, out var why))
+            return why.ToProblem();
+        await trail.Note(new Act("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), stop);
+        var agency = await AnalysisFile.AgencyOf(caller.Current, officers, stop);
+        return new AnalysisFile(agency, answer.Title, [new(answer.Title, answer)], clock.GetUtcNow()).Download(format?.Value ?? AnalysisFormat.Xlsx);
+    }
+}

@@ -1,0 +1,61 @@
+using Qingjian.Platform.Papers;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>Answers as DOCX: for each its words, chart and table; the definitions at the end.</summary>
+internal static class AnalysisPaper
+{
+    private const int MostRows = 40,
+        MostColumns = 6;
+
+    public static byte[] Write(AnalysisFile file) =>
+        PaperWriter.Write(new("REPORT", file.Agency, file.Title, null, [.. Blocks(file)]), PaperLook.Report, file.At);
+
+    private static IEnumerable<Block> Blocks(AnalysisFile file)
+    {
+        var definitions = new List<string>();
+        foreach (var (at, section) in file.Sections.Index())
+        {
+            yield return new Paragraph($"{ChineseNumber.Of(at + 1)}、{section.Heading}", ParagraphKind.Heading);
+            if (!section.Answer.Try(out var answer, out var why))
+            {
+                yield return new Paragraph($"未能统计：{why.Message}");
+                continue;
+            }
+            definitions.AddRange(answer.Measures.Select(measure => $"{measure.Title}：{measure.Definition}。"));
+            yield return new Paragraph($"{string.Concat(answer.Words)}（{answer.Scope.Replace(" · ", "，", StringComparison.Ordinal)}）");
+            if (AnalysisChart.Of(answer) is { } chart)
+                yield return new Diagram(
+                    chart,
+                    chart is { Lying: true, Slices: null } ? Math.Clamp(24 + (5 * chart.Categories.Count * chart.Series.Count), 45, 150) : 60
+                );
+            if (answer.Shape is not AnalysisShape.Figure && (answer.By.Count == 0 || answer.Total.Any(cell => cell.Now.Rows > 0 || cell.Before?.Rows > 0)))
+                foreach (var block in Tables(answer.Shape is AnalysisShape.Pivot ? AnalysisGrid.Crossed(answer) : AnalysisGrid.Of(answer), section.Heading))
+                    yield return block;
+            foreach (var note in answer.Notes)
+                yield return new Paragraph($"注：{note}");
+        }
+        yield return new Paragraph("附：统计口径", ParagraphKind.Heading);
+        foreach (var line in definitions.Distinct())
+            yield return new Paragraph(line);
+        yield return new SignOff(file.Agency, BeijingTime.DayOf(file.At));
+    }
+
+    // A table that is wider than the page goes on in a further one.
+    private static IEnumerable<Block> Tables(AnalysisGrid grid, string heading)
+    {
+        List<IReadOnlyList<object>> rows = [grid.Heads, .. grid.Rows.SkipLast(1).Take(MostRows), grid.Rows[^1]];
+        var cut = grid.Rows.Count - 1 > MostRows ? $"（前{MostRows}行，共{grid.Rows.Count - 1}行，全部见Excel文件）" : "";
+        foreach (var (at, figures) in Enumerable.Range(grid.Names, grid.Heads.Count - grid.Names).Chunk(MostColumns).Index())
+        {
+            List<int> columns = [.. Enumerable.Range(0, grid.Names), .. figures];
+            yield return new Paragraph(heading + (at > 0 ? "（续）" : cut), ParagraphKind.Caption);
+            yield return new DataTable(
+                columns.ConvertAll(column => column < grid.Names ? 26 : 14),
+                [.. rows.Select(row => columns.ConvertAll(column => row[column] is decimal value ? AnalysisWords.Number(value) : $"{row[column]}"))],
+                grid.Names
+            );
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>Which shape an answer can take, and as much of it as that shape shows well. Each cut leaves a note.</summary>
+internal sealed class AnalysisPlots(Selection selection, List<string> notes)
+{
+    public const int MostSeries = 8;
+    private const int MostBars = 20,
+        MostPoints = 400,
+        MostRows = 200,
+        MostColumns = 36;
+
+    /// <param name="mapped">The groups are the parts of an area.</param>
+    /// <param name="whole">No group was left out.</param>
+    public AnalysisShape Fit(AnalysisShape asked, IReadOnlyList<AnalysisRow> rows, bool mapped, bool whole)
+    {
+        var by = selection.By.Count;
+        var slices = rows.Select(row => row.Cells[0].Now.Value).Where(value => value != 0).ToList();
+        var (shape, why) = asked switch
+        {
+            AnalysisShape.Figure or AnalysisShape.Table => (asked, ""),
+            _ when by == 0 => (AnalysisShape.Figure, "要先选一个分组"),
+            AnalysisShape.Pivot when by < 2 => (AnalysisShape.Table, "要选两个分组"),
+            AnalysisShape.Line when !AnalysisRows.IsTime(selection) => (AnalysisShape.Bar, "的第一个分组要是时间"),
+            AnalysisShape.Map when !mapped => (AnalysisShape.Bar, "用于只按区县看一个市，或者只按地市看一个省"),
+            AnalysisShape.Pie when by > 1 || !whole || !AnalysisRows.AddsUp(selection) || slices.Count > MostSeries || slices.Exists(value => value < 0) => (
+                AnalysisShape.Bar,
+                $"用于一个分组、不超过{MostSeries}块、各块相加等于合计的指标"
+            ),
+            _ => (asked, ""),
+        };
+        if (shape != asked)
+            notes.Add($"{asked.InChinese()}{why}，现改用{shape.InChinese()}。");
+        return shape;
+    }
+
+    /// <summary>Of one dimension: a series for each measure of the first one's unit.</summary>
+    public AnalysisPlot Of(AnalysisShape shape, List<AnalysisRow> rows, string? against)
+    {
+        var shown = Cut(shape, shape is AnalysisShape.Pie ? rows.FindAll(row => row.Cells[0].Now.Value != 0) : rows);
+        var single = shape is AnalysisShape.Pie or AnalysisShape.Map;
+        var drawn = selection.Measures.Index().Where(each => each.Index == 0 || (!single && each.Item.Unit == selection.Measures[0].Unit)).ToList();
+        var series = drawn.ConvertAll(each => new AnalysisSeries(each.Item.Title, [.. shown.Select(row => row.Cells[each.Index].Now)], null));
+        if (against is not null && !single && series.Count == 1)
+            series.Add(new(against, [.. shown.Select(row => row.Cells[0].Before)], null, Earlier: true));
+        if (drawn.Count < selection.Measures.Count)
+            notes.Add($"图中只画{string.Join('、', drawn.Select(each => each.Item.Title))}，其他指标见表格。");
+        return Plot(shown, series);
+    }
+
+    /// <summary>Of two dimensions: a series of the first measure for each member of the second.</summary>
+    public AnalysisPlot Of(AnalysisShape shape, List<AnalysisRow> rows, List<AnalysisRow> down, List<AnalysisRow> across)
+    {
+        var (shown, most) = (Cut(shape, down), shape is AnalysisShape.Pivot ? MostColumns : MostSeries);
+        var timed = Periods.Has(selection.By[1].Key);
+        if (across.Count > most)
+            notes.Add($"{selection.By[1].Title}共{across.Count}项，这里只列{(timed ? "最近" : "最大")}的{most}项。");
+        if (selection.Measures.Count > 1)
+            notes.Add($"这里只列{selection.Measures[0].Title}，其他指标见表格。");
+        var cells = rows.ToDictionary(row => AnalysisRows.KeyOf(row.Members), row => row.Cells[0].Now);
+        var series =
+            from column in timed ? across.TakeLast(most) : across.Take(most)
+            let member = column.Members[0]
+            select new AnalysisSeries(
+                member.Name,
+                [.. shown.Select(row => cells.GetValueOrDefault((row.Members[0].Key, member.Key)) ?? selection.Cells(new([row.Members[0], member], []))[0])],
+                column.Cells[0].Now
+            );
+        return Plot(shown, [.. series]);
+    }
+
+    private static AnalysisPlot Plot(List<AnalysisRow> shown, List<AnalysisSeries> series) =>
+        new(shown.ConvertAll(row => row.Members[0]), series, shown.ConvertAll(row => row.Cells[0].Now));
+
+    private List<AnalysisRow> Cut(AnalysisShape shape, List<AnalysisRow> rows)
+    {
+        var timed = AnalysisRows.IsTime(selection);
+        var most =
+            timed ? MostPoints
+            : shape is AnalysisShape.Bar ? MostBars
+            : MostRows;
+        if (rows.Count > most)
+            notes.Add($"{selection.By[0].Title}共{rows.Count}项，这里只列{(timed ? "最近" : "最大")}的{most}项。");
+        return [.. timed ? rows.TakeLast(most) : rows.Take(most)];
+    }
+}

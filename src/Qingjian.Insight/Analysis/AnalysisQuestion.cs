@@ -1,0 +1,113 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>What a period is held against.</summary>
+internal enum AnalysisCompare
+{
+    [Says("不比较")]
+    None,
+
+    [Says("上期")]
+    Before,
+
+    [Says("去年同期")]
+    YearBefore,
+}
+
+/// <summary>How an answer is shown.</summary>
+internal enum AnalysisShape
+{
+    [Says("数字")]
+    Figure,
+
+    [Says("表格")]
+    Table,
+
+    [Says("柱状图")]
+    Bar,
+
+    [Says("折线图")]
+    Line,
+
+    [Says("饼图")]
+    Pie,
+
+    [Says("交叉表")]
+    Pivot,
+
+    [Says("地图")]
+    Map,
+}
+
+/// <summary>A question to a dataset. It names no area: that is the asker's.</summary>
+/// <param name="Measures">These, <paramref name="By"/> and <paramref name="Where"/> as a <see cref="CountQuestion"/> has them.</param>
+/// <param name="From">With <paramref name="To"/> the days of <see cref="AnalysisPeriod.Days"/>.</param>
+/// <param name="Top">Only so many of the greatest groups; 0 for all.</param>
+internal sealed record AnalysisQuestion(
+    string Dataset,
+    string Measures,
+    string By,
+    string Where,
+    AnalysisPeriod Period,
+    DateOnly? From,
+    DateOnly? To,
+    AnalysisCompare Compare,
+    bool Share,
+    bool Rank,
+    int Top,
+    AnalysisShape Shape
+)
+{
+    private const int MostMeasures = 6;
+    private const int Longest = 4_000;
+
+    /// <summary>What is wrong with it, whatever the dataset.</summary>
+    public Refusal? Fault() =>
+        CountQuestion.Parts(Measures, ',').Length > MostMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MostMeasures}个指标，请去掉多余的。")
+        : Dataset.Length + Measures.Length + By.Length + Where.Length > Longest ? Refusal.Of("analysis-long", "条件太多，请去掉一些。")
+        : new CountQuestion(Where: Where).Conditions().Any(each => Periods.Has(each.Dimension))
+            ? Refusal.Of("analysis-time", "时间不能作为条件，请在“时段”里选择。")
+        : Top < 0 || !Enum.IsDefined(Period) || !Enum.IsDefined(Compare) || !Enum.IsDefined(Shape)
+            ? Refusal.Of("analysis-choice", "时段、比较、名次或者图形的选择不对，请重新选择。")
+        : null;
+}
+
+/// <summary>A question as it stands in an address.</summary>
+/// <param name="Division">Division code; the caller's own area where none is asked.</param>
+/// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+internal sealed record AnalysisAddress(
+    string? Dataset = null,
+    string? Measures = null,
+    string? By = null,
+    string? Where = null,
+    Word<AnalysisPeriod>? Period = null,
+    DateOnly? From = null,
+    DateOnly? To = null,
+    Word<AnalysisCompare>? Compare = null,
+    bool Share = false,
+    bool Rank = false,
+    int Top = 0,
+    Word<AnalysisShape>? Shape = null,
+    string? Division = null,
+    string? Segment = null
+)
+{
+    public AnalysisQuestion Question() =>
+        new(
+            Dataset ?? "",
+            Measures ?? "",
+            By ?? "",
+            Where ?? "",
+            Period?.Value ?? AnalysisPeriod.ThisYear,
+            From,
+            To,
+            Compare?.Value ?? AnalysisCompare.None,
+            Share,
+            Rank,
+            Top,
+            Shape?.Value ?? AnalysisShape.Table
+        );
+}

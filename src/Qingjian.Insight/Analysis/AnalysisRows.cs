@@ -1,0 +1,68 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>The groups of a selection beside those of an earlier period, with their shares and places.</summary>
+internal static class AnalysisRows
+{
+    /// <summary>Whether the groups of the first measure are parts of its total.</summary>
+    public static bool AddsUp(Selection selection) =>
+        selection.Measures[0].How is Aggregate.Count or Aggregate.Sum && !selection.By.Any(dimension => dimension.Several);
+
+    public static bool IsTime(Selection selection) => selection.By is [var first, ..] && Periods.Has(first.Key);
+
+    public static IReadOnlyList<AnalysisCell> Total(Selection now, Selection? before) => Beside(now, Whole(now), before is null ? null : Whole(before));
+
+    /// <param name="expected">Members that have a row although nothing was counted under them.</param>
+    public static Outcome<List<AnalysisRow>> Of(Selection now, Selection? before, IEnumerable<Member> expected)
+    {
+        if (!now.Table().Try(out var table, out var why))
+            return why;
+        // Of two dimensions with time among them, no group has a counterpart.
+        if (now.By.Count > 1 && now.By.Any(dimension => Periods.Has(dimension.Key)))
+            before = null;
+        CountedTable? earlier = null;
+        if (before is not null && !before.Table().Try(out earlier, out why))
+            return why;
+        var was = earlier?.Groups ?? [];
+        if (IsTime(now))
+            return table.Groups.Select((group, at) => new AnalysisRow(group.Members, Beside(now, group.Cells, was.ElementAtOrDefault(at)?.Cells))).ToList();
+
+        var (has, had) = (table.Groups.ToDictionary(group => KeyOf(group.Members)), was.ToDictionary(group => KeyOf(group.Members)));
+        return table
+            .Groups.Concat(was)
+            .Select(group => group.Members)
+            .Concat(expected.Select(IReadOnlyList<Member> (member) => [member]))
+            .DistinctBy(KeyOf)
+            .Select(members => new AnalysisRow(members, Beside(now, CellsOf(now, has, members), before is null ? null : CellsOf(before, had, members))))
+            .OrderByDescending(row => row.Cells[0].Now.Value)
+            .ToList();
+    }
+
+    /// <summary>The same rows with what was asked of share and place.</summary>
+    public static List<AnalysisRow> Placed(List<AnalysisRow> rows, decimal? total, bool share, bool rank)
+    {
+        var places = new Dictionary<decimal, int>();
+        foreach (var (at, value) in rows.Select(row => row.Cells[0].Now.Value).OfType<decimal>().OrderDescending().Index())
+            places.TryAdd(value, at + 1);
+        return rows.ConvertAll(row =>
+            row with
+            {
+                Share = share ? AnalysisCell.Percent(row.Cells[0].Now.Value, total) : null,
+                Rank = rank && row.Cells[0].Now.Value is { } value ? places[value] : null,
+            }
+        );
+    }
+
+    public static (string First, string Last) KeyOf(IReadOnlyList<Member> members) => (members[0].Key, members[^1].Key);
+
+    private static IReadOnlyList<CountedCell> Whole(Selection selection) => selection.Cells(new([], [.. selection.Rows]));
+
+    private static IReadOnlyList<CountedCell> CellsOf(Selection selection, Dictionary<(string, string), CountedGroup> groups, IReadOnlyList<Member> members) =>
+        groups.GetValueOrDefault(KeyOf(members))?.Cells ?? selection.Cells(new(members, []));
+
+    private static List<AnalysisCell> Beside(Selection selection, IReadOnlyList<CountedCell> now, IReadOnlyList<CountedCell>? before) =>
+        [.. selection.Measures.Select((measure, at) => AnalysisCell.Of(measure, now[at], before?[at]))];
+}

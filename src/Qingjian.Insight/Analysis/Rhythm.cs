@@ -1,0 +1,39 @@
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Analysis;
+
+/// <summary>The stretches by which work is reported.</summary>
+internal enum Rhythm
+{
+    [Says("每周")]
+    Week,
+
+    [Says("每月")]
+    Month,
+
+    [Says("每季度")]
+    Quarter,
+
+    [Says("每年")]
+    Year,
+}
+
+internal static class Rhythms
+{
+    /// <summary>First and last day of the one that a day lies in; a week begins on Monday.</summary>
+    public static (DateOnly From, DateOnly To) Around(this Rhythm rhythm, DateOnly day)
+    {
+        var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
+        var months = rhythm switch
+        {
+            Rhythm.Quarter => 3,
+            Rhythm.Year => 12,
+            _ => 1,
+        };
+        var first = new DateOnly(day.Year, day.Month - ((day.Month - 1) % months), 1);
+        return rhythm is Rhythm.Week ? (monday, monday.AddDays(6)) : (first, first.AddMonths(months).AddDays(-1));
+    }
+
+    /// <summary>The last one that has ended before a day.</summary>
+    public static (DateOnly From, DateOnly To) Before(this Rhythm rhythm, DateOnly day) => rhythm.Around(rhythm.Around(day).From.AddDays(-1));
+}

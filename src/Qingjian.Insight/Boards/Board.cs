@@ -1,0 +1,48 @@
+using Qingjian.Insight.Analysis;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>看板: questions that somebody arranged. It keeps no numbers, so whoever has its address may open it, and is answered within his own rights.</summary>
+internal sealed class Board : IVersioned
+{
+    public const string Type = "board";
+
+    public required string Id { get; init; }
+    public long Version { get; set; }
+    public required string Title { get; set; }
+
+    /// <summary>Of the pieces that have none of their own, until the reader chooses another.</summary>
+    public AnalysisPeriod Period { get; set; }
+    public required IReadOnlyList<BoardPiece> Pieces { get; set; }
+
+    /// <summary>Empty for a template.</summary>
+    public string OwnerId { get; init; } = "";
+    public string OwnerName { get; init; } = "";
+}
+
+/// <summary>A question, or a block of the overview.</summary>
+/// <param name="Title">Empty for the words of its question.</param>
+/// <param name="Width">In twelfths of the page.</param>
+/// <param name="Height">In rows of the page.</param>
+/// <param name="OwnPeriod">The period of its question counts, not that of the board.</param>
+/// <param name="Block">One of <see cref="BoardTemplates.Blocks"/>; empty for a question.</param>
+internal sealed record BoardPiece(string Title, int Width, int Height, AnalysisQuestion? Question, bool OwnPeriod, string Block)
+{
+    public const int LongestTitle = 40;
+
+    public Refusal? Fault() =>
+        Title.Length > LongestTitle ? Refusal.Of("board-piece-title", $"每一块的标题不超过{LongestTitle}个字，请缩短。")
+        : Width is < 3 or > 12 || Height is < 1 or > 4 ? Refusal.Of("board-piece-size", "这一块的大小不在可选的范围内，请重新选择。")
+        : Question is not null && Block.Length == 0 ? Question.Fault()
+        : Question is null && BoardTemplates.Blocks.Contains(Block) ? null
+        : Refusal.Of("board-piece", "每一块要么是一项分析，要么是总览的一个板块。请移除这一块后重新添加。");
+}
+
+/// <summary>The board that a person sees first, in the place of the overview.</summary>
+internal sealed class HomeBoard
+{
+    public required string PersonId { get; init; }
+    public required string BoardId { get; set; }
+}

@@ -1,0 +1,106 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Analysis;
+using static Qingjian.Insight.Analysis.AnalysisCompare;
+using static Qingjian.Insight.Analysis.AnalysisShape;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>The boards that come with the house. They are read, put out and scheduled as they are, and copied to be changed.</summary>
+internal static class BoardTemplates
+{
+    /// <summary>The blocks of the overview, in its order. The pages draw them.</summary>
+    public static readonly IReadOnlyList<string> Blocks = ["first", "today", "near", "month", "stages", "areas"];
+
+    public static readonly IReadOnlyList<Board> All =
+    [
+        Of("overview", "总览", AnalysisPeriod.ThisMonth, [.. Blocks.Select((block, at) => new BoardPiece("", at % 2 == 0 ? 7 : 5, 2, null, false, block))]),
+        Of(
+            "weekly",
+            "执法工作周报",
+            AnalysisPeriod.LastWeek,
+            [
+                .. Headlines(Before),
+                Piece("每日检查", 6, Bar, "inspections", "count,found", "day"),
+                Piece("各区县检查", 6, Bar, "inspections", "count", "county", Before),
+                Piece("举报反映的问题", 6, Bar, "complaints", "count", "kind", Before),
+                Piece("各区县电子督办", 6, Table, "orders", "count,in-time-rate", "county"),
+            ]
+        ),
+        Of(
+            "monthly",
+            "执法工作月报",
+            AnalysisPeriod.LastMonth,
+            [
+                .. Headlines(Before),
+                Piece("各区县检查", 6, Map, "inspections", "count", "county"),
+                Piece("线索来源", 6, Pie, "clues", "count", "source"),
+                Piece("各区县处罚", 6, Table, "decisions", "count,fines", "county"),
+                Piece("各区县电子督办", 6, Bar, "orders", "count", "county", Before),
+                Piece("本年逐月立案", 12, Line, "cases", "count", "month", YearBefore, AnalysisPeriod.ThisYear),
+            ]
+        ),
+        Of("quarterly", "执法工作季报", AnalysisPeriod.LastQuarter, [.. Headlines(YearBefore), .. Review()]),
+        Of(
+            "yearly",
+            "执法工作年报",
+            AnalysisPeriod.ThisYear,
+            [
+                .. Headlines(YearBefore),
+                .. Review(),
+                Piece("各行业处罚", 6, Bar, "decisions", "count", "industry"),
+                Piece("各区县办案时长", 6, Table, "decisions", "median-days,p90-days", "county"),
+            ]
+        ),
+    ];
+
+    /// <summary>A template, or somebody's board.</summary>
+    public static async Task<Board?> FindBoard(this InsightDb db, string id, CancellationToken stop) =>
+        All.FirstOrDefault(board => board.Id == id) ?? await db.Set<Board>().FirstOrDefaultAsync(board => board.Id == id, stop);
+
+    private static BoardPiece[] Headlines(AnalysisCompare compare) =>
+        [
+            Piece("现场检查", 3, Figure, "inspections", "count", "", compare),
+            Piece("信访举报", 3, Figure, "complaints", "count", "", compare),
+            Piece("立案", 3, Figure, "cases", "count", "", compare),
+            Piece("罚款", 3, Figure, "decisions", "fines", "", compare),
+        ];
+
+    private static BoardPiece[] Review() =>
+        [
+            Piece("逐月检查", 6, Line, "inspections", "count", "month", YearBefore),
+            Piece("各区县立案", 6, Map, "cases", "count", "county"),
+            Piece("各类检查的发现率", 6, Bar, "inspections", "find-rate", "trigger"),
+            Piece("线索来源", 6, Pie, "clues", "count", "source"),
+            Piece("各区县逐月电子督办", 12, Pivot, "orders", "count", "county,month"),
+            Piece("各区县举报办理", 6, Table, "complaints", "count,in-time-rate", "county"),
+            Piece("各区县问题整改", 6, Table, "problems", "count,closed-rate", "county"),
+        ];
+
+    private static Board Of(string id, string title, AnalysisPeriod period, IReadOnlyList<BoardPiece> pieces) =>
+        new()
+        {
+            Id = id,
+            Title = title,
+            Period = period,
+            Pieces = pieces,
+        };
+
+    private static BoardPiece Piece(
+        string title,
+        int width,
+        AnalysisShape shape,
+        string dataset,
+        string measures,
+        string by,
+        AnalysisCompare compare = None,
+        AnalysisPeriod? own = null
+    ) =>
+        new(
+            title,
+            width,
+            shape is Figure ? 1 : 3,
+            new(dataset, measures, by, "", own ?? AnalysisPeriod.ThisYear, null, null, compare, shape is Pie, shape is Map, 0, shape),
+            own is not null,
+            ""
+        );
+}

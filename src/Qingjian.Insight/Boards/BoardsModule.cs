@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Messages;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>Boards, and the reports that are made of them.</summary>
+internal static class BoardsModule
+{
+    public static IServiceCollection AddBoards(this IServiceCollection services) =>
+        services
+            .AddSingleton(new KindWord(Board.Type, "看板"))
+            .AddMessageKind(MakeIssue.Message, "定时报告")
+            .AddScoped<PutOutBoard>()
+            .AddScoped<MakeIssue>()
+            .AddRecurring<MakeDueIssues>(MakeDueIssues.Every);
+
+    public static void Map(ModelBuilder model)
+    {
+        model.Entity<Board>().Property(board => board.Pieces).AsJson();
+        model.Entity<HomeBoard>().HasKey(home => home.PersonId);
+        model.Entity<BoardSchedule>();
+        model.Entity<BoardIssue>().Property(issue => issue.Sections).AsJson();
+    }
+
+    public static void MapBoards(this IEndpointRouteBuilder app)
+    {
+        var boards = app.MapGroup("/api/boards").WithTags("boards");
+        KeepBoards.Map(boards);
+        boards.MapGet("/{id}/file", PutOutBoard.Handle).Requires(Duty.ReadReports);
+        ChooseHome.Map(app.MapGroup("/api/home-board").WithTags("boards"));
+        KeepSchedules.Map(app.MapGroup("/api/board-schedules").WithTags("boards"));
+        ReadIssues.Map(app.MapGroup("/api/board-issues").WithTags("boards"));
+    }
+}

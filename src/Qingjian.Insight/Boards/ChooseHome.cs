@@ -1,0 +1,37 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>设为首页.</summary>
+internal static class ChooseHome
+{
+    /// <param name="BoardId">Empty for the overview.</param>
+    internal sealed record Choice(string BoardId);
+
+    public static void Map(RouteGroupBuilder home)
+    {
+        home.MapGet("/", Read).Requires(Duty.ReadReports);
+        home.MapPut("/", Choose).Requires(Duty.ReadReports);
+    }
+
+    private static async Task<Ok<Choice>> Read(InsightDb db, CancellationToken stop) =>
+        TypedResults.Ok(new Choice((await db.FindAsync<HomeBoard>([db.Caller.PersonId], stop))?.BoardId ?? ""));
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(Choice choice, InsightDb db, CancellationToken stop)
+    {
+        if (await db.FindBoard(choice.BoardId.Length > 0 ? choice.BoardId : BoardTemplates.All[0].Id, stop) is not { } board)
+            return Problems.NotFound();
+        if (await db.FindAsync<HomeBoard>([db.Caller.PersonId], stop) is { } home)
+            home.BoardId = choice.BoardId;
+        else
+            db.Add(new HomeBoard { PersonId = db.Caller.PersonId, BoardId = choice.BoardId });
+        await db.Commit(new Act("board.home", Board.Type, board.Id, $"把“{board.Title}”设为首页"), stop);
+        return TypedResults.NoContent();
+    }
+}

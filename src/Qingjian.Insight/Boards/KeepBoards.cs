@@ -1,0 +1,112 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Analysis;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>Boards are made by anybody, opened by whoever has their address, and changed by their owner alone.</summary>
+internal static class KeepBoards
+{
+    private const int MostPieces = 30,
+        MostBoards = 100;
+
+    /// <param name="Version">Version the page was shown; 0 for a new one.</param>
+    internal sealed record Request(long Version, [Asks("名称", Most = 40)] string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces);
+
+    /// <param name="OwnerName">Empty for a template.</param>
+    internal sealed record View(string Id, long Version, string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces, string OwnerName, bool Mine);
+
+    public static void Map(RouteGroupBuilder boards)
+    {
+        boards.MapGet("/", List).Requires(Duty.ReadReports);
+        boards.MapGet("/{id}", Read).Requires(Duty.ReadReports);
+        boards.MapPost("/", Make).Requires(Duty.ReadReports);
+        boards.MapPut("/{id}", Arrange).Requires(Duty.ReadReports);
+        boards.MapDelete("/{id}", Remove).Requires(Duty.ReadReports);
+    }
+
+    private static async Task<Ok<IEnumerable<View>>> List(InsightDb db, CancellationToken stop) =>
+        TypedResults.Ok((await Own(db).OrderBy(board => board.Title).ToListAsync(stop)).Concat(BoardTemplates.All).Select(board => Show(board, db.Caller)));
+
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken stop) =>
+        await db.FindBoard(id, stop) is { } board ? TypedResults.Ok(Show(board, db.Caller)) : Problems.NotFound();
+
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Make(Request request, InsightDb db, CancellationToken stop)
+    {
+        if (Fault(request) is { } fault)
+            return fault.ToProblem();
+        if (await Own(db).CountAsync(stop) >= MostBoards)
+            return Refusal.Of("board-too-many", $"每人最多{MostBoards}个看板，请先删除不用的。").ToProblem();
+        var board = new Board
+        {
+            Id = NewId.Make(),
+            Title = "",
+            Pieces = [],
+            OwnerId = db.Caller.PersonId,
+            OwnerName = db.Caller.Name,
+        };
+        db.Add(board);
+        return await Keep(board, request, "make", "新建", db, stop);
+    }
+
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Arrange(string id, Request request, InsightDb db, CancellationToken stop)
+    {
+        if (await db.FindBoard(id, stop) is not { } board)
+            return Problems.NotFound();
+        if ((Foreign(board, db.Caller) ?? Fault(request)) is { } why)
+            return why.ToProblem();
+        if (board.Version != request.Version)
+            return Problems.ChangedByOther();
+        return await Keep(board, request, "arrange", "修改", db, stop);
+    }
+
+    // Reports that were made of it stay.
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, InsightDb db, CancellationToken stop)
+    {
+        if (await db.FindBoard(id, stop) is not { } board)
+            return Problems.NotFound();
+        if (Foreign(board, db.Caller) is { } why)
+            return why.ToProblem();
+        db.Remove(board);
+        db.RemoveRange(await db.Set<HomeBoard>().Where(home => home.BoardId == id).ToListAsync(stop));
+        await db.Commit(new Act("board.remove", Board.Type, id, $"删除看板“{board.Title}”"), stop);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<Ok<View>> Keep(Board board, Request request, string act, string word, InsightDb db, CancellationToken stop)
+    {
+        (board.Title, board.Period) = (Typed.Line(request.Title), request.Period);
+        board.Pieces = [.. request.Pieces.Select(piece => piece with { Title = Typed.Line(piece.Title) })];
+        await db.Commit(new Act($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), stop);
+        return TypedResults.Ok(Show(board, db.Caller));
+    }
+
+    private static Refusal? Fault(Request request) =>
+        AskedFields.Fault(request)
+        ?? (
+            request.Pieces.Count > MostPieces || request.Pieces.Any(piece => piece is null)
+                ? Refusal.Of("board-full", $"一个看板最多放{MostPieces}块，请移除一些，或者另建一个看板。")
+            : request.Period is AnalysisPeriod.Days || !Enum.IsDefined(request.Period)
+                ? Refusal.OfField("board-period", "period", "看板的默认时段请选本周、上月这样随时间变化的时段。")
+            : request.Pieces.Select(piece => piece.Fault()).FirstOrDefault(fault => fault is not null)
+        );
+
+    private static Refusal? Foreign(Board board, Caller caller) =>
+        board.OwnerId == caller.PersonId ? null : Refusal.Of("board-foreign", "只能修改自己的看板。可以先复制一份，再修改复制的。");
+
+    private static IQueryable<Board> Own(InsightDb db)
+    {
+        var person = db.Caller.PersonId;
+        return db.Set<Board>().AsNoTracking().Where(board => board.OwnerId == person);
+    }
+
+    private static View Show(Board board, Caller caller) =>
+        new(board.Id, board.Version, board.Title, board.Period, board.Pieces, board.OwnerName, board.OwnerId == caller.PersonId);
+}

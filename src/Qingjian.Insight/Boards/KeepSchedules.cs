@@ -1,0 +1,76 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Insight.Analysis;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>Each person schedules for himself any board that he can open. The period that has just ended is made at once.</summary>
+internal static class KeepSchedules
+{
+    internal sealed record Request(string BoardId, Rhythm Rhythm);
+
+    /// <param name="Halted">Why the issue that is due is not made; empty while nothing stands in the way.</param>
+    internal sealed record View(string Id, string BoardId, string Title, Rhythm Rhythm, DateOnly DueOn, string Halted);
+
+    public static void Map(RouteGroupBuilder schedules)
+    {
+        schedules.MapGet("/", List).Requires(Duty.ReadReports);
+        schedules.MapPost("/", Begin).Requires(Duty.ReadReports);
+        schedules.MapDelete("/{id}", End).Requires(Duty.ReadReports);
+    }
+
+    private static async Task<Ok<List<View>>> List(InsightDb db, CancellationToken stop) =>
+        TypedResults.Ok((await Own(db).OrderBy(each => each.DueOn).ThenBy(each => each.Title).ToListAsync(stop)).ConvertAll(Show));
+
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Begin(
+        Request request,
+        HttpContext http,
+        InsightDb db,
+        MakeIssue issue,
+        CancellationToken stop
+    )
+    {
+        if (!Enum.IsDefined(request.Rhythm) || await db.FindBoard(request.BoardId, stop) is not { } board)
+            return Problems.NotFound();
+        var post = db.Caller.PostId;
+        if (await Own(db).AnyAsync(each => each.PostId == post && each.BoardId == board.Id && each.Rhythm == request.Rhythm, stop))
+            return Refusal.OfField("schedule-exists", "rhythm", $"这个看板已经{request.Rhythm.InChinese()}生成报告，请在“定时报告”里查看。").ToProblem();
+        var schedule = new BoardSchedule
+        {
+            Id = NewId.Make(),
+            BoardId = board.Id,
+            Title = board.Title,
+            Rhythm = request.Rhythm,
+            PersonId = db.Caller.PersonId,
+            PostId = post,
+            Site = $"{http.Request.Scheme}://{http.Request.Host}",
+            DueOn = request.Rhythm.Around(BeijingTime.DayOf(db.Now)).From,
+        };
+        db.Add(schedule);
+        return await issue.Of(schedule, stop) is { } why ? why.ToProblem() : TypedResults.Ok(Show(schedule));
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, InsightDb db, CancellationToken stop)
+    {
+        if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } schedule)
+            return Problems.NotFound();
+        db.Remove(schedule);
+        await db.Commit(new Act("board.unschedule", Board.Type, schedule.BoardId, $"取消定时报告“{schedule.Title}”"), stop);
+        return TypedResults.NoContent();
+    }
+
+    private static IQueryable<BoardSchedule> Own(InsightDb db)
+    {
+        var person = db.Caller.PersonId;
+        return db.Set<BoardSchedule>().Where(each => each.PersonId == person);
+    }
+
+    private static View Show(BoardSchedule each) => new(each.Id, each.BoardId, each.Title, each.Rhythm, each.DueOn, each.Halted);
+}

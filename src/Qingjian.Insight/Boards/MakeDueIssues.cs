@@ -1,0 +1,50 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>Makes the next issue of each schedule that is due, in the name of its owner. Missed periods follow one with each run.</summary>
+internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IServiceScopeFactory scopes, ILogger<MakeDueIssues> log) : IRecurring
+{
+    public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
+
+    public async Task Run(CancellationToken stop)
+    {
+        var today = BeijingTime.DayOf(db.Now);
+        foreach (var schedule in await db.Set<BoardSchedule>().AsNoTracking().Where(each => each.DueOn <= today).ToListAsync(stop))
+            try
+            {
+                await Make(schedule, stop);
+            }
+            catch (DbUpdateConcurrencyException)
+            { /* another process made it, or its owner ended it */
+            }
+            catch (Exception fault) when (fault is not OperationCanceledException)
+            {
+                log.LogError(fault, "The report of schedule {Schedule} failed; it is tried again.", schedule.Id);
+            }
+    }
+
+    private async Task Make(BoardSchedule schedule, CancellationToken stop)
+    {
+        await using var scope = scopes.AsHouse();
+        var own = scope.ServiceProvider.GetRequiredService<InsightDb>();
+        own.Attach(schedule);
+        Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或者账号已停用。请取消这项定时，在现在的岗位上重新设定。");
+        if (await holders.Of(schedule.PostId, stop) is { } owner && owner.May(Duty.ReadReports))
+        {
+            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = owner;
+            why = await scope.ServiceProvider.GetRequiredService<MakeIssue>().Of(schedule, stop);
+        }
+        if (why is null || why.Message == schedule.Halted)
+            return;
+        schedule.Halted = why.Message;
+        await own.Commit(new Act("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, stop);
+    }
+}

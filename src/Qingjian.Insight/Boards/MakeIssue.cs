@@ -1,0 +1,54 @@
+using Qingjian.Insight.Analysis;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Messages;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>Makes the issue that is due, as the caller. Files, message and the next due day are one commit.</summary>
+internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals live)
+{
+    public const string Message = "board.issued",
+        Topic = "board-issues";
+
+    /// <returns>Why it cannot be made; null when it was.</returns>
+    public async Task<Refusal?> Of(BoardSchedule schedule, CancellationToken stop)
+    {
+        if (await db.FindBoard(schedule.BoardId, stop) is not { } board)
+            return Refusal.Of("schedule-board", "看板已被删除。请取消这项定时，另选看板。");
+        var (from, to) = schedule.Rhythm.Before(schedule.DueOn);
+        var days = new AnalysisDays(from, to, to);
+        if (!(await output.Of(board, days, null, to, stop)).Try(out var file, out var why))
+            return why;
+        var issue = new BoardIssue
+        {
+            Id = NewId.Make(),
+            BoardId = board.Id,
+            PersonId = schedule.PersonId,
+            Division = db.Caller.DivisionCode,
+            Title = file.Title,
+            Rhythm = schedule.Rhythm,
+            FromDay = from,
+            ToDay = to,
+            MadeAt = db.Now,
+            Sections = [.. file.Sections.Select(InWords)],
+            Docx = AnalysisPaper.Write(file),
+            Xlsx = AnalysisBook.Write(file),
+        };
+        db.Add(issue);
+        (schedule.Title, schedule.DueOn, schedule.Halted) = (board.Title, schedule.Rhythm.Around(schedule.DueOn).To.AddDays(1), "");
+        var notice = new OutsideNotice(Message, "", days.InWords(), issue.Division, null, [])
+        {
+            Path = $"/board-issues/{issue.Id}",
+            PostId = schedule.PostId,
+            Site = schedule.Site,
+        };
+        await db.Commit(new Act("board.issue", Board.Type, board.Id, $"生成{schedule.Rhythm.InChinese()}的定时报告：{issue.Title}").Tell(notice), stop);
+        live.Raise(Topic);
+        return null;
+    }
+
+    private static BoardIssueSection InWords(AnalysisSection section) =>
+        new(section.Heading, section.Answer.Try(out var answer, out var why) ? string.Concat(answer.Words) : $"未能统计：{why.Message}");
+}

@@ -1,0 +1,66 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Qingjian.Insight.Analysis;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Boards;
+
+/// <summary>A board as a report, within the rights of the caller. The blocks of the overview say how things are now, and stay out of it.</summary>
+internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divisions, IOfficers officers)
+{
+    /// <param name="Period">That of the board where none is asked.</param>
+    /// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+    internal sealed record Request(
+        Word<AnalysisFormat>? Format = null,
+        Word<AnalysisPeriod>? Period = null,
+        DateOnly? From = null,
+        DateOnly? To = null,
+        string? Division = null,
+        string? Segment = null
+    );
+
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(
+        string id,
+        [AsParameters] Request asked,
+        InsightDb db,
+        PutOutBoard output,
+        CancellationToken stop
+    )
+    {
+        if (await db.FindBoard(id, stop) is not { } board)
+            return Problems.NotFound();
+        var today = BeijingTime.DayOf(db.Now);
+        if (
+            !AnalysisDays.Of(asked.Period?.Value ?? board.Period, asked.From, asked.To, today, today).Try(out var days, out var why)
+            || !(await output.Of(board, days, asked.Division, null, stop)).Try(out var file, out why)
+        )
+            return why.ToProblem();
+        await db.Commit(new Act("board.export", Board.Type, board.Id, $"导出{file.Title}"), stop);
+        return file.Download(asked.Format?.Value ?? AnalysisFormat.Docx);
+    }
+
+    /// <param name="days">Of the pieces that have no period of their own.</param>
+    /// <param name="until">Last day from which the periods of the others are counted; null for today.</param>
+    public async Task<Outcome<AnalysisFile>> Of(Board board, AnalysisDays days, string? division, DateOnly? until, CancellationToken stop)
+    {
+        if (!divisions.Within(db.Caller, division).Try(out var area, out var why))
+            return why;
+        var sections = new List<AnalysisSection>();
+        foreach (var piece in board.Pieces)
+        {
+            if (piece.Question is not { } question)
+                continue;
+            var asked = piece.OwnPeriod ? question : question with { Period = AnalysisPeriod.Days, From = days.From, To = days.End };
+            var answer = await analyst.Answer(asked, area, until, stop);
+            var called = answer.Try(out var given, out _) ? given.Title : "未能统计的一项";
+            sections.Add(new(piece.Title.Length > 0 ? piece.Title : called, answer));
+        }
+        if (sections.Count == 0)
+            return Refusal.Of("board-no-report", "这个看板上没有分析，总览的板块不进报告。请先添加一项分析。");
+        var title = $"{divisions.Called(area)}{board.Title}（{days.InWords()}）";
+        return new AnalysisFile(await AnalysisFile.AgencyOf(db.Caller, officers, stop), title, sections, db.Now);
+    }
+}

@@ -1,0 +1,47 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Messages;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Insight.Canvassing;
+
+/// <summary>调度表: questions to the counties.</summary>
+internal static class CanvassingModule
+{
+    public static IServiceCollection AddCanvassing(this IServiceCollection services) =>
+        services
+            .AddLife<InsightDb, Canvass>(CanvassLife.Table)
+            .AddLife<InsightDb, CanvassReply>(CanvassLife.Replies)
+            .AddMessageKind(CanvassLife.Asked, "调度表待填报")
+            .AddMessageKind(CanvassLife.Urged, "调度表催报")
+            .AddScoped<AskCounties>()
+            .AddScoped<Prefill>()
+            .AddRecurring<UrgeLateReplies>(UrgeLateReplies.Every);
+
+    public static void Map(ModelBuilder model)
+    {
+        model.Entity<Canvass>().Property(canvass => canvass.Columns).AsJson();
+        model.Entity<CanvassReply>().Property(reply => reply.Offices).AsJson();
+        model.Entity<CanvassReply>().Property(reply => reply.Cells).AsJson();
+    }
+
+    public static void MapCanvassing(this IEndpointRouteBuilder app)
+    {
+        var canvasses = app.MapGroup("/api/canvasses").WithTags("canvasses");
+        canvasses.MapPost("/", AskCounties.Handle).Requires(Duty.DispatchTasks);
+        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Duty.DispatchTasks);
+        canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Duty.ReadReports);
+        canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Duty.ReadReports);
+        canvasses.MapLife(CanvassLife.Table, ListCanvasses.Register);
+        var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");
+        replies.MapFile<CanvassReply, ListCanvasses.Reply>(Duty.ReadReports, ListCanvasses.Show);
+        replies.MapLife<CanvassReply>(CanvassLife.Replies);
+    }
+}

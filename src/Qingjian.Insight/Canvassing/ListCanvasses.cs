@@ -1,0 +1,52 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Insight.Canvassing;
+
+/// <summary>What list and pages show of a canvass and of a reply.</summary>
+internal static class ListCanvasses
+{
+    internal sealed record Row(
+        string Id,
+        string Number,
+        string Title,
+        string Note,
+        CanvassState State,
+        DateOnly FromDay,
+        DateOnly ToDay,
+        string AskerName,
+        DateTimeOffset AskedAt,
+        DateTimeOffset DueAt
+    );
+
+    internal sealed record Reply(
+        string Id,
+        string CanvassId,
+        string Number,
+        string Title,
+        string Area,
+        CanvassReplyState State,
+        string AskerName,
+        DateTimeOffset DueAt
+    );
+
+    public static readonly Register<Canvass, Row> Register = new(
+        "调度表",
+        Duty.ReadReports,
+        one => one.AskedAt,
+        one => new Row(one.Id, one.Number, one.Title, one.Note, one.State, one.FromDay, one.ToDay, one.AskerName, one.AskedAt, one.DueAt)
+    )
+    {
+        ["title"] = new("调度表", row => row.Title, 40),
+        ["number"] = new("编号", row => row.Number, 20),
+        ["state"] = new("状态", row => row.State.InChinese(), 10),
+        ["fromDay"] = new("统计起", row => row.FromDay, 12),
+        ["toDay"] = new("统计止", row => row.ToDay, 12),
+        ["askerName"] = new("下发人", row => row.AskerName, 12),
+        ["askedAt"] = new("下发时间", row => row.AskedAt, 20),
+        ["dueAt"] = new("填报期限", row => row.DueAt, 20),
+    };
+
+    public static Reply Show(CanvassReply one) => new(one.Id, one.CanvassId, one.Number, one.Title, one.Area, one.State, one.AskerName, one.DueAt);
+}

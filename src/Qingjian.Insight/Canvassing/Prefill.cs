@@ -1,0 +1,30 @@
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
+
+namespace Qingjian.Insight.Canvassing;
+
+/// <summary>What the living data say of an area now, as far as the caller may see them.</summary>
+internal sealed class Prefill(Counter counter, CallerContext caller)
+{
+    /// <returns>One for each column; null for a free one, and for one that cannot be counted.</returns>
+    public async Task<IReadOnlyList<CanvassCount?>> Of(Canvass canvass, string area, CancellationToken stop)
+    {
+        // A canvass is about all sources, whichever label the page is narrowed to.
+        caller.Segment = null;
+        var (counts, prefix) = (new List<CanvassCount?>(), DivisionScope.Prefix(area));
+        foreach (var column in canvass.Columns)
+        {
+            // Asked of the whole area, so that the rows of a dataset are read once for all its parts.
+            var question = new CountQuestion(column.Measure, Division: canvass.Division, From: canvass.FromDay, To: canvass.ToDay);
+            if (column.Kind is not CanvassKind.Counted || !(await counter.Select(column.Dataset, question, stop)).Try(out var all, out _))
+            {
+                counts.Add(null);
+                continue;
+            }
+            var rows = all.Rows.Where(row => row.Division.StartsWith(prefix, StringComparison.Ordinal));
+            var cell = CountedCell.Of(all.Measures[0], rows, (question with { Division = area }).PathTo(column.Dataset, column.Measure));
+            counts.Add(new(cell.Value, cell.Part, cell.Whole, cell.Path));
+        }
+        return counts;
+    }
+}
