@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
+import AnswerFigures from './AnswerFigures.vue'
+import AnswerMap from './AnswerMap.vue'
+import AnswerPivot from './AnswerPivot.vue'
+import AnswerTable from './AnswerTable.vue'
+import type { Analysed } from './question'
+
+/** An answer in its shape. It fills the column that holds it. */
+defineProps<{ answer: Analysed }>()
+const AnswerChart = defineAsyncComponent(() => import('./AnswerChart.vue'))
+</script>
+
+<template>
+  <AnswerFigures v-if="answer.shape === 'figure'" :answer="answer" />
+  <AnswerTable v-else-if="answer.shape === 'table'" :answer="answer" />
+  <p v-else-if="!answer.plot.series.some(one => one.cells.some(cell => cell?.rows))" class="nothing hint">这个范围内没有记录，可以换一个时段或者地区。</p>
+  <AnswerPivot v-else-if="answer.shape === 'pivot'" :answer="answer" />
+  <AnswerMap v-else-if="answer.shape === 'map'" :answer="answer" />
+  <AnswerChart v-else :answer="answer" />
+</template>
+
+<style scoped>
+.nothing { display: flex; flex: 1; align-items: center; justify-content: center; padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius); }
+</style>

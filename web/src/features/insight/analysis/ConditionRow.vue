@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { get } from '@/api/client'
+import { useLoad } from '@/ui/useLoad'
+import type { Condition } from './question'
+
+/** One condition: any of the members that the dimension had in the days that are looked at. */
+const props = defineProps<{ dataset: string, title: string, condition: Condition, from?: string | null, to?: string | null }>()
+const emit = defineEmits<{ choose: [members: string[]], remove: [] }>()
+const load = useLoad(() => get(`/api/datasets/${props.dataset}/table`, { by: props.condition.dimension, from: props.from ?? undefined, to: props.to ?? undefined }))
+watch(() => `${props.from}${props.to}`, () => load.reload())
+const members = () => load.data.value?.groups.map(group => group.members[0]!) ?? []
+const options = () => [
+  ...members().map(one => ({ value: one.key, label: one.name })),
+  ...props.condition.members.filter(key => !members().some(one => one.key === key)).map(value => ({ value, label: '本时段没有记录的一项' })),
+]
+</script>
+
+<template>
+  <div class="condition">
+    <span>{{ title }}是</span>
+    <button type="button" class="as-link" :aria-label="`去掉条件：${title}`" @click="emit('remove')">去掉</button>
+    <el-select-v2 :model-value="condition.members" :options="options()" multiple filterable :aria-label="`${title}是`" placeholder="任选一项或者几项"
+      :no-data-text="load.problem.value?.title ?? '这个时段没有记录'" @update:model-value="(chosen: string[]) => emit('choose', chosen)" />
+  </div>
+</template>
+
+<style scoped>
+.condition { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 2px; font-size: 13px; }
+</style>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { act } from '@/ui/say'
+
+/** 导出, as a document or as a workbook. */
+const props = defineProps<{ save: (format: 'docx' | 'xlsx') => Promise<void> }>()
+const busy = ref(false)
+async function take(format: 'docx' | 'xlsx') {
+  busy.value = true
+  await act(() => props.save(format))
+  busy.value = false
+}
+</script>
+
+<template>
+  <el-dropdown trigger="click" @command="take">
+    <el-button :loading="busy">导出</el-button>
+    <template #dropdown>
+      <el-dropdown-menu>
+        <el-dropdown-item command="docx">Word 报告</el-dropdown-item>
+        <el-dropdown-item command="xlsx">Excel 表格</el-dropdown-item>
+      </el-dropdown-menu>
+    </template>
+  </el-dropdown>
+</template>

@@ -1,0 +1,26 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRouter, type RouteLocationRaw } from 'vue-router'
+import { sayDone } from '@/ui/say'
+
+/** Hands out the address of a view. A browser keeps its clipboard from a page without TLS: there the address is shown to be copied. */
+const props = defineProps<{ to: RouteLocationRaw }>()
+const router = useRouter()
+const shown = ref(false)
+const address = () => location.origin + router.resolve(props.to).href
+async function copy() {
+  try {
+    await navigator.clipboard.writeText(address())
+    sayDone('已复制。打开的人只看到自己辖区和岗位内的数字')
+  }
+  catch { shown.value = true }
+}
+</script>
+
+<template>
+  <el-button @click="copy">复制网址</el-button>
+  <el-dialog v-model="shown" title="复制网址" width="min(620px, 94vw)" append-to-body destroy-on-close>
+    <el-input :model-value="address()" readonly aria-label="网址" @focus="event => (event.target as HTMLInputElement).select()" />
+    <p class="hint">打开的人只看到自己辖区和岗位内的数字。</p>
+  </el-dialog>
+</template>

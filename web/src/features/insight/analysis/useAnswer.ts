@@ -1,0 +1,11 @@
+import { watch } from 'vue'
+import { get } from '@/api/client'
+import { useLoad } from '@/ui/useLoad'
+import { asked, type Question } from './question'
+
+/** The answer to a question in an area, asked again when either changes. */
+export function useAnswer(question: () => Question & { division?: string, segment?: string }) {
+  const load = useLoad(() => get('/api/analysis', asked(question())))
+  watch(() => JSON.stringify(question()), () => load.reload())
+  return load
+}

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { download, get } from '@/api/client'
+import FileButton from '@/features/insight/analysis/FileButton.vue'
+import PeriodPicker from '@/features/insight/analysis/PeriodPicker.vue'
+import ShareButton from '@/features/insight/analysis/ShareButton.vue'
+import { addressOf, asked, daysOf, type Days } from '@/features/insight/analysis/question'
+import { useDivisions } from '@/frame/divisions'
+import LoadState from '@/ui/LoadState.vue'
+import StateBox from '@/ui/StateBox.vue'
+import { act, confirmAct } from '@/ui/say'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+import ArrangeBoard from './ArrangeBoard.vue'
+import BoardPiece from './BoardPiece.vue'
+import ScheduleDialog from './ScheduleDialog.vue'
+import { useBoards, type Board } from './board'
+
+/** A board within the area and the duties of whoever looks. The period that he chooses stands in the address. */
+const props = defineProps<{ id: string }>()
+const emit = defineEmits<{ named: [title: string], removed: [] }>()
+const [route, router, boards, divisions] = [useRoute(), useRouter(), useBoards(), useDivisions()]
+const load = useLoad(() => get(`/api/boards/${props.id}`))
+const [arranging, scheduling, removing] = [ref(false), ref(false), ref(false)]
+watch(() => boards.changes, () => { if (!removing.value) void load.reload() })
+watch(load.data, board => { if (board) emit('named', board.title) })
+
+const days = computed({
+  get: () => daysOf(route.query, load.data.value?.period ?? 'thisMonth'),
+  set: (chosen: Days) => { void router.replace({ query: addressOf(chosen) }) },
+})
+const counts = computed(() => load.data.value?.pieces.some(piece => piece.question))
+const isHome = computed(() => (boards.home || 'overview') === props.id)
+
+async function copy({ title, period, pieces }: Board) {
+  const made = await act(() => boards.keep({ title: `我的${title}`.slice(0, 40), period, pieces }), '已复制为我的看板')
+  if (made) await router.push(`/boards/${made.id}`)
+}
+async function remove(board: Board) {
+  if (!await confirmAct(`删除看板“${board.title}”？别人拿到的网址随之失效，定时报告不再生成；已经生成的报告保留。`, '删除')) return
+  removing.value = true
+  await act(async () => {
+    await boards.remove(board.id)
+    emit('removed')
+  }, '已删除')
+  removing.value = false
+}
+</script>
+
+<template>
+  <LoadState :load="load">
+    <template #default="{ data }">
+      <ArrangeBoard v-if="arranging" :board="data" @done="arranging = false" @remove="remove(data)" />
+      <template v-else>
+        <header class="head">
+          <h1>{{ plainText(data.title) }}</h1>
+          <PeriodPicker v-if="counts" v-model="days" />
+          <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
+          <el-button v-if="!isHome" @click="act(() => boards.chooseHome(id === 'overview' ? '' : id), '已设为首页')">设为首页</el-button>
+          <el-button v-else-if="boards.home" @click="act(() => boards.chooseHome(''), '首页已恢复为总览')">恢复默认首页</el-button>
+          <ShareButton :to="{ path: `/boards/${id}`, query: route.query }" />
+          <template v-if="counts">
+            <FileButton :save="format => download(`/api/boards/${id}/file`, { ...asked(days), ...divisions.scope, format })" />
+            <el-button @click="scheduling = true">定时报告</el-button>
+          </template>
+          <el-button v-if="data.mine" type="primary" @click="arranging = true">编排</el-button>
+          <el-button v-else type="primary" @click="copy(data)">复制为我的</el-button>
+        </header>
+        <div v-if="data.pieces.length" class="board"><BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days" /></div>
+        <StateBox v-else kind="empty" title="看板还是空的" detail="可以放数字、图表、地图，也可以放总览里的板块。">
+          <el-button v-if="data.mine" type="primary" @click="arranging = true">开始编排</el-button>
+        </StateBox>
+      </template>
+      <ScheduleDialog v-if="scheduling" v-model:open="scheduling" :board="data" />
+    </template>
+    <template #way><el-button v-if="boards.home === id" @click="act(() => boards.chooseHome(''))">恢复默认首页</el-button></template>
+  </LoadState>
+</template>
+
+<style scoped src="../analysis/head.css"></style>
+<style scoped src="./board.css"></style>

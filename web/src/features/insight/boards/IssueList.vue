@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { call, download, get } from '@/api/client'
+import type { RowOf, Schemas } from '@/api/served'
+import { words } from '@/api/words'
+import ListPage from '@/ui/ListPage.vue'
+import { tabsOf, type Column } from '@/ui/list/columns'
+import { act, confirmAct } from '@/ui/say'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+import { useBoards } from './board'
+
+/** What a person has scheduled, and the reports that were made for him. */
+const boards = useBoards()
+const { data: schedules, reload } = useLoad(() => get('/api/board-schedules'))
+useLive('board-issues', () => void reload())
+watch(() => boards.changes, reload)
+const columns: Column<RowOf<'/api/board-issues'>>[] = [
+  { key: 'title', label: '报告', minWidth: 360 },
+  { key: 'rhythm', label: '周期', words: words.Rhythm, width: 90 },
+  { key: 'fromDay', label: '起', kind: 'date', sort: true },
+  { key: 'toDay', label: '止', kind: 'date' },
+  { key: 'madeAt', label: '生成时间', kind: 'time', sort: true },
+]
+const formats = [['docx', 'Word'], ['xlsx', 'Excel']] as const
+
+async function end(one: Schemas['KeepSchedulesView']) {
+  if (!await confirmAct(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已经生成的报告保留。`, '停止')) return
+  await act(() => call('DELETE', `/api/board-schedules/${one.id}`), '已停止')
+  await reload()
+}
+</script>
+
+<template>
+  <ListPage name="board-issues" title="定时报告" path="/api/board-issues" topic="board-issues" :columns="columns" :states="tabsOf(words.Rhythm)" :by-division="false"
+    search-for="报告名称" :row-path="row => `/board-issues/${row.id}`"
+    :empty="{ title: '还没有生成过报告', detail: '打开一个看板或者周报、月报、季报、年报的模板，点“定时报告”。' }">
+    <template #actions><el-button type="primary" @click="$router.push('/boards')">选看板或者模板</el-button></template>
+    <template #above>
+      <ul v-if="schedules?.length" aria-label="我的定时">
+        <li v-for="one in schedules" :key="one.id" class="card">
+          <RouterLink :to="`/boards/${one.boardId}`">{{ plainText(one.title) }}</RouterLink>
+          <span class="hint">{{ words.Rhythm[one.rhythm].word }} · 下一期 {{ one.dueOn }}</span>
+          <span v-if="one.halted" class="halted">未能生成：{{ one.halted }}</span>
+          <button type="button" class="as-link" :aria-label="`停止${one.title}`" @click="end(one)">停止</button>
+        </li>
+      </ul>
+    </template>
+    <template #row-actions="{ row }">
+      <el-button v-for="[format, word] in formats" :key="format" link type="primary" :aria-label="`下载 ${word} 文件`"
+        @click.stop="act(() => download(`/api/board-issues/${row.id}/file`, { format }))">{{ word }}</el-button>
+    </template>
+  </ListPage>
+</template>
+
+<style scoped>
+ul { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0 0 var(--gap-2); padding: 0; list-style: none; }
+li.card { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-3); padding: 6px var(--gap-3); }
+.halted { color: var(--overdue-text); font-size: 13px; }
+</style>

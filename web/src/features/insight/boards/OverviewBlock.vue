@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { watch, type Component } from 'vue'
+import { get } from '@/api/client'
+import AreasPanel from '@/features/platform/overview/AreasPanel.vue'
+import FirstThings from '@/features/platform/overview/FirstThings.vue'
+import MonthPanel from '@/features/platform/overview/MonthPanel.vue'
+import NearLimits from '@/features/platform/overview/NearLimits.vue'
+import StagesPanel from '@/features/platform/overview/StagesPanel.vue'
+import TodayPanel from '@/features/platform/overview/TodayPanel.vue'
+import { useDivisions } from '@/frame/divisions'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+
+/** A block of the overview on a board. All but 今天与平日 load by themselves. */
+const props = defineProps<{ block: string }>()
+const panels: Record<string, Component> = { first: FirstThings, near: NearLimits, month: MonthPanel, stages: StagesPanel, areas: AreasPanel }
+const divisions = useDivisions()
+const isToday = props.block === 'today'
+const today = useLoad(() => get('/api/overview/today', divisions.scope), isToday)
+if (isToday) {
+  watch(() => divisions.scope, () => today.reload())
+  for (const topic of ['verdicts', 'orders']) useLive(topic, () => void today.reload(), 5_000)
+}
+</script>
+
+<template>
+  <TodayPanel v-if="isToday" :load="today" />
+  <component :is="panels[block]" v-else />
+</template>

@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import AnswerView from '@/features/insight/analysis/AnswerView.vue'
+import { addressOf, type Question } from '@/features/insight/analysis/question'
+import { useAnswer } from '@/features/insight/analysis/useAnswer'
+import { useDivisions } from '@/frame/divisions'
+import { plainText } from '@/ui/words'
+
+/** The answer to a question with its words. Its title leads to the same question in 自助分析, where each number of a chart is a link. */
+const props = defineProps<{ title: string, question: Question }>()
+const divisions = useDivisions()
+const whole = computed(() => ({ ...props.question, ...divisions.scope }))
+const { data: answer, problem, loading, reload } = useAnswer(() => whole.value)
+const name = computed(() => plainText(props.title || (answer.value?.title ?? '分析')))
+// The area stands above the board.
+const scope = computed(() => plainText(answer.value?.scope.replace(/^.*? · /, '') ?? ''))
+const said = computed(() => plainText([...answer.value?.words ?? [], ...answer.value?.notes ?? []].join('')))
+</script>
+
+<template>
+  <section class="card" :aria-label="name" :aria-busy="loading">
+    <header>
+      <h2><RouterLink :to="{ path: '/analysis', query: addressOf(whole) }" title="在自助分析中打开">{{ name }}</RouterLink></h2>
+      <span v-if="!problem" class="hint" :title="scope">{{ scope }}</span>
+    </header>
+    <p v-if="problem" class="hint" role="status">{{ problem.title }} <button type="button" class="as-link" @click="reload()">重试</button></p>
+    <el-skeleton v-else-if="!answer" :rows="0" animated />
+    <template v-else>
+      <div class="view"><AnswerView :answer="answer" /></div>
+      <p v-if="answer.shape !== 'figure'" class="words" :title="said">{{ said }}</p>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+.card { display: flex; flex-direction: column; gap: 6px; min-height: 0; padding: 10px 14px; overflow: hidden; }
+header { display: flex; flex: none; align-items: baseline; gap: var(--gap-2); white-space: nowrap; }
+h2, header .hint { overflow: hidden; text-overflow: ellipsis; }
+h2 { flex: none; max-width: 100%; font-size: 15px; } h2 a { color: inherit; outline-offset: -2px; }
+.view { display: flex; flex: 1; flex-direction: column; min-height: 0; }
+.words { display: -webkit-box; flex: none; overflow: hidden; color: var(--ink-2); font-size: 13px; -webkit-box-orient: vertical; -webkit-line-clamp: 3; }
+</style>
