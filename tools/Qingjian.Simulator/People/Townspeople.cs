@@ -60,6 +60,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
         all &= await Done("CommandRoom", () => new CommandRoom(As, clock).Command(stop));
         all &= await Done("Storeroom", () => new Storeroom(As, clock).Fill(stop));
         all &= await Done("Inspectorate", () => new Inspectorate(As, clock).Inspect(stop));
+        all &= await Done("ReportOffice", () => new ReportOffice(As, DateOnly.FromDateTime(Day)).Work(stop));
         return all;
     }
 
