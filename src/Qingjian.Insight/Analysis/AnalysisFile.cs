@@ -18,8 +18,12 @@ internal enum AnalysisFormat
 internal sealed record AnalysisSection(string Heading, Outcome<AnalysisAnswer> Answer);
 
 /// <summary>Answers that are put out together.</summary>
-internal sealed record AnalysisFile(string Agency, string Title, IReadOnlyList<AnalysisSection> Sections, DateTimeOffset At)
+/// <param name="Name">Area and subject.</param>
+/// <param name="Days">The period in words; null where only the sections say theirs.</param>
+internal sealed record AnalysisFile(string Agency, string Name, string? Days, IReadOnlyList<AnalysisSection> Sections, DateTimeOffset At)
 {
+    public string Title => Days is null ? Name : $"{Name}（{Days}）";
+
     public static async Task<string> AgencyOf(Caller caller, IOfficers officers, CancellationToken stop) =>
         (await officers.Organisation(caller.OrganisationId ?? "", stop))?.Name ?? caller.PostTitle;
 

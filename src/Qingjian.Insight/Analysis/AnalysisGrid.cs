@@ -1,5 +1,4 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Insight.Analysis;
 
@@ -56,31 +55,4 @@ internal sealed record AnalysisGrid(IReadOnlyList<string> Heads, IReadOnlyList<I
     }
 
     private static object Value(CountedCell? cell) => cell is null ? Nothing : cell.Value ?? (object)"无数据";
-}
-
-/// <summary>An answer as the chart of a file. A map becomes bars.</summary>
-internal static class AnalysisChart
-{
-    private const string Grey = "A9B2AD";
-    private const int LongName = 6;
-    private static readonly string[] Colours = ["1F6F5C", "2F6FB7", "B5651D", "7A5BA8", "4C8C9B", "8A8F3C", "B04A6E", "55605B"];
-
-    /// <summary>Null where the answer is no chart, or nothing was counted.</summary>
-    public static PaperChart? Of(AnalysisAnswer answer)
-    {
-        var (categories, series, _) = answer.Plot;
-        if (answer.Shape is AnalysisShape.Pivot || !series.Any(each => each.Cells.Any(cell => cell?.Rows > 0)))
-            return null;
-        var timed = answer.By[0].Period;
-        return new(
-            $"{(answer.By.Count > 1 || series.Count(each => !each.Earlier) == 1 ? answer.Measures[0].Title : answer.Title)}（{answer.Measures[0].Unit}）",
-            [.. categories.Select(member => timed ? member.Key : member.Name)],
-            [.. series.Select((each, at) => new ChartSeries(each.Name, [.. each.Cells.Select(cell => cell?.Value)], each.Earlier ? Grey : Colours[at]))],
-            Lines: answer.Shape is AnalysisShape.Line,
-            Lying: !timed && (categories.Count > AnalysisPlots.MostSeries || categories.Any(member => member.Name.Length > LongName))
-        )
-        {
-            Slices = answer.Shape is AnalysisShape.Pie ? Colours[..categories.Count] : null,
-        };
-    }
 }

@@ -44,6 +44,7 @@ internal static class AnalysisModule
         Word<AnalysisFormat>? format,
         Analyst analyst,
         IOfficers officers,
+        IDivisions divisions,
         CallerContext caller,
         AuditTrail trail,
         TimeProvider clock,
@@ -54,6 +55,7 @@ internal static class AnalysisModule
             return why.ToProblem();
         await trail.Note(new Act("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), stop);
         var agency = await AnalysisFile.AgencyOf(caller.Current, officers, stop);
-        return new AnalysisFile(agency, answer.Title, [new(answer.Title, answer)], clock.GetUtcNow()).Download(format?.Value ?? AnalysisFormat.Xlsx);
+        var file = new AnalysisFile(agency, divisions.Called(answer.Area) + answer.Title, null, [new(answer.Title, answer)], clock.GetUtcNow());
+        return file.Download(format?.Value ?? AnalysisFormat.Xlsx);
     }
 }

@@ -10,7 +10,7 @@ internal static class AnalysisPaper
         MostColumns = 6;
 
     public static byte[] Write(AnalysisFile file) =>
-        PaperWriter.Write(new("REPORT", file.Agency, file.Title, null, [.. Blocks(file)]), PaperLook.Report, file.At);
+        PaperWriter.Write(new("REPORT", file.Agency, file.Name, file.Days, [.. Blocks(file)]), PaperLook.Report, file.At);
 
     private static IEnumerable<Block> Blocks(AnalysisFile file)
     {
@@ -24,7 +24,9 @@ internal static class AnalysisPaper
                 continue;
             }
             definitions.AddRange(answer.Measures.Select(measure => $"{measure.Title}：{measure.Definition}。"));
-            yield return new Paragraph($"{string.Concat(answer.Words)}（{answer.Scope.Replace(" · ", "，", StringComparison.Ordinal)}）");
+            // What the head of the paper says is not said again.
+            var scope = string.Join('，', answer.Scope.Split(" · ").Skip(1).Where(part => part != file.Days));
+            yield return new Paragraph((scope.Length > 0 ? $"{scope}。" : "") + string.Concat(answer.Words));
             if (AnalysisChart.Of(answer) is { } chart)
                 yield return new Diagram(
                     chart,

@@ -67,6 +67,6 @@ internal static class AnalysisWords
     private static string Names(IEnumerable<AnalysisRow> rows)
     {
         var names = rows.Select(row => row.Members[0].Name).ToList();
-        return string.Join('、', names.Take(MostNames)) + (names.Count > MostNames ? $"等{names.Count}项" : "");
+        return names.Count > MostNames ? $"{names[0]}等{names.Count}项" : string.Join('、', names);
     }
 }

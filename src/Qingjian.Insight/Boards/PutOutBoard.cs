@@ -60,7 +60,6 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
         }
         if (sections.Count == 0)
             return Refusal.Of("board-no-report", "这个看板上没有分析，总览的板块不进报告。请先添加一项分析。");
-        var title = $"{divisions.Called(area)}{board.Title}（{days.InWords()}）";
-        return new AnalysisFile(await AnalysisFile.AgencyOf(db.Caller, officers, stop), title, sections, db.Now);
+        return new AnalysisFile(await AnalysisFile.AgencyOf(db.Caller, officers, stop), divisions.Called(area) + board.Title, days.InWords(), sections, db.Now);
     }
 }

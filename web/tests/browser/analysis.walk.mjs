@@ -22,7 +22,7 @@ async function mailServer() {
   return server
 }
 
-const post = (page, path, data) => page.request.post(base + path, { headers: { 'X-Requested-With': 'qingjian' }, data })
+const post = (page, path, data) => page.request.post(base + path, { headers: { 'X-Requested-With': 'qingjian' }, data, failOnStatusCode: true })
 
 async function pick(page, label, option) {
   await page.locator('.el-select', { has: page.getByLabel(label, { exact: true }) }).click()
@@ -34,7 +34,7 @@ async function run() {
   const office = await openWindow()
   await signIn(office.page, 'xitong')
   const settings = { host: '127.0.0.1', port: server.address().port, from: 'qingjian@example.test' }
-  await post(office.page, '/api/messages/channels', { version: 0, kind: 'email', name: '报告邮件', enabled: true, settings, quietPasses: '' })
+  await post(office.page, '/api/messages/channels', { version: 0, kind: 'email', name: '报告邮件', enabled: true, settings, quietPasses: 'none' })
   await office.context.close()
 
   const { page, context, faults } = await openWindow()
@@ -61,13 +61,11 @@ async function run() {
   faults.push(...await overlaps(page), ...await nameless(page))
   await press(page, '保存')
 
-  const arrived = once(server, 'mail', { signal: AbortSignal.timeout(patience) })
   await page.getByRole('button', { name: '定时报告' }).click()
   await page.getByLabel('邮箱').waitFor()
   await page.getByText('每周', { exact: true }).click()
   await fill(page, '邮箱', 'jianguan@example.test')
-  await press(page, '开始')
-  const [mail] = await arrived
+  const [[mail]] = await Promise.all([once(server, 'mail', { signal: AbortSignal.timeout(patience) }), press(page, '开始')])
   server.close()
   await visit(page, new URL(/http\S+/.exec(mail)[0]).pathname)
   const saved = page.waitForEvent('download')

@@ -45,7 +45,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
         answer.Text("scope").ShouldBe("商洛市 · 2026年11月1日至11月18日 · 上期为2026年10月1日至10月18日");
         Said(answer, "words")
             .ShouldBe(
-                "举报件数6件，比上期增加3件（增幅100%）。举报满意率没有数据。按区县看，商州区最高（4件，占66.7%），洛南县、山阳县、镇安县等4项最低（均为0件）。"
+                "举报件数6件，比上期增加3件（增幅100%）。举报满意率没有数据。按区县看，商州区最高（4件，占66.7%），洛南县等4项最低（均为0件）。"
                     + "变化最大的是商州区，比上期增加3件（增幅300%）。"
             );
         var rows = answer.GetProperty("rows").EnumerateArray().ToList();

@@ -98,7 +98,7 @@ async function save() {
 <style scoped>
 .title { width: 220px; }
 .period { width: 150px; }
-.board { outline: 0; }
+div.board { grid-auto-rows: 148px; outline: 0; }
 .tools { display: flex; flex: none; align-items: center; gap: 3px; padding: 3px; border-radius: var(--radius) var(--radius) 0 0; background: #d2e2de; cursor: grab; }
 .tools span { flex: 1; }
 .tools .el-button { margin: 0; padding: 5px 6px; }

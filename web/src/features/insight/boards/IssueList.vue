@@ -55,7 +55,7 @@ async function end(one: Schemas['KeepSchedulesView']) {
 </template>
 
 <style scoped>
-ul { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0 0 var(--gap-2); padding: 0; list-style: none; }
+ul { display: flex; flex-wrap: wrap; gap: var(--gap-2); margin: 0; padding: var(--gap-2) var(--gap-4); list-style: none; }
 li.card { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-3); padding: 6px var(--gap-3); }
 .halted { color: var(--overdue-text); font-size: 13px; }
 </style>

@@ -58,7 +58,9 @@ const save = () => call('POST', `/api/canvass-replies/${props.id}/answer`, { ver
     <FormField v-for="(cell, at) in model.cells" :key="at" v-slot="{ id: field }" :field="`cells.${at}`" :label="headOf(columns[at]!)"
       :hint="row?.prefilled[at] ? `系统统计为 ${countText(row.prefilled[at]!.value)}` : undefined">
       <el-input :id="field" v-model="cell.text" :type="columns[at]!.kind === 'text' ? 'textarea' : 'text'" maxlength="500" />
-      <el-input v-if="differs(at)" v-model="cell.reason" maxlength="500" placeholder="与系统不一致，请写明理由" :aria-label="`${columns[at]!.title}的更正理由`" />
+      <el-input v-if="differs(at)" v-model="cell.reason" maxlength="500" placeholder="与系统不一致，请写明理由" :aria-label="`${columns[at]!.title}的更正理由`">
+        <template #prepend>理由</template>
+      </el-input>
     </FormField>
   </ActDialog>
 </template>
