@@ -21,5 +21,7 @@ const AnswerChart = defineAsyncComponent(() => import('./AnswerChart.vue'))
 </template>
 
 <style scoped>
-.nothing { display: flex; flex: 1; align-items: center; justify-content: center; padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius); }
+.nothing {
+  display: flex; flex: 1; align-items: center; justify-content: center; padding: var(--gap-3); border: 1px dashed #cfd7d3; border-radius: var(--radius);
+}
 </style>

@@ -7,7 +7,8 @@ import type { Condition } from './question'
 /** One condition: any of the members that the dimension had in the days that are looked at. */
 const props = defineProps<{ dataset: string, title: string, condition: Condition, from?: string | null, to?: string | null }>()
 const emit = defineEmits<{ choose: [members: string[]], remove: [] }>()
-const load = useLoad(() => get(`/api/datasets/${props.dataset}/table`, { by: props.condition.dimension, from: props.from ?? undefined, to: props.to ?? undefined }))
+const load = useLoad(() =>
+  get(`/api/datasets/${props.dataset}/table`, { by: props.condition.dimension, from: props.from ?? undefined, to: props.to ?? undefined }))
 watch(() => `${props.from}${props.to}`, () => load.reload())
 const members = () => load.data.value?.groups.map(group => group.members[0]!) ?? []
 const options = () => [

@@ -59,7 +59,8 @@ const tops = [0, 5, 10, 20]
     </div>
     <h3>条件</h3>
     <ConditionRow v-for="one in conditions" :key="question.dataset + one.dimension" :dataset="question.dataset" :condition="one" :from="answer?.from"
-      :to="answer?.to" :title="dimensions.find(each => each.key === one.dimension)?.title ?? '条件'" @choose="members => narrow(one, members)" @remove="drop(one)" />
+      :to="answer?.to" :title="dimensions.find(each => each.key === one.dimension)?.title ?? '条件'"
+      @choose="members => narrow(one, members)" @remove="drop(one)" />
     <el-select :model-value="undefined" placeholder="添加条件" aria-label="添加条件" @update:model-value="(key: string) => begun.push(key)">
       <el-option v-for="one in free" :key="one.key" :value="one.key" :label="one.title" />
     </el-select>

@@ -17,7 +17,8 @@ export function chartOf({ shape, plot, by, measures }: Analysed): EChartsCoreOpt
   if (shape === 'pie') {
     const data = names.map((name, at) => ({ name, value: plot.series[0]!.cells[at]?.value }))
     const label = { color: ink, formatter: ({ name, value }: { name: string, value: number }) => `${name}\n${short(value)} ${unit}`, lineHeight: 16 }
-    return { animation: false, color: colours, tooltip, series: [{ type: 'pie', radius: ['38%', '66%'], data, label, itemStyle: { borderColor: '#fff', borderWidth: 2 } }] }
+    const pie = { type: 'pie', radius: ['38%', '66%'], data, label, itemStyle: { borderColor: '#fff', borderWidth: 2 } }
+    return { animation: false, color: colours, tooltip, series: [pie] }
   }
   const lying = !timed && (names.length > 8 || names.some(name => name.length > 6))
   const whole = plot.series.every(one => one.cells.every(cell => Number.isInteger(cell?.value ?? 0)))

@@ -82,7 +82,9 @@ async function save() {
         <el-button :icon="ArrowLeft" size="small" aria-label="前移" title="前移" @click="move(at, at - 1)" />
         <el-button :icon="ArrowRight" size="small" aria-label="后移" title="后移" @click="move(at, at + 1)" />
         <select v-model.number="piece.width" aria-label="宽度"><option v-for="(word, width) in widths" :key="width" :value="width">{{ word }}</option></select>
-        <select v-model.number="piece.height" aria-label="高度"><option v-for="(word, height) in heights" :key="height" :value="height">{{ word }}</option></select>
+        <select v-model.number="piece.height" aria-label="高度">
+          <option v-for="(word, height) in heights" :key="height" :value="height">{{ word }}</option>
+        </select>
         <span />
         <el-button v-if="piece.question" :icon="Edit" size="small" aria-label="修改" title="修改" @click="asking = at" />
         <el-button :icon="Close" size="small" aria-label="移除" title="移除" @click="takeOff(at)" />
@@ -99,8 +101,12 @@ async function save() {
 .title { width: 220px; }
 .period { width: 150px; }
 div.board { grid-auto-rows: 148px; outline: 0; }
-.tools { display: flex; flex: none; align-items: center; gap: 3px; padding: 3px; border-radius: var(--radius) var(--radius) 0 0; background: #d2e2de; cursor: grab; }
+.tools {
+  display: flex; flex: none; align-items: center; gap: 3px; padding: 3px; border-radius: var(--radius) var(--radius) 0 0; background: #d2e2de; cursor: grab;
+}
 .tools span { flex: 1; }
 .tools .el-button { margin: 0; padding: 5px 6px; }
-select { min-width: 0; height: 24px; border: 1px solid #cfd7d3; border-radius: 3px; background: var(--surface); color: var(--ink); font: inherit; font-size: 12px; }
+select {
+  min-width: 0; height: 24px; border: 1px solid #cfd7d3; border-radius: 3px; background: var(--surface); color: var(--ink); font: inherit; font-size: 12px;
+}
 </style>

@@ -40,7 +40,8 @@ async function make() {
         <li v-for="one in shelf.all" :key="one.id">
           <RouterLink :to="`/boards/${one.id}`" class="card">
             <span class="sketch" aria-hidden="true">
-              <i v-for="(piece, at) in one.pieces" :key="at" :class="piece.question?.shape" :style="{ gridArea: `span ${piece.height} / span ${piece.width}` }" />
+              <i v-for="(piece, at) in one.pieces" :key="at" :class="piece.question?.shape"
+                :style="{ gridArea: `span ${piece.height} / span ${piece.width}` }" />
             </span>
             <b>{{ plainText(one.title) }} <StateTag v-if="(boards.home || 'overview') === one.id" word="首页" tone="accent" /></b>
             <span class="hint">
@@ -65,8 +66,8 @@ ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(220px, 1fr))
 .card { display: flex; flex-direction: column; height: 100%; padding: var(--gap-3); color: var(--ink); overflow-wrap: anywhere; }
 .card:hover { border-color: var(--accent); text-decoration: none; }
 .sketch {
-  display: grid; grid-auto-rows: 13px; grid-template-columns: repeat(12, 1fr); gap: 3px; height: 121px; margin-bottom: var(--gap-2); padding: 6px; overflow: hidden;
-  background: var(--page);
+  display: grid; grid-auto-rows: 13px; grid-template-columns: repeat(12, 1fr); gap: 3px; height: 121px; margin-bottom: var(--gap-2); padding: 6px;
+  overflow: hidden; background: var(--page);
 }
 i { border-radius: 2px; background: #d2e2de; } i.figure { background: #8fb7ae; }
 i.bar, i.line { background: repeating-linear-gradient(90deg, #d2e2de 0 7px, #8fb7ae 7px 14px); }

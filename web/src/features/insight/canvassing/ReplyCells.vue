@@ -32,7 +32,8 @@ watch(version, async opened => {
 const differs = (at: number) => Boolean(row.value?.prefilled[at]) && halfWidth(model.value.cells[at]!.text).trim() !== counted(at)
 
 // Also after a refusal: the house may count otherwise by now.
-const save = () => call('POST', `/api/canvass-replies/${props.id}/answer`, { version: version.value!, cells: model.value.cells }).finally(() => void load.reload())
+const save = () =>
+  call('POST', `/api/canvass-replies/${props.id}/answer`, { version: version.value!, cells: model.value.cells }).finally(() => void load.reload())
 </script>
 
 <template>
@@ -45,7 +46,8 @@ const save = () => call('POST', `/api/canvass-replies/${props.id}/answer`, { ver
           <tr v-for="(one, at) in columns" :key="at">
             <th scope="row" class="name">{{ headOf(one) }} <span class="hint">{{ one.definition }}</span></th>
             <td v-if="row.prefilled.length">
-              <RouterLink v-if="row.prefilled[at]" :to="row.prefilled[at]!.path">{{ countText(row.prefilled[at]!.value) }}</RouterLink><template v-else>—</template>
+              <RouterLink v-if="row.prefilled[at]" :to="row.prefilled[at]!.path">{{ countText(row.prefilled[at]!.value) }}</RouterLink>
+              <template v-else>—</template>
             </td>
             <td class="answer"><AnswerCell v-if="row.cells[at]" :cell="row.cells[at]!" /><span v-else class="hint">未填</span></td>
           </tr>
