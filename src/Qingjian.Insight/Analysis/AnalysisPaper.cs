@@ -26,7 +26,7 @@ internal static class AnalysisPaper
             definitions.AddRange(answer.Measures.Select(measure => $"{measure.Title}：{measure.Definition}。"));
             // What the head of the paper says is not said again.
             var scope = string.Join('，', answer.Scope.Split(" · ").Skip(1).Where(part => part != file.Days));
-            yield return new Paragraph((scope.Length > 0 ? $"{scope}。" : "") + string.Concat(answer.Words));
+            yield return new Paragraph(string.Concat(answer.Words) + (scope.Length > 0 ? $"（{scope}）" : ""));
             if (AnalysisChart.Of(answer) is { } chart)
                 yield return new Diagram(
                     chart,
