@@ -53,8 +53,6 @@ public static class SignInModule
             .AddScoped<Accounts>()
             .AddScoped<IEnterpriseContacts, WeComContacts>()
             .AddScoped<IOutsideBodies, OutsideBodies>();
-        services.AddScoped<IPostHolders, PostHolders>();
-        return services.AddScoped<Sessions>().AddScoped<Accounts>().AddScoped<IEnterpriseContacts, WeComContacts>().AddScoped<IOutsideBodies, OutsideBodies>();
     }
 
     /// <summary>Knows the caller of each request.</summary>

@@ -113,7 +113,7 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
     private Outcome<List<AnalysisRow>> Along(int at, Selection now, Selection? before, string area)
     {
         var (dimension, chosen) = (now.By[at], now.Question.Conditions().Where(each => SharedDimensions.IsArea(each.Dimension)).ToList());
-        var expected = Parts(dimension, area).Where(part => chosen.TrueForAll(each => each.Members.Contains(part.Key)));
+        var expected = Parts(dimension, area).Where(part => chosen.TrueForAll(each => each.Holds(part)));
         return AnalysisRows.Of(now with { By = [dimension] }, before is null ? null : before with { By = [dimension] }, expected);
     }
 
@@ -123,10 +123,11 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
     private IEnumerable<string> Conditions(Selection selection)
     {
         var dimensions = shared.Of(selection.Model);
-        foreach (var (key, members) in selection.Question.Conditions())
+        foreach (var condition in selection.Question.Conditions())
         {
+            var (key, members) = (condition.Dimension, condition.Members);
             var dimension = dimensions.First(each => each.Key == key);
-            var found = selection.Rows.SelectMany(dimension.Of).Where(member => members.Contains(member.Key)).DistinctBy(member => member.Key);
+            var found = selection.Rows.SelectMany(dimension.Of).Where(condition.Holds).DistinctBy(member => member.Key);
             var names = SharedDimensions.IsArea(key) ? members.Select(divisions.Called).ToList() : [.. found.Select(member => member.Name).Order()];
             yield return $"{dimension.Title}：{string.Join('、', names)}{(names.Count < members.Count ? $"（所选{members.Count}项中有记录的{names.Count}项）" : "")}";
         }

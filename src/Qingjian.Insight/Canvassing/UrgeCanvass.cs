@@ -37,6 +37,7 @@ internal sealed class UrgeReply : ActOn<CanvassReply, Plain>
 }
 
 /// <summary>Urges each reply once when it has become late.</summary>
+[Job("催报逾期的调度表")]
 internal sealed class UrgeLateReplies(InsightDb db, Desk<CanvassReply> desk) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);

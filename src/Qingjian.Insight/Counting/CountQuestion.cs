@@ -1,6 +1,5 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 
 namespace Qingjian.Insight.Counting;
@@ -26,8 +25,10 @@ internal sealed record CountQuestion(
 {
     public ListQuery Slice() => new(Division: Division, From: From, To: To);
 
-    public IEnumerable<(string Dimension, Func<Member, bool> Holds)> Conditions() =>
-        Parts(Where, ';').Select(condition => condition.Split(':', 2)).Select(sides => (sides[0], AnyOf(sides.ElementAtOrDefault(1)?.Split('|') ?? [])));
+    public IEnumerable<CountCondition> Conditions() =>
+        Parts(Where, ';')
+            .Select(condition => condition.Split(':', 2))
+            .Select(sides => new CountCondition(sides[0], sides.ElementAtOrDefault(1)?.Split('|') ?? []));
 
     /// <summary>The same, with one condition more.</summary>
     public CountQuestion Narrowed(string dimension, string member) =>
@@ -54,11 +55,4 @@ internal sealed record CountQuestion(
 
     public static string[] Parts(string? text, char between) =>
         (text ?? "").Split(between, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-
-    private static Func<Member, bool> AnyOf(string[] members)
-    {
-        var whole = members.Select(Uri.UnescapeDataString).ToHashSet();
-        List<string> begun = [.. members.Where(each => each.EndsWith('*')).Select(each => Uri.UnescapeDataString(each[..^1]))];
-        return member => whole.Contains(member.Key) || begun.Exists(start => member.Key.StartsWith(start, StringComparison.Ordinal));
-    }
 }

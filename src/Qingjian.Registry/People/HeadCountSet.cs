@@ -13,8 +13,9 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces) : IDat
 {
     private sealed record Row(string Title, string Path, string Division, Member Unit, int Days, int Asked) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("head-count", "在岗人日", null, Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("head-count", "在岗人日", "在岗日期", Duty.ReadPeople)
     {
+        Grain = Grain.Whole,
         Dimensions = [Dimension.One<Row>("unit", "所在机构", row => row.Unit)],
         Measures =
         [

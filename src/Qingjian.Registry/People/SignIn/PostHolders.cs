@@ -17,6 +17,7 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders
             .ToListAsync(stop);
         return posts.Where(post => post.HeldOn(today)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
     }
+
     public async Task<Caller?> Of(string postId, CancellationToken stop) =>
         await db.Posts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == postId, stop) is { } post
         && post.HeldOn(BeijingTime.DayOf(db.Now))

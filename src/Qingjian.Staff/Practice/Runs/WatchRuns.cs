@@ -5,6 +5,7 @@ using Qingjian.Platform.Schedule;
 namespace Qingjian.Staff.Practice.Runs;
 
 /// <summary>Ends the runs whose time is up and whose page was closed.</summary>
+[Job("结束到时的模拟实训")]
 internal sealed class WatchRuns(StaffDb db, Desk<SceneRun> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)

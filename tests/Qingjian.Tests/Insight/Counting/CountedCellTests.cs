@@ -25,8 +25,8 @@ public sealed class CountedCellTests
     [Fact]
     public void A_member_of_any_signs_finds_itself_alone()
     {
-        var holds = new CountQuestion().Narrowed("article", "甲;乙|丙:50%*").Conditions().Single().Holds;
-        new[] { "甲;乙|丙:50%*", "甲;乙|丙:50%丁", "甲", "" }.Select(key => holds(new(key, ""))).ShouldBe([true, false, false, false]);
+        var condition = new CountQuestion().Narrowed("article", "甲;乙|丙:50%*").Conditions().Single();
+        new[] { "甲;乙|丙:50%*", "甲;乙|丙:50%丁", "甲", "" }.Select(key => condition.Holds(new(key, ""))).ShouldBe([true, false, false, false]);
     }
 
     [Fact]

@@ -7,7 +7,6 @@ defineProps<{ cell: Schemas['CountedCell'] }>()
 </script>
 
 <template>
-  <RouterLink v-if="cell.rows > 0" :to="cell.path">{{ numberText(cell.value ?? 0, 2) }}</RouterLink>
   <RouterLink v-if="cell.rows > 0 && cell.value !== null" :to="cell.path">{{ numberText(cell.value, 2) }}</RouterLink>
   <span v-else>{{ cell.value ?? '无数据' }}</span>
 </template>
