@@ -114,7 +114,7 @@ internal sealed class ExamBench(CrowdHouse house, string exam)
             await Time("save an answer", person.PutAsJsonAsync($"{sitting}/answers/{place}", new { text = "B", turn = 1 }));
         }
         await Time("hand in", person.PostAsJsonAsync($"{sitting}/hand-in", new { version }));
-        if ($"{(await Time("read the result", person.GetAsync($"{sitting}/paper")))["state"]}" != "passed")
+        if ($"{(await Time("read the result", person.GetAsync($"{sitting}/paper")))["sitting"]!["state"]}" != "passed")
             throw new InvalidOperationException($"{sitting} has lost answers.");
     }
 

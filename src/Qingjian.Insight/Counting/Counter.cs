@@ -41,7 +41,7 @@ internal sealed class Counter(IEnumerable<IDataset> datasets, SharedDimensions s
             question,
             measures.Length == 0 ? [model.Measures[0]] : [.. measures.Distinct().Select(key => model.Measures.First(measure => measure.Key == key))],
             [.. by.Select(key => dimensions[key])],
-            [.. rows.Where(row => conditions.TrueForAll(each => dimensions[each.Dimension].Of(row).Any(each.Holds)))],
+            conditions.Count == 0 ? rows : [.. rows.Where(row => conditions.TrueForAll(each => dimensions[each.Dimension].Of(row).Any(each.Holds)))],
             clock.GetUtcNow()
         );
     }

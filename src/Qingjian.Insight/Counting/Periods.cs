@@ -6,24 +6,24 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The dimensions of time. Keys sort as the periods follow one another; a week begins on Monday.</summary>
 internal static class Periods
 {
-    private static readonly Dimension[] All =
-    [
-        By("year", "年", day => new(Text($"{day:yyyy}"), Text($"{day.Year}年"))),
-        By("quarter", "季度", day => new(Text($"{day:yyyy}-Q{(day.Month + 2) / 3}"), Text($"{day.Year}年第{(day.Month + 2) / 3}季度"))),
-        By("month", "月", day => new(Text($"{day:yyyy-MM}"), Text($"{day.Year}年{day.Month}月"))),
-        By("week", "周", day => new(Text($"{Monday(day):O}"), Text($"{Monday(day):yyyy年M月d日}起一周"))),
-        By("day", "日", day => new(Text($"{day:O}"), Text($"{day:yyyy年M月d日}"))),
-    ];
+    private static Dimension[] All() =>
+        [
+            By("year", "年", day => new(Text($"{day:yyyy}"), Text($"{day.Year}年"))),
+            By("quarter", "季度", day => new(Text($"{day:yyyy}-Q{(day.Month + 2) / 3}"), Text($"{day.Year}年第{(day.Month + 2) / 3}季度"))),
+            By("month", "月", day => new(Text($"{day:yyyy-MM}"), Text($"{day.Year}年{day.Month}月"))),
+            By("week", "周", day => new(Text($"{Monday(day):O}"), Text($"{Monday(day):yyyy年M月d日}起一周"))),
+            By("day", "日", day => new(Text($"{day:O}"), Text($"{day:yyyy年M月d日}"))),
+        ];
 
     public static IEnumerable<Dimension> DownTo(Grain grain) =>
         grain switch
         {
-            Grain.Day => All,
-            Grain.Month => All.TakeWhile(period => period.Key != "week"),
+            Grain.Day => All(),
+            Grain.Month => All().TakeWhile(period => period.Key != "week"),
             _ => [],
         };
 
-    public static bool Has(string dimension) => All.Any(period => period.Key == dimension);
+    public static bool Has(string dimension) => dimension is "year" or "quarter" or "month" or "week" or "day";
 
     /// <summary>Every period that one of these days lies in.</summary>
     public static IEnumerable<Member> Between(Dimension period, DateOnly from, DateOnly to) =>
@@ -32,8 +32,11 @@ internal static class Periods
             .SelectMany(day => period.Of(new CountedRow("", "", "", DateOnly.FromDayNumber(day))))
             .Distinct();
 
-    private static Dimension By(string key, string title, Func<DateOnly, Member> of) =>
-        Dimension.One<CountedRow>(key, title, row => row.Day is { } day ? of(day) : Member.None);
+    private static Dimension By(string key, string title, Func<DateOnly, Member> of)
+    {
+        var said = new Dictionary<DateOnly, Member>();
+        return Dimension.One<CountedRow>(key, title, row => row.Day is { } day ? said.GetValueOrDefault(day) ?? (said[day] = of(day)) : Member.None);
+    }
 
     // The first day of the calendar was a Monday.
     private static DateOnly Monday(DateOnly day) => day.AddDays(-(day.DayNumber % 7));

@@ -21,7 +21,7 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources)
             .. model.Dimensions,
         ];
         if (model.OfOfficers)
-            all.Add(Dimension.Many<CountedRow>("officer", "执法人员", row => row.Officers));
+            all.Add(new("officer", "执法人员", row => row.Officers.Count > 0 ? row.Officers : [Member.None], Several: true));
         if (model.OfEnterprises)
         {
             all.Add(OfEnterprise("industry", "行业", one => Industry(one.Industry)));

@@ -14,7 +14,7 @@ public interface IReadings
     /// <summary>Readings of all loggers in a stretch of time, in no particular order.</summary>
     IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
-    /// <summary>The same of the loggers with these MNs.</summary>
+    /// <summary>The same of the loggers with these MNs. A reading whose factors are not looked at costs little.</summary>
     IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns);
 
     /// <summary>The newest reading of a logger that starts in the stretch; null when there is none.</summary>

@@ -65,6 +65,6 @@ public record CountedRow(string Title, string Path, string Division, DateOnly? D
     /// <summary>Null where it is about no registered enterprise.</summary>
     public string? EnterpriseId { get; init; }
 
-    /// <summary>Who did it, by person id.</summary>
+    /// <summary>Who did it, by person id; each once.</summary>
     public IReadOnlyList<Member> Officers { get; init; } = [];
 }

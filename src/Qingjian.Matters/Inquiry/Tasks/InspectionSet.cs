@@ -1,7 +1,9 @@
+using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
@@ -44,6 +46,8 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
         var words = law.Sources(BeijingTime.DayOf(db.Now));
+        // The same pairs go out all year, so each crew is read once.
+        var crews = new Dictionary<string, List<Member>>();
         return db
             .Tasks.AsNoTracking()
             .Where(task => task.FeedbackAt != null && task.InspectionId != null && task.MergedInto == null)
@@ -60,7 +64,7 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
                 task.DueAt,
                 task.Found,
                 task.Element,
-                task.Crew,
+                Crew = (string)(object)task.Crew,
                 task.OrganisationId,
                 task.OrganisationName,
                 task.DrawId,
@@ -91,9 +95,12 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
                 )
                 {
                     EnterpriseId = task.EnterpriseId,
-                    Officers = task.Crew.ConvertAll(one => new Member(one.PersonId, one.Name)),
+                    Officers = crews.GetValueOrDefault(task.Crew) ?? (crews[task.Crew] = Members(task.Crew)),
                 },
                 stop
             );
     }
+
+    private static List<Member> Members(string crew) =>
+        JsonSerializer.Deserialize<List<CrewMember>>(crew, HouseJson.Options)!.ConvertAll(one => new Member(one.PersonId, one.Name));
 }

@@ -14,7 +14,12 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
         [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Show)];
 
     public IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns) =>
-        [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Where(stored => mns.Contains(stored.Mn)).Select(Show)];
+        [
+            .. store
+                .ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until))
+                .Where(stored => mns.Contains(stored.Mn))
+                .Select(stored => new Reading(stored.Mn, kind, Beijing.FromLocalSeconds(stored.Time), stored.Revision, new PackedFactors(stored))),
+        ];
 
     public Reading? Latest(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
         store.Latest(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)) is { } found ? Show(found) : null;

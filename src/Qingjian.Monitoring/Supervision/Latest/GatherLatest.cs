@@ -113,26 +113,26 @@ internal sealed class GatherLatest(
     {
         var (span, outlet) = (known.Span, duty.Outlet);
         var hold = new HoldValues(duty, book.LimitsFor(OutletLaw.RequestOf(duty), duty.Day), span.Kind == PeriodKind.Day);
-        var periods = new Dictionary<string, FactorReading>?[span.Count];
+        var periods = new List<(Reading Reading, StationBinding Binding)>?[span.Count];
         var moment = (At: (DateTimeOffset?)null, Cells: new Dictionary<string, FactorReading>(StringComparer.Ordinal));
         foreach (var (station, binding) in speakers)
         {
             foreach (var reading in known.Came[station.Mn])
                 if (span.IndexOf(BeijingTime.ClockOf(reading.Time)) is var at && at >= 0 && at < periods.Length)
-                    Take(reading, binding, periods[at] ??= new(StringComparer.Ordinal));
+                    (periods[at] ??= new(1)).Add((reading, binding));
             if (known.Moments?.GetValueOrDefault(station.Mn) is not { } newest)
                 continue;
             Take(newest, binding, moment.Cells);
             moment.At = moment.At > newest.Time ? moment.At : newest.Time;
         }
 
-        var last = Array.FindLastIndex(periods, cells => cells is { Count: > 0 });
+        var last = Array.FindLastIndex(periods, period => Cells(period).Count > 0);
         var missing = known.Moments is null ? last < span.IndexOf(span.Due) : moment.At is null;
         var newestAt = moment.At ?? (last < 0 ? (DateTimeOffset?)null : BeijingTime.InstantOf(span.First + span.Step * last));
         var cells =
             moment.At is not null ? moment.Cells
             : last < 0 ? null
-            : periods[last];
+            : Cells(periods[last]);
         var judged = known.Moments is null && last >= 0 ? JudgedAt(outlet.Id, span, last, known) : null;
         var values = hold
             .Shown.Select(code => hold.Of(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)))
@@ -153,15 +153,24 @@ internal sealed class GatherLatest(
             newestAt,
             worst,
             missing ? [] : values,
-            [.. periods.Select(period => worst is not null && period?.GetValueOrDefault(worst) is { Flag: 'N' or 'T' } factor ? hold.NumberOf(factor) : null)],
+            // Worked out when it is read: of thousands of rows, few are shown.
+            periods.Select(period => worst is not null && Cells(period).GetValueOrDefault(worst) is { Flag: 'N' or 'T' } factor ? hold.NumberOf(factor) : null),
             missing ? WhyMissing(speakers, known, outlet.Id, open) : null,
             open?.Id
         )
         {
-            Came = [.. periods.Select(period => period is { Count: > 0 })],
+            Came = [.. periods.Select(period => period?.Exists(each => each.Binding.Codes.Count == 0) == true || Cells(period).Count > 0)],
             Longitude = outlet.Longitude,
             Latitude = outlet.Latitude,
         };
+    }
+
+    private static Dictionary<string, FactorReading> Cells(List<(Reading Reading, StationBinding Binding)>? period)
+    {
+        var cells = new Dictionary<string, FactorReading>(StringComparer.Ordinal);
+        foreach (var (reading, binding) in period ?? [])
+            Take(reading, binding, cells);
+        return cells;
     }
 
     internal static void Take(Reading reading, StationBinding binding, Dictionary<string, FactorReading> cells)

@@ -60,7 +60,7 @@ internal sealed record LatestRow(
     DateTimeOffset? At,
     string? Worst,
     IReadOnlyList<LatestValue> Values,
-    IReadOnlyList<decimal?> Curve,
+    IEnumerable<decimal?> Curve,
     string? Note,
     string? OrderId
 )

@@ -79,7 +79,7 @@ internal static class ShowOutlets
                 [
                     .. rows.Where(row => row.Worst is not null && (row.State == LatestState.Over || alarmed.Contains(row.Id)))
                         .Take(MostCurves)
-                        .Select(row => new Curve(row.Id, ReadSource.NameOf(row.Worst!), ListLatest.UnitOf(row.Worst!), row.Of(row.Worst), row.Curve)),
+                        .Select(row => new Curve(row.Id, ReadSource.NameOf(row.Worst!), ListLatest.UnitOf(row.Worst!), row.Of(row.Worst), [.. row.Curve])),
                 ]
             )
         );

@@ -8,7 +8,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Staff.Agencies;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment.Gaps;

@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Registry.Contract;
-using Qingjian.Staff.Agencies;
 
 namespace Qingjian.Staff.Equipment.Gaps;
 

@@ -2,7 +2,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
-namespace Qingjian.Staff.Agencies;
+namespace Qingjian.Staff;
 
 internal enum AgencyLevel
 {
