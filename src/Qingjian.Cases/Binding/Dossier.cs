@@ -217,5 +217,5 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     private static string NameOf(StoredFile file) => Path.GetFileNameWithoutExtension(file.Name);
 
     private async Task<Dictionary<string, StoredFile>> Stored(IEnumerable<string?> ids, CancellationToken stop) =>
-        (await files.Find([.. ids.OfType<string>()], stop)).OrderBy(each => each.At).ToDictionary(each => each.Id);
+        (await files.FindNamed([.. ids.OfType<string>()], stop)).ToDictionary(each => each.Id);
 }

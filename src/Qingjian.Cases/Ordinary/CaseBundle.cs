@@ -7,8 +7,8 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>What belongs to a case when its evidence is handed out: the clue, the inspection with its photos, the evidence of the file and
-/// every paper as issued.</summary>
+/// <summary>What belongs to a case when its evidence is handed out: the clue, the inspection with its photos, the evidence of the file, whatever
+/// else was handed in, and every paper as issued.</summary>
 internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle inspections) : IBundleSource
 {
     public string ObjectType => "case";
@@ -22,7 +22,15 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
             if (await inspections.Gather(record, stop) is { } visit)
                 visits.Add(visit);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id && e.FileId != null).ToListAsync(stop);
-        var stored = await files.Find(evidence.ConvertAll(e => e.FileId!), stop);
+        var stored = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), stop);
+        var entered = await files.EnteredBy([(ObjectType, id), .. file.Tracks.Select(track => (track.Type, track.Id))], stop);
+        List<string?> handedIn =
+        [
+            .. entered.Select(each => each.File.Id),
+            .. file.Defence?.FileIds ?? [],
+            file.Defence?.WaiverFileId,
+            file.Defence?.HearingWaiverFileId,
+        ];
         var papers = await db.IssuedPapers([.. file.Owners(), file.ClueId], stop);
 
         List<EvidenceObject> further = [new("clue", file.ClueId), .. file.Tracks.Select(track => new EvidenceObject(track.Type, track.Id))];
@@ -32,7 +40,7 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
         return new BundleRequest(
             new EvidenceObject(ObjectType, id),
             further,
-            [.. evidence.Select(e => e.FileId!).Concat(visits.SelectMany(visit => visit.Files)).Distinct()],
+            [.. evidence.Select(e => e.FileId!).Concat(visits.SelectMany(visit => visit.Files)).Union(handedIn.OfType<string>())],
             [.. papers, .. visits.SelectMany(visit => visit.Papers)]
         )
         {

@@ -138,7 +138,7 @@ internal sealed class CaseOrigin(MattersDb db, FileStore files, ISources sources
     private async Task<List<Piece>> Pieces(Inspection record, Case file, CancellationToken stop)
     {
         var photos = await db.Photos(record.Id, stop);
-        var films = (await files.Find([.. photos.Select(p => p.FileId)], stop))
+        var films = (await files.FindNamed([.. photos.Select(p => p.FileId)], stop))
             .Where(each => each.Type.StartsWith("video/", StringComparison.Ordinal))
             .Select(each => each.Id)
             .ToHashSet();

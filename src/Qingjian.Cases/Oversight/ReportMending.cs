@@ -28,8 +28,11 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
     public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
     {
         List<string> files = [.. (ask.Files ?? []).Distinct()];
-        if ((await store.Find(files, work.Stop)).Count < files.Count)
+        var proofs = await store.Find(files, work.Stop);
+        if (proofs.Count < files.Count)
             return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
+        foreach (var proof in proofs)
+            work.Act.Enter("evidence.add", proof.Sha256, proof.Size);
         (thing.Report, thing.Files, thing.ActedAt) = (Typed.Text(ask.Report), [.. thing.Files.Union(files)], work.Now);
         work.Say(work.Today > thing.MendBy ? "逾期报告整改" : "报告整改").Because(thing.Report);
         return null;

@@ -67,7 +67,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
     private async Task<Dictionary<string, Content>> Contents(BundleRequest request, CancellationToken stop)
     {
         var contents = new Dictionary<string, Content>(StringComparer.Ordinal);
-        foreach (var file in await files.Find([.. request.Files], stop))
+        foreach (var file in await files.FindNamed([.. request.Files], stop))
             contents.TryAdd(file.Sha256, new(new BundleFile(file.Name, () => files.Open(file)), new BundleNote(file.Sha256, file.Name, KindOf(file.Type), [])));
         foreach (var paper in request.Papers)
         {

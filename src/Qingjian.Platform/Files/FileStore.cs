@@ -109,15 +109,27 @@ public sealed class FileStore
         return Examination.Of(content, file.Type);
     }
 
-    /// <summary>Files by id, those the caller may see only.</summary>
-    public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken stop) =>
-        await db.Files.AsNoTracking().Where(f => ids.Contains(f.Id)).ToListAsync(stop);
+    /// <summary>Files by id, those the caller may see only: uploaded in his area, or, for an official, taken in as evidence by something of his area.</summary>
+    public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken stop)
+    {
+        var found = await db.Files.AsNoTracking().Where(f => ids.Contains(f.Id)).ToListAsync(stop);
+        List<string> others = [.. ids.Except(found.Select(file => file.Id))];
+        if (others.Count == 0 || db.ScopeReader is null)
+            return found;
+        var area = db.Caller.Division;
+        var taken = db.Evidence.Where(entry => entry.Salt == "" && entry.ObjectType != "file" && entry.Division.StartsWith(area));
+        foreach (var file in await FindNamed(others, stop))
+            if (await taken.AnyAsync(entry => entry.Sha256 == file.Sha256, stop) && !await db.IsSealedFrom(file.Id, db.Caller.PersonId, stop))
+                found.Add(file);
+        return found;
+    }
 
     /// <summary>Files that the caller may see through a thing that names them, wherever they were uploaded; oldest first.</summary>
     public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken stop) =>
         await db.Files.IgnoreQueryFilters().AsNoTracking().Where(f => ids.Contains(f.Id)).OrderBy(f => f.At).ToListAsync(stop);
 
-    /// <summary>Files that acts on some objects entered into the evidence log, each with the id of its object; those the caller may see only.</summary>
+    /// <summary>Files that acts on some objects entered into the evidence log, each with the id of its object, wherever they were uploaded. The caller
+    /// has checked the objects.</summary>
     public async Task<IReadOnlyList<(string ObjectId, StoredFile File)>> EnteredBy(
         IReadOnlyCollection<(string Type, string Id)> objects,
         CancellationToken stop
@@ -128,9 +140,11 @@ public sealed class FileStore
             from entry in db.Evidence
             where types.Contains(entry.ObjectType) && ids.Contains(entry.ObjectId) && entry.Salt == ""
             join file in db.Files on entry.Sha256 equals file.Sha256
-            orderby entry.Position, file.At
+            // The same bytes may have been uploaded by others too, under names of their own.
+            orderby entry.Position, file.By != entry.Actor, file.At
             select new { entry.ObjectId, file }
         )
+            .IgnoreQueryFilters()
             .AsNoTracking()
             .ToListAsync(stop);
         return [.. found.DistinctBy(each => each.file.Sha256).Select(each => (each.ObjectId, each.file))];

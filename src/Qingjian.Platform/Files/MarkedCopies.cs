@@ -23,8 +23,9 @@ public sealed class MarkedCopies(FileStore files)
     /// or does not open.</summary>
     /// <param name="original">A JPEG, PNG, WebP, HEIC or TIFF.</param>
     /// <param name="lines">The first six are written; a long one is broken into at most three rows.</param>
+    /// <param name="division">Division of the object that shows it.</param>
     /// <param name="stop">Cancels.</param>
-    public async Task<Outcome<StoredFile>> Of(StoredFile original, IReadOnlyList<string> lines, CancellationToken stop)
+    public async Task<Outcome<StoredFile>> Of(StoredFile original, IReadOnlyList<string> lines, string division, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(original);
         byte[] marked;
@@ -39,7 +40,7 @@ public sealed class MarkedCopies(FileStore files)
         }
         using var copy = new MemoryStream(marked);
         var name = $"{Path.GetFileNameWithoutExtension(original.Name)}-标注.jpg";
-        return await files.Save(copy, name, original.Division, original.EnterpriseId, FileKinds.Most, stop);
+        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.Most, stop);
     }
 
     internal static byte[] Draw(Stream content, string type, IReadOnlyList<string> lines) => Photo.Decode(content, type, LongestSide, (picture, _) =>

@@ -22,8 +22,11 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
         var file = work.Case;
         if (CaseGuards.Blank(request.Text, "text", "陈述申辩的内容") is { } blank)
             return blank;
-        if ((await files.Find([.. request.FileIds], work.Stop)).Count != request.FileIds.Distinct().Count())
+        var sheets = await files.Find([.. request.FileIds], work.Stop);
+        if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
+        foreach (var sheet in sheets)
+            work.Act.Enter("evidence.add", sheet.Sha256, sheet.Size);
         var before = file.Defence ?? new Defence();
         file.Defence = before with
         {

@@ -31,8 +31,11 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
             return PartyWindow.AlreadyStated;
         if (!request.Confirmed)
             return Refusal.OfField("not-confirmed", "confirmed", "请确认已知悉放弃的权利及后果。");
-        if (work.Caller.EnterpriseId is null && (request.FileId is null || await files.Find([request.FileId], work.Stop) is not [_]))
+        var sheet = request.FileId is null ? null : (await files.Find([request.FileId], work.Stop)).SingleOrDefault();
+        if (work.Caller.EnterpriseId is null && sheet is null)
             return Refusal.OfField("no-waiver-paper", "fileId", "代为登记放弃陈述申辩的，须上传当事人签名的书面声明（生态环境行政处罚办法第四十四条）。");
+        if (sheet is not null)
+            work.Act.Enter("evidence.add", sheet.Sha256, sheet.Size);
         var hearing = request.Hearing && file.Notice!.HearingOffered;
         var afterwards = hearing && (stated || before.WaivedAt is not null);
         var rights =
@@ -46,8 +49,8 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
                 stated ? null
                 : work.Caller.EnterpriseId is null ? file.Party.Name
                 : work.Caller.Name,
-            WaiverFileId = afterwards ? before.WaiverFileId : request.FileId,
-            HearingWaiverFileId = afterwards ? request.FileId : before.HearingWaiverFileId,
+            WaiverFileId = afterwards ? before.WaiverFileId : sheet?.Id,
+            HearingWaiverFileId = afterwards ? sheet?.Id : before.HearingWaiverFileId,
             HearingWaived = hearing || before.HearingWaived,
             HearingAskedAt = hearing && file.Hearing is null ? null : before.HearingAskedAt,
             WaiverText = $"{file.Party.Name}已收到行政处罚事先告知书，知悉拟处罚的事实、理由、依据和内容，自愿放弃{rights}的权利。",

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Files;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
@@ -7,7 +8,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Puts a clue on the register: number, thread, filing clock, time line; one transaction.</summary>
-internal sealed class EnterClue(MattersDb db, IOfficers officers, ISources sources, InquiryLaw law, FilingClock clock, Desk<Clue> desk)
+internal sealed class EnterClue(MattersDb db, IOfficers officers, ISources sources, InquiryLaw law, FilingClock clock, FileStore files, Desk<Clue> desk)
 {
     public async Task<Clue> Enter(NewClue what, CancellationToken stop)
     {
@@ -15,7 +16,10 @@ internal sealed class EnterClue(MattersDb db, IOfficers officers, ISources sourc
         db.Clues.Add(clue);
         var words = law.Sources(clue.FilingFrom).Words(what.SourceCode, what.SourceSubcode);
         var joins = clue.ThreadId == clue.Id ? "" : "；并入同一排放口的线索串";
-        await desk.Keep(clue, desk.Begin(clue, "register", $"登记线索，来源：{words}{joins}", stop));
+        var work = desk.Begin(clue, "register", $"登记线索，来源：{words}{joins}", stop);
+        foreach (var file in await files.Find(clue.FileIds, stop))
+            work.Act.Enter("evidence.add", file.Sha256, file.Size);
+        await desk.Keep(clue, work);
         return clue;
     }
 

@@ -71,7 +71,7 @@ internal static class AddPhoto
             return Unreadable(broken).ToProblem();
         var place = string.IsNullOrWhiteSpace(request.Place) ? record.Content.Place : request.Place.Trim();
         var shown = FileKinds.IsShown(file!.Type) ? file : stored.SingleOrDefault(each => each.Id == request.ShownFileId);
-        if (shown is not null && !(await copies.Of(shown, Marks(request, place, db.Caller.Name, facts), stop)).Try(out shown, out broken))
+        if (shown is not null && !(await copies.Of(shown, Marks(request, place, db.Caller.Name, facts), record.Division, stop)).Try(out shown, out broken))
             return Unreadable(broken).ToProblem();
         var photo = new InspectionPhoto
         {

@@ -46,7 +46,7 @@ internal sealed class InspectionBundle(MattersDb db, FileStore files, IEnumerabl
             Title = $"现场检查 {record.Number} {record.Target}",
             Notes =
             [
-                .. RecordNotes.Of(record, photos, (await files.Find(own, stop)).ToDictionary(file => file.Id)),
+                .. RecordNotes.Of(record, photos, (await files.FindNamed(own, stop)).ToDictionary(file => file.Id)),
                 .. annexes.SelectMany(annex => annex.Notes),
             ],
         };

@@ -39,7 +39,7 @@ internal sealed class PrintedRecord(MattersDb db, IOfficers officers, FileStore 
         var photos = await db.Photos(record.Id, stop);
         var wanted = record.Signatures.Select(s => s.FileId).OfType<string>().Concat(photos.Select(photo => photo.ShownFileId ?? photo.FileId)).Distinct();
         var found = new Dictionary<string, byte[]>();
-        foreach (var stored in await files.Find([.. wanted], stop))
+        foreach (var stored in await files.FindNamed([.. wanted], stop))
         {
             if (stored.Type is not ("image/png" or "image/jpeg") || stored.Size > LargestPicture)
                 continue;

@@ -99,7 +99,7 @@ internal static class TakeFile
         (row.StoredId, row.Sha256, row.ReceivedAt) = (stored.Id, note is null ? stored.Sha256 : row.Sha256, db.Now);
         if (!store.Examine(stored).Try(out _, out var closed))
             row.Fault = closed.Message;
-        else if (note is not null && medium == Carrier.Photo && (await copies.Of(stored, Marks(book, note), stop)).Try(out var copy, out _))
+        else if (note is not null && medium == Carrier.Photo && (await copies.Of(stored, Marks(book, note), stored.Division, stop)).Try(out var copy, out _))
             row.ShownId = copy.Id;
         await db.Commit(new Act("notebook.file", "notebook", id, $"{book.Standing().Title} 传来{medium.InChinese()} {stored.Name}"), stop);
         parts.Forget(id + file);

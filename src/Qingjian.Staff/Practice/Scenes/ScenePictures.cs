@@ -21,7 +21,8 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
         var originals = await store.Find(own.ConvertAll(file => file.Id), stop);
         foreach (var file in own)
         {
-            if (!(await copies.Of(originals.Single(each => each.Id == file.Id), [], stop)).Try(out var copy, out why))
+            var original = originals.Single(each => each.Id == file.Id);
+            if (!(await copies.Of(original, [], original.Division, stop)).Try(out var copy, out why))
                 return Refusal.OfField("scene-photo", "fileIds", $"{file.Name}：{why.Message}");
             scene.Pictures = [.. scene.Pictures, copy.Id];
         }

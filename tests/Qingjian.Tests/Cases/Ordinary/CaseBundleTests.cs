@@ -6,7 +6,9 @@ using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
+using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
@@ -54,6 +56,55 @@ public abstract class CaseBundleTests(HostFixture host)
 
         using var elsewhere = await host.As(Role.EnforcementLead, "611021");
         (await elsewhere.GetAsync($"/api/evidence/case/{story.Case}/bundle")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task What_the_city_uploads_to_a_case_of_a_county_is_there_for_the_county_and_for_no_other()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        using var county = await host.As(Role.EnforcementLead, CaseStory.County);
+        using var elsewhere = await host.As(Role.EnforcementLead, "611021");
+        var (exhibit, statement, loose) = (await Upload("值班记录.png", 71), await Upload("申辩材料.png", 72), await Upload("别的.png", 73));
+        await story.Does(
+            story.Officer,
+            "evidence",
+            new
+            {
+                kind = "documentary",
+                name = "值班记录",
+                fileId = exhibit,
+                takenOn = "2026-09-16",
+                provider = "当事人",
+                proves = "当班人员",
+                monitoringReport = false,
+            }
+        );
+        await story.ToNotified(9, 22);
+        await story.Does(story.Officer, "statement", new { text = "设备已经修复", fileIds = new[] { statement } });
+        var sequencer = host.Services.GetRequiredService<Sequencer>();
+        while (await sequencer.Round(default)) { }
+
+        var contents = await county.GetStringAsync($"/api/cases/{story.Case}/dossier/contents");
+        var (bound, bundle) = (await Names($"/api/cases/{story.Case}/dossier"), await Names($"/api/evidence/case/{story.Case}/bundle"));
+        foreach (var (id, name) in new[] { (exhibit, "值班记录"), (statement, "申辩材料") })
+        {
+            contents.ShouldContain(id);
+            bound.ShouldContain(each => each.Contains(name));
+            bundle.ShouldContain(each => each.Contains(name));
+            (await Opens(county, id), await Opens(elsewhere, id), await Opens(story.Party, id)).ShouldBe((true, false, false));
+        }
+        (await Opens(county, loose)).ShouldBeFalse();
+
+        Task<string> Upload(string name, byte seed) => MattersScene.Upload(story.Officer, name, seed);
+
+        static async Task<bool> Opens(HttpClient who, string id) => (await who.GetAsync($"/api/files/{id}")).IsSuccessStatusCode;
+
+        async Task<List<string>> Names(string path)
+        {
+            using var archive = new ZipArchive(new MemoryStream(await county.GetByteArrayAsync(path)));
+            return [.. archive.Entries.Select(entry => entry.FullName)];
+        }
     }
 }
 
