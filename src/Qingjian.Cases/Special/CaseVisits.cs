@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Matters.Command.Sessions;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.OffSite;
@@ -32,6 +33,8 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
             .. books,
             .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId || ids.Contains(clue.TaskId!)).ToListAsync(stop),
             .. await All<RemoteCheck>(work).Where(check => ids.Contains(check.TaskId)).ToListAsync(stop),
+            .. await All<JointSession>(work).Where(session => ids.Contains(session.AboutId)).ToListAsync(stop),
+            .. await All<Resolution>(work).Where(decision => ids.Contains(decision.AboutId)).ToListAsync(stop),
             .. await All<InspectionPhoto>(work).Where(photo => recordIds.Contains(photo.InspectionId)).ToListAsync(stop),
             .. await All<Recording>(work).Where(film => recordIds.Contains(film.InspectionId)).ToListAsync(stop),
             .. await All<FieldSample>(work).Where(sample => recordIds.Contains(sample.InspectionId)).ToListAsync(stop),

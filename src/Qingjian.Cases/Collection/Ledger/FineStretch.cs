@@ -15,6 +15,7 @@ internal sealed class FineStretch : IScoped, IOfEnterprise
     public required string Id { get; init; }
 
     /// <summary>The case, or the penalty on the spot.</summary>
+    [UnderSeal]
     public required string AccountId { get; init; }
     public bool OnTheSpot { get; init; }
     public required string Division { get; init; }

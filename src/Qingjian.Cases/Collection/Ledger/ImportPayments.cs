@@ -127,8 +127,8 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
         var key = FineReceipt.KeyOf(receipt);
         return key.Length is 0 or > 60 ? "请填写票据号，不超过60个字。"
             : seen.TryGetValue(key, out var place) ? $"与{place}是同一张票据。"
-            : await db.Set<FineReceipt>().Where(each => each.ReceiptKey == key).Select(each => each.Number).FirstOrDefaultAsync(stop) is { } number
-                ? $"这张票据已经记入{number}。"
+            : await db.Set<FineReceipt>().Where(each => each.ReceiptKey == key).AsNoTracking().FirstOrDefaultAsync(stop) is { } booked
+                ? $"这张票据已经记入{(await db.IsSealedFrom(booked.AccountId, db.Caller.PersonId, stop) ? "另一份决定" : booked.Number)}。"
             : null;
     }
 

@@ -46,6 +46,29 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
         var (task, record) = (await story.Visited(), $"{(await story.Read(story.Leader))["case"]!["inspectionId"]}");
         var clueNumber = $"{(await story.Leader.Get($"/api/clues/{story.Clue}"))["number"]}";
         var claim = await story.Begins("raise-damage-clue", new { harm = "鱼类死亡" });
+        var convened = new
+        {
+            topic = "废水去向",
+            heldAt = host.Clock.GetUtcNow(),
+            place = "指挥中心",
+            people = new[] { story.OfficerId },
+            taskId = task,
+        };
+        var session = $"/api/joint-sessions/{(await MattersScene.Post(story.Leader, "/api/joint-sessions", convened)).GetProperty("id")}";
+        await story.Leader.Does(session, "remark", new { speaker = "秦雪峰", text = "疑有暗管" });
+        await story.Leader.Does(
+            session,
+            "decide",
+            new
+            {
+                text = "调取管网图",
+                ownerId = story.DeputyId,
+                dueOn = "2027-01-20",
+                visit = false,
+            }
+        );
+        await story.Leader.Does(session, "conclude");
+        var minutes = await story.Leader.Get(session);
         var special = await story.Begins("begin-special", Team, story.Leader);
         (await story.Read(story.Leader))["sealed"]!.GetValue<bool>().ShouldBeTrue();
         var after = await Evidence(story);
@@ -65,6 +88,8 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
             $"/api/clues/{story.Clue}",
             $"/api/tasks/{task}",
             $"/api/inspections/{record}",
+            session,
+            $"/api/papers/{minutes["papers"]![0]!["id"]}",
             claim,
             special,
             crime,
@@ -78,6 +103,7 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
             ($"/api/search?q={Uri.EscapeDataString(number)}", story.Case),
             ("/api/inbox?box=todo&size=200", IdOf(crime)),
             ("/api/clocks?size=200", IdOf(crime)),
+            ("/api/evidence?size=200", IdOf(session)),
             ("/api/crime-transfers", IdOf(crime)),
             ("/api/crime-transfers/export?format=csv", number),
             ("/api/damage-claims", IdOf(claim)),
@@ -105,6 +131,8 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
             return 0;
         });
         await Finds(deputy, false);
+        var decision = $"{minutes["thing"]!["motions"]![0]!["id"]}";
+        (await deputy.Said("/api/inbox?box=todo&size=200")).ShouldNotContain(decision);
         await Finds(story.Leader, true);
         foreach (var bundle in new[] { $"case/{story.Case}", $"crime-transfer/{IdOf(crime)}", $"file/{after}" })
             (await deputy.Status($"/api/evidence/{bundle}/bundle")).ShouldBe(404, bundle);
@@ -114,11 +142,14 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
         (await story.Leader.Said($"{special}/candidates")).ShouldContain(story.DeputyId);
         await story.Leader.Does(special, "add-member", new { personId = story.DeputyId, part = "审批" });
         (await deputy.Status($"/api/files/{after}")).ShouldBe(200);
+        using var county = await host.As(Role.EnforcementLead, CaseStory.County);
+        (await county.Status($"/api/files/{after}")).ShouldBe(404);
         await deputy.MayNot(special, "remove-member", new { personId = story.DeputyId, reason = "不再参加" }, "member-needed");
         await story.Leader.Does(special, "remove-member", new { personId = story.DeputyId, reason = "审批完毕" });
         (await deputy.Status(crime)).ShouldBe(404);
         await story.Leader.Does(special, "unseal", Why);
         await Finds(deputy, true);
+        (await deputy.Said("/api/inbox?box=todo&size=200")).ShouldContain(decision);
 
         async Task Finds(HttpClient who, bool finds)
         {
@@ -193,8 +224,11 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
         await story.DecideAndServe();
         await host.TellFacts();
         (await story.Legal.Said("/api/publications?size=200")).ShouldNotContain(story.Case);
+        (await story.Legal.Said("/api/fines?size=200")).ShouldNotContain(story.Case);
+        (await story.Leader.Said("/api/fines?size=200")).ShouldContain(story.Case);
         await story.Leader.MayNot(special, "end", result, "still-sealed");
         await story.Leader.Does(special, "unseal", Why);
+        (await story.Legal.Said("/api/fines?size=200")).ShouldContain(story.Case);
         await story.Leader.MayNot(special, "seal", Why, "seal-too-late");
         await story.Leader.Does(special, "end", result);
         await story.PublishPayAndClose(150000);
