@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>改派: other officers go, or the same on another day, before anybody was on site. It is a dispatch like the first, with a reason and an
 /// approval of its own.</summary>
 [Issues("DOC02", "DOC03")]
-internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness) : ActOn<FieldTask, ReassignTask.Request>
+internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, TaskClock clock) : ActOn<FieldTask, ReassignTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Lead">主办人.</param>
@@ -28,11 +28,15 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness) :
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (thing.LeadPersonId == ask.Lead && thing.SecondPersonId == ask.Second && (ask.VisitOn ?? thing.VisitOn) == thing.VisitOn)
+        var same = thing.LeadPersonId == ask.Lead && thing.SecondPersonId == ask.Second;
+        if (same && (ask.VisitOn ?? thing.VisitOn) == thing.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
         var (before, day) = (string.Join("、", thing.Crew.Select(member => member.Name)), thing.VisitOn);
         if ((fitness.Need(thing, ask.Devices) ?? await dispatch.Send(thing, ask.Lead, ask.Second, ask.VisitOn, null, ask.Strict, work)) is { } why)
             return why;
+        // The state stays, so nothing else gives the new crew its own time to accept.
+        if (!same && thing.State == TaskState.Dispatched)
+            clock.Start(thing, work.Now);
         work.Because(ask.Reason)
             .Say(
                 $"改派任务：{string.Join("、", thing.Crew.Select(member => member.Name))}（原 {before}）{(day == thing.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{thing.VisitOn:M月d日}")}"

@@ -6,7 +6,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>转办 to another unit, which sends officers of its own.</summary>
-internal sealed class TransferTask(IOfficers officers) : ActOn<FieldTask, TransferTask.Request>
+internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<FieldTask, TransferTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="OrganisationId">The unit that takes over.</param>
@@ -23,6 +23,9 @@ internal sealed class TransferTask(IOfficers officers) : ActOn<FieldTask, Transf
             return Refusal.OfField("unit-same", "organisationId", $"任务已经在{unit.ShortName}，不用转办。");
         (thing.OrganisationId, thing.OrganisationName) = (unit.Id, unit.ShortName);
         (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([], null, null, null);
+        // The state stays, so nothing else gives the other unit its own time to dispatch.
+        if (thing.State == TaskState.Triaged)
+            clock.Start(thing, work.Now);
         work.Say($"任务转办至{unit.ShortName}");
         return null;
     }

@@ -65,6 +65,9 @@ public abstract class CommandTests(HostFixture host)
         board.Each("units", "id").ShouldContain(scene.Bureau);
 
         await lead.Take(path, "triage", new { priority = "urgent", alert = false }).Done();
+        host.Clock.Advance(TimeSpan.FromMinutes(1));
+        await lead.Take(path, "transfer", new { organisationId = scene.Bureau, reason = "由市局办理" }).Done();
+        (await Get(lead, path)).GetProperty("stepSince").GetDateTimeOffset().ShouldBe(host.Clock.GetUtcNow());
         await lead.Take(
                 path,
                 "dispatch",
@@ -92,6 +95,35 @@ public abstract class CommandTests(HostFixture host)
             var inCounty = await Get(lead, $"/api{shown.Text("path")}&division=611002");
             shown.GetProperty("parts").GetProperty("611002").GetInt32().ShouldBe(inCounty.GetProperty("total").GetInt32());
         }
+
+        // Another day gives the same crew no more time; another crew has its own.
+        var today = BeijingTime.DayOf(host.Clock.GetUtcNow());
+        await lead.Take(
+                path,
+                "reassign",
+                new
+                {
+                    lead = scene.Wang,
+                    second = scene.Li,
+                    visitOn = today.AddDays(1),
+                    reason = "改期",
+                }
+            )
+            .Done();
+        (await Matter(lead, scene)).Text("word").ShouldBe("没人接");
+        await lead.Take(
+                path,
+                "reassign",
+                new
+                {
+                    lead = scene.Li,
+                    second = scene.Wang,
+                    visitOn = today,
+                    reason = "没人接",
+                }
+            )
+            .Done();
+        (await Matter(lead, scene)).Text("attention").ShouldBe("coming");
 
         await wang.Take(path, "accept").Done();
         await scene.Arrived(wang, task);
