@@ -20,7 +20,7 @@ internal static class OversightOpinion
                 $"本机关对你单位{PaperWords.Of(round.PeriodFrom)}至{PaperWords.Of(round.PeriodTo)}的执法工作进行了{round.Kind.InChinese()}，稽查事项为：{Ended(round.Subject)}{Looked(examined)}现提出如下意见。"
             ),
             Head("一、总体评价"),
-            .. Paragraphs(round.Opinion!),
+            .. Paragraphs(Ended(round.Opinion!)),
             Head("二、发现的问题"),
             .. findings.Count == 0 ? [Body("本次稽查没有发现需要整改的问题。")] : Faults(findings, round.MendBy!.Value),
             Ending(

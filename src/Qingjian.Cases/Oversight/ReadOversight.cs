@@ -48,9 +48,10 @@ internal static class ReadOversight
         oversights.MapGet("/{id}/file", Download).Requires(Duty.ReadCases);
     }
 
-    private static async Task<Ok<Choices>> Offer(IPersonnel personnel, CallerContext context, CancellationToken stop)
+    private static async Task<Ok<Choices>> Offer(IPersonnel personnel, IPostHolders holders, CallerContext context, CancellationToken stop)
     {
         var (caller, all) = (context.Current, (await personnel.Employers(stop)).Select(each => each.Card).ToList());
+        var readers = await holders.Holding(Duty.ReadCases, stop);
         return TypedResults.Ok(
             new Choices(
                 [
@@ -60,7 +61,7 @@ internal static class ReadOversight
                 ],
                 [
                     .. from person in await personnel.Present(stop)
-                    let above = person.Division == caller.DivisionCode && person.Id != caller.PersonId
+                    let above = person.Division == caller.DivisionCode && person.Id != caller.PersonId && readers.ContainsKey(person.Id)
                     select new Colleague(person.Id, $"{person.Name}（{person.Organisation}）", person.OrganisationId, above),
                 ]
             )
