@@ -29,7 +29,7 @@ internal sealed class CrewLine(MattersDb db, Desk<FieldTask> desk, TrackLaw law,
         var time = await TaskTime.Of(db, task, law.Rules, stop);
         if (!time.Holds(at) && !time.Holds(now))
             return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，执法人员不在外出期间，这条内容没有记入。有事请直接联系。");
-        var side = Outing.SideOf(task, db.Caller)!.Value;
+        var side = task.NotOfCrew(db.Caller) is null ? OutingSide.Crew : OutingSide.Headquarters;
         db.Add(
             new CrewMessage
             {

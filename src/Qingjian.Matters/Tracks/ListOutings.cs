@@ -13,7 +13,8 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>执法动态: the crews of the caller's area that are on site, go today, or sent points in the last hours. A look that shows a place is logged.</summary>
+/// <summary>执法动态: the crews of the caller's area that are on site, go today, or sent points in the last hours. Places, and all that tells of them, need
+/// <see cref="Duty.WatchCrews"/>; a look that shows a place is logged.</summary>
 internal static class ListOutings
 {
     private const int Most = 300;
@@ -28,7 +29,7 @@ internal static class ListOutings
 
     /// <param name="PersonId">The officer.</param>
     /// <param name="Name">His name.</param>
-    /// <param name="Last">Null when he has sent no point on this task.</param>
+    /// <param name="Last">Null when he has sent no point on this task, or the caller may see none.</param>
     internal sealed record Member(string PersonId, string Name, Place? Last);
 
     internal sealed record Row(
@@ -51,13 +52,14 @@ internal static class ListOutings
     /// <param name="Region">The caller's division, whose borders belong under the places.</param>
     internal sealed record Answer(IReadOnlyList<Row> Outings, int Count, DateTimeOffset Now, int GapSeconds, string Region);
 
-    public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Duty.WatchCrews);
+    public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Duty.ReadDuty);
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Fences fences, TrackLaw law, SecretBox box, AuditTrail trail, CancellationToken stop)
     {
         var (rules, area, today) = (law.Rules, db.Caller.Division, BeijingTime.DayOf(db.Now));
+        var watches = db.Caller.May(Duty.WatchCrews);
         var lately = db.Now.AddHours(-rules.ReturnHours);
-        var moving = db.Set<TrackStretch>().Where(stretch => stretch.FirstAt >= lately).Select(stretch => stretch.TaskId);
+        var moving = db.Set<TrackStretch>().Where(stretch => watches && stretch.FirstAt >= lately).Select(stretch => stretch.TaskId);
         var all = db
             .Tasks.AsNoTracking()
             .Where(t => t.Division.StartsWith(area))
@@ -71,7 +73,7 @@ internal static class ListOutings
             .OrderBy(message => message.ReceivedAt)
             .ThenBy(message => message.WrittenAt)
             .ToLookup(message => message.TaskId, ReadOuting.Message.Of);
-        var points = await LastPoints(db, ids, rules, box, stop);
+        var points = await LastPoints(db, watches ? ids : [], rules, box, stop);
         var rows = tasks.ConvertAll(t => new Row(
             t.Id,
             t.Number,
@@ -85,7 +87,7 @@ internal static class ListOutings
                 LastOf([.. points[(t.Id, member.PersonId)]], fenced.GetValueOrDefault(t.Id), rules)
             )),
             fenced.GetValueOrDefault(t.Id),
-            TaskTime.Out.Contains(t.State) ? streams.GetValueOrDefault(t.Id)?.View() : null,
+            watches && TaskTime.Out.Contains(t.State) ? streams.GetValueOrDefault(t.Id)?.View() : null,
             said[t.Id].LastOrDefault()
         ));
         if (rows.Sum(row => row.Crew.Count(member => member.Last is not null)) is > 0 and var placed)

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
@@ -19,13 +20,14 @@ internal enum OutingSide
     Headquarters,
 }
 
-/// <summary>The one door to what a crew does while it is out: open to its two officers, and to those who dispatch or lead in the area of the task.</summary>
-internal sealed class Outing(MattersDb db, AuditTrail trail)
+/// <summary>The one door to what a crew does while it is out: open to its two officers, and to those who dispatch, lead or are on shift in the area of
+/// the task. Where the officers are is shown only to whoever <see cref="Watches"/>.</summary>
+internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
 {
     /// <summary>Null for everybody else, guests of the task among them.</summary>
-    public static OutingSide? SideOf(FieldTask task, Caller caller) =>
-        task.NotOfCrew(caller) is null ? OutingSide.Crew
-        : Watches(task, caller) ? OutingSide.Headquarters
+    public async Task<OutingSide?> SideOf(FieldTask task, CancellationToken stop) =>
+        task.NotOfCrew(db.Caller) is null ? OutingSide.Crew
+        : Watches(task, db.Caller) || await shifts.OnShiftFor(task.Division, stop) ? OutingSide.Headquarters
         : null;
 
     public static bool Watches(FieldTask task, Caller caller) =>
@@ -50,7 +52,10 @@ internal sealed class Outing(MattersDb db, AuditTrail trail)
         {
             OutingSide.Crew => task.NotOfCrew(db.Caller),
             OutingSide.Headquarters when !Watches(task, db.Caller) => Refusal.Of("not-of-outing", "这由任务所在地负责派发的人员或者局领导办理。"),
-            null when SideOf(task, db.Caller) is null => Refusal.Of("not-of-outing", "现场动态只对这项任务的承办人、当地负责派发的人员和局领导开放。"),
+            null when await SideOf(task, stop) is null => Refusal.Of(
+                "not-of-outing",
+                "现场动态只对这项任务的承办人、当地当班的值班人员、负责派发的人员和局领导开放。"
+            ),
             _ => null,
         };
         if (why is not null)

@@ -62,11 +62,11 @@ internal static class ReadOuting
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/outing", Handle).Requires(Duty.ReadClues);
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, TrackLaw law, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, TrackLaw law, CancellationToken stop)
     {
         if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } task)
             return Problems.NotFound();
-        if (Outing.SideOf(task, db.Caller) is not { } side)
+        if (await outing.SideOf(task, stop) is not { } side)
             return TypedResults.Ok(new Answer(null));
         var (rules, watches, isOut) = (law.Rules, Outing.Watches(task, db.Caller), TaskTime.Out.Contains(task.State));
         var all = db.Set<CrewMessage>().AsNoTracking().Where(message => message.TaskId == id);

@@ -6,6 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Matters;
 using Qingjian.Matters.Tracks;
+using Qingjian.Monitoring;
+using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Schedule;
@@ -105,7 +107,7 @@ public abstract class OutingTests(HostFixture host) : IAsyncLifetime
         (await Tracks(partner)).ShouldBeEmpty();
         (await other.GetAsync($"{At}/track").Code()).ShouldBe("not-of-outing");
         (await Outing(other)).ValueKind.ShouldBe(JsonValueKind.Null);
-        (await other.GetAsync("/api/outings")).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
+        (await other.GetStringAsync("/api/outings")).ShouldNotContain("beyondFence");
         (await foreign.GetAsync($"{At}/track")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await foreign.GetFromJsonAsync<JsonElement>("/api/outings")).Each("outings", "id").ShouldNotContain(id);
         (await lead.PostAsJsonAsync($"{At}/track", Stretch(Now, (0, 0))).Code()).ShouldBe("not-of-crew");
@@ -115,6 +117,49 @@ public abstract class OutingTests(HostFixture host) : IAsyncLifetime
         trail.ShouldAllBe(row => !row.Title.Contains("33.87"));
         (await Lines()).ShouldAllBe(line => !line.Contains("轨迹"));
         (await Stretches()).Single().SealedPoints.ShouldNotContain("33.87");
+    }
+
+    [Fact]
+    public async Task Whoever_is_on_shift_speaks_to_the_crew_and_does_not_see_where_it_is()
+    {
+        await Post(wang, $"{At}/track", Stretch(Now, (-30, 0), (0, 20)));
+        var person = NewId.Make();
+        using var desk = await host.As(Role.MonitoringEngineer, personId: person);
+        (await Write().Code()).ShouldBe("not-of-outing");
+        await host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<MonitoringDb>();
+            db.Add(
+                new DutyShift
+                {
+                    Id = NewId.Make(),
+                    OrganisationId = scene.Bureau,
+                    OrganisationName = "市局",
+                    Division = "611000",
+                    Area = "6110",
+                    Name = "白班",
+                    FromAt = Now,
+                    ToAt = Now.AddMinutes(5),
+                    People = [new(person, "何值班")],
+                    EditedBy = "",
+                }
+            );
+            await db.Commit(new Act("test.scene", "scene", person, "布置场景"), default);
+            return true;
+        });
+
+        await Write().Done();
+        var outing = await Outing(desk);
+        (outing.GetProperty("messages")[0].Text("side"), outing.GetProperty("points").GetInt32()).ShouldBe(("headquarters", 0));
+        (await Tracks(desk)).ShouldBeEmpty();
+        var crews = await desk.GetStringAsync("/api/outings");
+        crews.ShouldContain(id);
+        crews.ShouldNotContain("beyondFence");
+        await desk.GetAsync("/api/command/board").Done();
+        host.Clock.Advance(TimeSpan.FromMinutes(5));
+        (await Write().Code()).ShouldBe("not-of-outing");
+
+        Task<HttpResponseMessage> Write() => desk.PostAsJsonAsync($"{At}/messages", new { id = NewId.Make(), text = "数值还在上升" });
     }
 
     [Fact]

@@ -9,19 +9,22 @@ import { plainText, shortText } from '@/ui/words'
 import { offset } from '../link/clock'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
+import { session } from '../vault/vault'
 import Asked from './Asked.vue'
 
 const load = useLoad(() => get('/api/outings'))
 // Each look at places is a line in the trail.
 for (const topic of ['outings', 'tasks']) useLive(topic, () => void load.reload(), 10_000)
 const tick = useNow()
+const watches = session.value?.duties.includes('watchCrews')
 </script>
 
 <template>
   <Screen>
     <Asked v-slot="{ data }" :load="load">
       <h2>在外和今天要去的 {{ data.count }} 项</h2>
-      <p class="hint">{{ data.count ? '位置只在本人开启轨迹时才有；查看记入审计。' : '现在没有人在现场，也没有安排在今天的检查。' }}</p>
+      <p v-if="!data.count" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
+      <p v-else-if="watches" class="hint">位置只在本人开启轨迹时才有；查看记入审计。</p>
       <div v-if="data.count" class="rows card">
         <RouterLink v-for="one in data.outings" :key="one.id" :to="`/review/live/${one.id}`" class="row">
           <span class="grow">
@@ -30,7 +33,7 @@ const tick = useNow()
               {{ words.TaskState[one.state].word }}{{ one.arrivedAt ? `，${shortText(one.arrivedAt)} 到达` : '' }}
             </span>
             <span v-for="member in one.crew" :key="member.personId">
-              {{ plainText(member.name) }} <span class="hint">{{ placeText(member.last, tick + (offset ?? 0)) }}</span>
+              {{ plainText(member.name) }} <span v-if="watches" class="hint">{{ placeText(member.last, tick + (offset ?? 0)) }}</span>
             </span>
             <span v-if="one.lastMessage" class="hint">{{ plainText(`${one.lastMessage.personName}：${one.lastMessage.text}`) }}</span>
           </span>

@@ -15,6 +15,7 @@ import Writer from '../site/Writer.vue'
 import Icon from '../ui/Icon.vue'
 import { useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
+import { session } from '../vault/vault'
 import Progress from '../visit/Progress.vue'
 import Asked from './Asked.vue'
 
@@ -55,7 +56,7 @@ async function write(text: string) {
   <Screen :title="plainText(load.data.value?.task.target ?? '现场')" back="/review/live">
     <template #aside><RouterLink :to="`/review/tasks/${id}`" class="plain">任务</RouterLink></template>
     <Asked v-slot="{ data: { task, outing } }" :load="load">
-      <p v-if="!outing" class="note">现场动态只对承办人、当地负责派发的人员和局领导开放。</p>
+      <p v-if="!outing" class="note">现场动态只对承办人、当地当班的值班人员、负责派发的人员和局领导开放。</p>
       <template v-else>
         <section class="card">
           <p>
@@ -64,6 +65,7 @@ async function write(text: string) {
           </p>
           <Sketch v-if="tracks.length" :lines="tracks.flatMap(his => his.track.lines)" :fence="track.data.value?.fence"
             :places="tracks.flatMap(his => his.last ?? [])" />
+          <p v-else-if="!session?.duties.includes('watchCrews')" class="hint">轨迹只对本人、负责派发的人员和局领导开放。</p>
           <p v-else class="hint">{{ track.problem.value?.message ?? '没有轨迹：轨迹由执法人员本人开启。' }}</p>
           <p v-for="his in tracks" :key="his.personId">
             {{ plainText(his.name) }}

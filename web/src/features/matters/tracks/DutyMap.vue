@@ -4,6 +4,7 @@ import { get } from '@/api/client'
 import { words } from '@/api/words'
 import PlaceCard from '@/features/matters/command/PlaceCard.vue'
 import TaskBoard from '@/features/matters/command/TaskBoard.vue'
+import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import type { MapPoint } from '@/ui/map/points'
 import { regionsOf } from '@/ui/map/regions'
@@ -17,6 +18,8 @@ import { lookAt } from './drawn'
 import { placeText } from './outing'
 import StayTable from './StayTable.vue'
 import TrackMap from './TrackMap.vue'
+
+const watches = useSession().may('watchCrews')
 
 // Ages are counted by the house's clock, whatever this machine's says.
 const load = useLoad(async () => {
@@ -36,7 +39,7 @@ watch(() => load.data.value?.region, () => regions.reload())
 const chosenId = ref('')
 const chosen = computed(() => outings.value.find(one => one.id === chosenId.value))
 const talk = useLoad(async () => (chosen.value ? (await get(`/api/tasks/${chosenId.value}/outing`)).outing : null), false)
-const track = useLoad(async () => (chosen.value ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
+const track = useLoad(async () => (chosen.value && watches ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
 const tracks = computed(() => track.data.value?.tracks ?? [])
 useLive('outings', () => void talk.reload(), 1000)
 // Each look at places is a line in the trail.
@@ -84,13 +87,14 @@ const points = computed((): MapPoint[] => [
         <TrackMap v-model:selected="selected" v-model:look="look" class="picture" :region="data.region" :tracks="tracks" :fences="fences" :points="points" />
         <aside class="card side" aria-label="在外的执法人员">
           <h1>执法动态 <small class="hint">{{ data.count }} 项任务{{ data.count > outings.length ? `，只列出 ${outings.length} 项` : '' }}</small></h1>
-          <p class="hint">位置只在本人开启轨迹、应用在屏幕上时才有。查看位置和轨迹记入审计。</p>
+          <p v-if="watches" class="hint">位置只在本人开启轨迹、应用在屏幕上时才有。查看位置和轨迹记入审计。</p>
+          <p v-else class="hint">图上是任务的地点。当班时可以给他们发消息、打电话；人员位置只对负责派发的人员和局领导开放。</p>
           <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
           <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosen }">
             <button type="button" :aria-expanded="one === chosen" @click="chosenId = one === chosen ? '' : one.id">
               <span class="head"><b>{{ plainText(one.target) }}</b><StateTag v-bind="words.TaskState[one.state]" /></span>
               <span v-for="member in one.crew" :key="member.personId">
-                {{ plainText(member.name) }} <span class="hint">{{ placeText(member.last, now) }}</span>
+                {{ plainText(member.name) }} <span v-if="watches" class="hint">{{ placeText(member.last, now) }}</span>
               </span>
               <template v-if="one !== chosen">
                 <span v-if="one.stream">视频 <StateTag v-bind="words.StreamState[one.stream.state]" /></span>
@@ -101,10 +105,10 @@ const points = computed((): MapPoint[] => [
               <RouterLink :to="`/tasks/${one.id}`">{{ one.number }} ›</RouterLink>
               <p v-if="talk.problem.value ?? track.problem.value" role="alert">{{ (talk.problem.value ?? track.problem.value)?.title }}</p>
               <template v-if="talk.data.value">
-                <StayTable :times="talk.data.value.times" :tracks="tracks" :fence="one.fence" />
+                <StayTable v-if="watches" :times="talk.data.value.times" :tracks="tracks" :fence="one.fence" />
                 <CrewTalk class="talk" :task-id="one.id" :outing="talk.data.value" @done="talk.reload()" />
-                <PlaceCard class="talk" :task-id="one.id" />
               </template>
+              <PlaceCard class="talk" :task-id="one.id" />
             </div>
           </section>
         </aside>

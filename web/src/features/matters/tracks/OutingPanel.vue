@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { get } from '@/api/client'
+import { useSession } from '@/frame/session'
 import LoadState from '@/ui/LoadState.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -12,6 +13,7 @@ import TrackMap from './TrackMap.vue'
 /** 现场动态 on the page of a task. Each look at a track is logged, so it is fetched only when somebody asks for it. */
 const props = defineProps<{ taskId: string, division: string, target: string }>()
 
+const session = useSession()
 const load = useLoad(() => get(`/api/tasks/${props.taskId}/outing`))
 const track = useLoad(() => get(`/api/tasks/${props.taskId}/track`), false)
 useLive('outings', () => void load.reload(), 2000)
@@ -31,12 +33,13 @@ async function show() {
 <template>
   <LoadState :load="load" :rows="2">
     <template #default="{ data: { outing } }">
-      <p v-if="!outing" class="hint">轨迹、视频和消息只对承办人、当地负责派发的人员和局领导开放。</p>
+      <p v-if="!outing" class="hint">轨迹、视频和消息只对承办人、当地负责派发的人员和局领导开放；值班人员当班时可以联络。</p>
       <template v-else>
         <p v-if="outing.points" class="ask">
           <el-button size="small" :loading="track.loading.value" @click="show">{{ track.data.value ? '更新轨迹' : '查看轨迹' }}</el-button>
           <span class="hint">{{ track.problem.value?.title ?? `${outing.points} 个位置，保存 ${outing.trackDays} 天；每次查看都记入审计。` }}</span>
         </p>
+        <p v-else-if="outing.side !== 'crew' && !session.may('watchCrews')" class="hint">轨迹只对本人、负责派发的人员和局领导开放。</p>
         <p v-else class="hint">没有轨迹。轨迹由执法人员本人在手机上开启，保存 {{ outing.trackDays }} 天。</p>
         <TrackMap v-if="track.data.value" v-model:look="look" v-model:selected="selected" class="map" :region="division.slice(0, 6)"
           :tracks="track.data.value.tracks" :fences="fences" :points="site" />

@@ -1,0 +1,17 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Access;
+
+namespace Qingjian.Monitoring.Supervision.DutyDesk;
+
+internal sealed class Shifts(MonitoringDb db) : IShifts
+{
+    public async Task<bool> OnShiftFor(string division, CancellationToken stop)
+    {
+        var (caller, now) = (db.Caller, db.Now);
+        if (!caller.May(Duty.StandDuty) || !division.StartsWith(caller.Division, StringComparison.Ordinal))
+            return false;
+        var running = await db.Shifts.AsNoTracking().Where(shift => shift.FromAt <= now && now < shift.ToAt).ToListAsync(stop);
+        return running.Exists(shift => shift.Has(caller.PersonId) && division.StartsWith(shift.Area, StringComparison.Ordinal));
+    }
+}
