@@ -85,7 +85,7 @@ public static class Amounts
     public static Outcome<decimal> Read(string typed, string unit)
     {
         if (Ratio(unit, "元") is not null)
-            typed = typed.TrimStart('￥', '¥', ' ');
+            typed = typed.TrimStart('￥', '¥', ' ') + (typed.EndsWith('万') ? "元" : "");
         if (Typed.Number(typed).Try(out var bare, out var why))
             return Typed.Trimmed(bare);
         if (!Typed.Measured(typed).Try(out var measured, out _))

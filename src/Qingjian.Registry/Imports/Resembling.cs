@@ -13,7 +13,7 @@ internal static class Resembling
     {
         var (whole, bare) = (heading.Replace("，", "、", StringComparison.Ordinal), Bare(heading));
         return columns
-            .FirstOrDefault(column => Bare(column.Title) == bare || column.Also.Any(word => word.Equals(bare, Same) || word.Equals(whole, Same)))
+            .FirstOrDefault(column => Bare(column.Title).Equals(bare, Same) || column.Also.Any(word => word.Equals(bare, Same) || word.Equals(whole, Same)))
             ?.Title;
     }
 
