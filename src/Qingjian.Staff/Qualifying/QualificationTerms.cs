@@ -39,6 +39,9 @@ internal sealed class PostTrainingLaw(IOptions<HouseOptions> house)
 
     public int YearsOn(DateOnly day) => tables.On(day).Body.EveryYears;
 
+    /// <summary>The last day on which somebody who was trained on a day may be sent, by the law of another.</summary>
+    public DateOnly LastDay(DateOnly trained, DateOnly asked) => trained.AddYears(YearsOn(asked));
+
     private sealed record Body(int EveryYears);
 }
 
@@ -60,9 +63,8 @@ internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
             .OrderByDescending(q => q.ValidFrom)
             .ThenBy(q => q.Id)
             .ToListAsync(stop);
-        var years = law.YearsOn(day);
         return rows.GroupBy(q => (q.PersonId, q.Kind, Subject: q.Kind == QualificationKind.Skill ? q.Title : q.DeviceKind))
-            .SelectMany(same => Judge([.. same], day, years))
+            .SelectMany(same => Judge([.. same], day))
             .ToLookup(held => held.Row.PersonId);
     }
 
@@ -70,12 +72,12 @@ internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
     public static HeldQualification? PostTraining(IEnumerable<HeldQualification> his) =>
         his.Where(held => held is { Counts: true, Row.Kind: QualificationKind.PostTraining }).MaxBy(held => held.LastDay);
 
-    private static IEnumerable<HeldQualification> Judge(List<Qualification> same, DateOnly day, int years)
+    private IEnumerable<HeldQualification> Judge(List<Qualification> same, DateOnly day)
     {
         var longest = same.Where(q => q.WithdrawnFor is null).MaxBy(q => LastDay(q) ?? DateOnly.MaxValue);
         return same.Select(q => new HeldQualification(q, LastDay(q), Standing(q)));
 
-        DateOnly? LastDay(Qualification q) => q.Kind == QualificationKind.PostTraining ? q.ValidFrom.AddYears(years) : q.ValidUntil;
+        DateOnly? LastDay(Qualification q) => q.Kind == QualificationKind.PostTraining ? law.LastDay(q.ValidFrom, day) : q.ValidUntil;
 
         QualificationStanding Standing(Qualification q) =>
             q.WithdrawnFor is not null ? QualificationStanding.Withdrawn

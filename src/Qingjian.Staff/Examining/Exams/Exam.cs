@@ -19,7 +19,12 @@ internal enum ExamState
 internal sealed record ExamPart(ExamQuestionKind Kind, int Count, double Points);
 
 /// <summary>What a pass gives: the course as it was when the examination was set.</summary>
-internal sealed record ExamAward(string Title, QualificationKind Kind, Tier Tier, string? DeviceKind, int Hours, int? ValidMonths);
+internal sealed record ExamAward(string Title, QualificationKind Kind, Tier Tier, string? DeviceKind, int Hours, int? ValidMonths)
+{
+    /// <summary>The day before the same day so many months on; where that month lacks the day, its last. Null for good.</summary>
+    public DateOnly? LastDay(DateOnly first) =>
+        ValidMonths is { } months && first.AddMonths(months) is var then ? then.AddDays(then.Day < first.Day ? 0 : -1) : null;
+}
 
 /// <summary>考试: the rule by which each examinee's paper is drawn, and the time within which he may sit it.</summary>
 internal sealed class Exam : ILiving<ExamState>, IShared

@@ -13,7 +13,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// <summary>From answers to the result, and on a pass to certificate and qualification. The acts themselves do not bear [Issues]: reading the certificate
 /// beforehand would tell an examinee whether his answers pass.</summary>
 [Issues("STAFF-PASS")]
-internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencies, IOfficers officers, EquipmentLaw equipment)
+internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencies, IOfficers officers, EquipmentLaw equipment, PostTrainingLaw postTraining)
 {
     public async Task Collect(Sitting sitting, Work work)
     {
@@ -50,7 +50,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
 
     private async Task Certify(Sitting sitting, ExamAward award, Work work)
     {
-        var until = award.ValidMonths is { } months ? work.Today.AddMonths(months).AddDays(-1) : (DateOnly?)null;
+        var until = award.Kind == QualificationKind.PostTraining ? postTraining.LastDay(work.Today, work.Today) : award.LastDay(work.Today);
         var person = await officers.Person(sitting.PersonId, work.Stop);
         // The centre counts its certificates, also in a house that has registered no bureau yet.
         var agency = await agencies.For(sitting.CentreDivision, work.Stop) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");

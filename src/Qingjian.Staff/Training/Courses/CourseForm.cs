@@ -19,10 +19,10 @@ internal interface ICourseFacts
     IReadOnlyList<string>? FileIds { get; }
 }
 
-internal sealed class CourseForm(StaffDb db, EquipmentLaw law, FileStore files)
+internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw postTraining, FileStore files)
 {
     public const string DeviceHint = "类别为装备操作时选择。",
-        MonthsHint = "考试合格后取得的资格管多久；不填为长期有效。",
+        MonthsHint = "考试合格后取得的资格管多久；不填为长期有效。岗位培训按规定计算，不用填。",
         FilesHint = "讲义、课件和教学视频；MP4 视频在页面上直接播放。";
 
     public async Task<Refusal?> Fill(Course course, ICourseFacts facts, CancellationToken stop)
@@ -34,6 +34,9 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, FileStore files)
             return Refusal.OfField("course-hours", "hours", "学时应在1到1000之间。");
         if (facts.ValidMonths is < 1 or > 240)
             return Refusal.OfField("course-months", "validMonths", "资格有效期应在1到240个月之间；长期有效的不填。");
+        var months = facts.Kind == QualificationKind.PostTraining ? 12 * postTraining.YearsOn(BeijingTime.DayOf(db.Now)) : facts.ValidMonths;
+        if (facts.ValidMonths is { } typed && typed != months)
+            return Refusal.OfField("course-months", "validMonths", $"岗位培训按规定管{months}个月，这一项请不要填写。");
         // An imported question finds its course by the title.
         if (await db.Courses.AnyAsync(other => other.Division == course.Division && other.Title == title && other.Id != course.Id, stop))
             return Refusal.OfField("course-twice", "title", $"已有课程“{title}”，请换一个名称，例如加上等级。");
@@ -45,12 +48,7 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, FileStore files)
         if (!ids.TrueForAll(id => id is not null && known.ContainsKey(id)))
             return Refusal.OfField("course-file", "fileIds", "有的资料没有找到，请重新上传。");
         (course.Title, course.Kind, course.Tier, course.DeviceKind) = (title, facts.Kind, facts.Tier, forDevice ? facts.DeviceKind : null);
-        (course.Hours, course.ValidMonths, course.About, course.Material) = (
-            facts.Hours,
-            facts.ValidMonths,
-            Typed.Text(facts.About),
-            ids.ConvertAll(id => known[id])
-        );
+        (course.Hours, course.ValidMonths, course.About, course.Material) = (facts.Hours, months, Typed.Text(facts.About), ids.ConvertAll(id => known[id]));
         return null;
     }
 }

@@ -1,4 +1,6 @@
 using Qingjian.Staff.Examining.Bank;
+using Qingjian.Staff.Examining.Exams;
+using Qingjian.Staff.Qualifying;
 using Shouldly;
 using Xunit;
 
@@ -23,6 +25,14 @@ public sealed class ExamQuestionTests
     [InlineData("无 也许 /", null)]
     public void A_judgement_is_read_as_people_write_it(string words, bool? truth) =>
         words.Split(' ').Select(WrittenAnswers.Truth).ShouldAllBe(read => read == truth);
+
+    [Theory]
+    [InlineData(8, 28, 2, 27)]
+    [InlineData(8, 29, 2, 28)]
+    [InlineData(8, 31, 2, 28)]
+    [InlineData(9, 1, 2, 28)]
+    public void Half_a_year_from_the_end_of_a_month_loses_no_day(int month, int day, int lastMonth, int lastDay) =>
+        new ExamAward("采样", QualificationKind.Skill, Tier.Basic, null, 8, 6).LastDay(new(2026, month, day)).ShouldBe(new DateOnly(2027, lastMonth, lastDay));
 
     [Fact]
     public void Difficulty_and_discrimination_are_those_of_the_textbook_and_need_twenty_attempts()

@@ -4,13 +4,16 @@ using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
 using Qingjian.Staff;
 using Qingjian.Staff.Examining;
 using Qingjian.Staff.Examining.Bank;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Examining.Sittings;
+using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
+using Qingjian.Tests.Staff.Equipment;
 using Qingjian.Tests.Staff.Training;
 using Shouldly;
 using Xunit;
@@ -51,7 +54,7 @@ public abstract class ExamTests(HostFixture host)
         );
         const string table = """
             采样题库（第二版）
-            序号,题目类型,题目,A,B,C,D,选项,正确答案
+            序号,题目类型,题目,A,选项b,C,D,选项,正确答案
             1,多选,题一,A.甲,B.乙,丙,/,,"Ｂ、Ａ"
             2,多项选择题,题二,,,,,A．甲 B．乙 C．丙,"c,a"
             3,判断,题三,,,,,,√
@@ -225,7 +228,9 @@ public abstract class ExamTests(HostFixture host)
         await centre.Take(three, "mark", marks).Done();
         await centre.Take(again, "close", new { reason = "都考完了" }).Done();
 
-        var earned = await host.InScope(services => services.GetRequiredService<StaffDb>().Qualifications.OrderBy(each => each.Number).ToListAsync());
+        var earned = await host.InScope(services =>
+            services.GetRequiredService<StaffDb>().Qualifications.Where(each => each.DeviceKind != null).OrderBy(each => each.Number).ToListAsync()
+        );
         earned
             .Select(q => $"{q.PersonName} {q.Division} {q.Number} {q.DeviceKind} {q.Tier} {q.ValidUntil:O}")
             .ShouldBe(["甲 611002 环培证〔2026〕1号 B13 Middle 2028-11-29", "乙 611021 环培证〔2026〕2号 B13 Middle 2028-11-29"]);
@@ -254,6 +259,66 @@ public abstract class ExamTests(HostFixture host)
         await centre.Take(one, "correct", correction with { points = 12 }).Done();
         var held = await host.InScope(services => services.GetRequiredService<StaffDb>().Qualifications.Where(q => q.PersonId == "first").ToListAsync());
         held.Select(q => $"{q.Number} {q.WithdrawnFor}").ShouldBe(["环培证〔2026〕1号 更正评分后不合格", "环培证〔2026〕3号 "], ignoreOrder: true);
+    }
+
+    [Fact]
+    public async Task The_certificate_of_post_training_ends_on_the_day_that_dispatch_reckons_with()
+    {
+        host.Clock.SetBeijing(2027, 11, 30);
+        using var centre = await host.As(Role.EnforcementLead, "610400");
+        using var officer = await host.As(Role.EnforcementOfficer, "610400", personId: $"{await host.Unit("支队", "610400", OrganisationKind.Team, 1)}0");
+        var facts = new
+        {
+            title = "轮训",
+            kind = "postTraining",
+            tier = "basic",
+            hours = 40,
+            validMonths = (int?)12,
+        };
+        (await centre.PostAsJsonAsync("/api/courses", facts).Code()).ShouldBe("course-months");
+        var course = await centre.Begin("/api/courses", facts with { validMonths = null });
+        (await centre.Look(course)).GetProperty("thing").GetProperty("validMonths").GetInt32().ShouldBe(60);
+        var (courseId, now) = (IdIn(course), host.Clock.GetUtcNow());
+        await centre.Begin(
+            "/api/exam-questions",
+            new
+            {
+                courseId,
+                kind = "judgement",
+                stem = "不少于两人。",
+                options = Array.Empty<string>(),
+                solution = "对",
+            }
+        );
+        var parts = new[]
+        {
+            new
+            {
+                kind = "judgement",
+                count = 1,
+                points = 100,
+            },
+        };
+        var exam = await centre.Begin(
+            "/api/exams",
+            new
+            {
+                courseId,
+                title = "考核",
+                parts,
+                passScore = 60,
+                minutes = 10,
+                opensAt = now,
+                closesAt = now.AddHours(1),
+            }
+        );
+        var sitting = await Sit(officer, exam);
+        await Answer(officer, sitting, 0, "A", 1).Done();
+        await officer.PostAsJsonAsync($"{sitting}/hand-in", new { version = 1 }).Done();
+
+        var paper = (await officer.Look($"{exam}/own")).GetProperty("sitting").Text("paperId");
+        (await officer.Said($"/api/papers/{paper}")).ShouldContain("2027年11月30日至2032年11月30日");
+        (await centre.Look("/api/qualifications")).Each("items", "lastDay").ShouldBe(["2032-11-30"]);
     }
 
     private static async Task<string> Sit(HttpClient who, string exam) => $"/api/sittings/{(await who.PostAsync($"{exam}/sit", null).Done()).Id()}";
