@@ -29,6 +29,8 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         .. Also(StaffTenure.Contracted, "非在编", "不在编", "聘用", "合同制", "劳务派遣"),
     ];
 
+    private static readonly (string, StaffWork?)[] Works = [.. WordsOf<StaffWork>(), .. Also(StaffWork.Enforcement, "执法")];
+
     private static readonly (string, Schooling?)[] Schoolings =
     [
         .. WordsOf<Schooling>(),
@@ -119,7 +121,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         {
             Id = id,
             Tenure = Needed(cells, Tenure, Tenures, known?.Tenure),
-            Work = Needed(cells, Work, WordsOf<StaffWork>(), known?.Work),
+            Work = Needed(cells, Work, Works, known?.Work),
             Schooling = cells.Choice(Education, Schoolings, known?.Schooling),
             MajorField = cells.Choice(Field, WordsOf<MajorField>(), known?.MajorField),
             Major = cells.Check.Optional(Major, Major, cells.Optional(Major) ?? known?.Major, 50),
@@ -135,9 +137,9 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         return cells.Choice(title, choices, known).GetValueOrDefault();
     }
 
-    // Rosters say 2018年, 2018.07 or a whole day.
+    // Rosters say 2018年, 2018.07, 201807 or a whole day.
     private static int? YearOf(Cells cells) =>
-        Typed.Narrow(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
+        Typed.Narrow(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '0' or '1', _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
         && int.TryParse(Typed.Narrow(cells.Text(Year)).AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
             ? year
             : cells.Day(Year)?.Year;

@@ -98,10 +98,13 @@ internal sealed class ImportDevices(StaffDb db, EquipmentLaw law, Holders holder
                 cells.Fault(unfit);
             else if (!known.TryAdd(number, row.Place()))
                 cells.Fault(Number, $"{known[number]}已经有这个编号。");
-            if (cells.Whole(Count) is not (null or 1))
+            if (
+                Typed.Narrow(cells.Text(Count)) is not ['1' or '一', '台' or '套' or '部' or '件' or '个' or '辆' or '架']
+                && cells.Whole(Count) is not (null or 1)
+            )
                 cells.Fault(Count, "每件装备有自己的编号和标签，请分成每件一行。");
             var (kind, owner, calibration) = (KindOf(cells), OwnerOf(cells, owners), CalibrationOf(cells, today));
-            var state = cells.Choice(State, States, EquipmentState.InStore);
+            var state = StateOf(cells);
             var request = new RegisterDevice.Request(
                 kind?.Code ?? "",
                 cells.Check.Required(Model, Model, cells.Text(Model), 60),
@@ -140,14 +143,29 @@ internal sealed class ImportDevices(StaffDb db, EquipmentLaw law, Holders holder
         var (standard, typed) = (law.Now, cells.Text(Kind));
         if (standard.Find(DeviceNumber.Of(cells.Code(Kind))) is { } coded)
             return coded;
-        if (Typed.Choice(typed, [.. standard.Equipment.Select(each => each.Name)]) is not (>= 0 and var at))
+        var meant = KindNames.Meant(typed, standard.Equipment);
+        if (meant is not [var kind])
         {
-            cells.Fault(Kind, "对不上装备标准中的某一种，请从模板的下拉列表中选择，或者填写代码（如B06）。");
+            cells.Fault(
+                Kind,
+                meant.Count is 2 or 3
+                    ? $"可能是{string.Join("或者", meant.Select(each => $"{each.Code} {each.Name}"))}，请填写代码。"
+                    : "对不上装备标准中的某一种，请从模板的下拉列表中选择，或者填写代码（如B06）。配件和成套装备里的单件不单独登记。"
+            );
             return null;
         }
-        if (typed != standard.Equipment[at].Name)
-            cells.Check.Note(Kind, $"记为“{standard.Equipment[at].Name}”。");
-        return standard.Equipment[at];
+        if (typed != kind.Name)
+            cells.Check.Note(Kind, $"记为“{kind.Name}”。");
+        return kind;
+    }
+
+    // 待报废 holds 报废, and nothing brings a scrapped device back.
+    private static EquipmentState StateOf(Cells cells)
+    {
+        var (typed, state) = (cells.Text(State), cells.Choice(State, States, EquipmentState.InStore));
+        if (state == EquipmentState.Scrapped && typed is not ("报废" or "已报废"))
+            cells.Fault(State, "报废后不能恢复。已经批准的请写“报废”；还没有批准的请写“在库”或者“维修”。");
+        return state;
     }
 
     private OrganisationCard? OwnerOf(Cells cells, List<OrganisationCard> owners)

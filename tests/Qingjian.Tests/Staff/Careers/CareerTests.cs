@@ -44,7 +44,7 @@ public abstract class CareerTests(HostFixture host)
         const string roster = """
             执法人员花名册
             姓名,所在单位,编制性质,从事工作,最高学历,所学专业,开始一线执法
-            王 0,演示支队,事业编制,执法,硕士研究生,环境工程,２０１８年
+            王 0,演示支队,事业编制,一线执法,硕士研究生,环境工程,２０１８年
             王1,,不在编,环境监测,大学专科,,2020.07
             王0,,在编,执法,,,
             王1,支队,在编,执法,,,
@@ -55,7 +55,7 @@ public abstract class CareerTests(HostFixture host)
         (await Import(roster)).ShouldBe((2, 5));
         (await File(0)).ShouldBe("established enforcement graduate 环境工程 2018");
         (await File(1)).ShouldBe("contracted monitoring college  2020");
-        const string later = "姓名,编制,学历\n王1,在编,\n";
+        const string later = "姓名,编制,学历,开始一线执法\n王1,在编,,202007\n";
         (await Import(later)).ShouldBe((0, 1));
         (await Import(later, changes: true)).ShouldBe((1, 0));
         (await File(1)).ShouldBe("established monitoring college  2020");

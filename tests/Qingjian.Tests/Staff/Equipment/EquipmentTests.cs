@@ -198,18 +198,26 @@ public abstract class EquipmentTests(HostFixture host)
             资产编号,资产名称,规格型号,使用单位,数量,使用状况,取得日期,原值,证书编号,检定日期,有效期至
             AK-001,激光测距仪,A1,,1,在用,2024/6/18,1000,J1,2025-01-01,2025-12-31
             AK-002,B06,A1,支队,,,,"2,001",,,
-            AK-003,测距仪,A1,演示支队,,,,,,,
+            AK-003,测距仪（激光）,A1,演示支队,1台,,,,,,
             AK-004,测距仪,A1,汉滨分局,,报废,,,,,
-            AK-005,执法执勤专用车,皮卡,汉滨分局,,维修,,15万元,,,
+            AK-005,执法执勤专用车,皮卡,汉滨分局,,维修,,15万,,,
             AK-006,撬棍,1米,汉滨分局,,,,,,,
             AK-001,测距仪,A1,,,,,,,,
             AK-007,无人机,M3,,,,,,,,
             AK-008,测距仪,A1,,5,,,,,,
             AK-009,测距仪,A1,,,,,0,,,
             AK-010,测距仪,A1,,,,,,J2,,2027-01-01
+            AK-011,安全帽,A1,,,,,,,,
+            AK-012,打印机硒鼓,A1,,,,,,,,
+            AK-013,测距仪,A1,,,待报废,,,,,
             """;
         var batch = await Upload();
-        (batch.Figure("good"), batch.Figure("bad")).ShouldBe((6, 5), batch.ToString());
+        (batch.Figure("good"), batch.Figure("bad")).ShouldBe((6, 8), batch.ToString());
+        batch
+            .GetProperty("rows")
+            .EnumerateArray()
+            .SelectMany(row => row.Each("faults", "message"))
+            .ShouldContain(said => said.StartsWith("可能是B09", StringComparison.Ordinal));
         await keeper.PostAsync($"/api/imports/batches/{batch.Id()}/take", null).Done();
         (await Upload()).Figure("good").ShouldBe(0);
         (await keeper.Read("/api/equipment?state=lapsed")).Each("items", "number").ShouldBe(["AK-001"]);

@@ -56,7 +56,7 @@ td { min-width: 72px; max-width: 320px; overflow-wrap: break-word; }
 th { position: sticky; top: 0; background: var(--page); white-space: nowrap; z-index: 1; }
 td:nth-child(2) { white-space: nowrap; }
 .changed { background: #eaf3f0; } .changed s { color: var(--ink-3); } .noted { background: #fdf6e3; } .wrong { background: #fbe3df; }
-td:nth-child(3) { min-width: 170px; }
+td:nth-child(3), td.noted, td.wrong { min-width: 170px; }
 .why { margin: 2px 0 0; color: var(--overdue-text); } .note { margin: 2px 0 0; color: var(--near-text); }
 .why, .note { white-space: normal; } td:nth-child(2) .note { min-width: 200px; }
 .bad { color: var(--overdue-text); font-weight: 600; } .good { color: var(--in-time-text); }
