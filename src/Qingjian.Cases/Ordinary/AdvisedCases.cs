@@ -20,6 +20,17 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
             )
             : null;
 
-    public async Task<bool> IsArchived(string id, CancellationToken stop) =>
-        (await db.Set<Case>().IgnoreQueryFilters().Where(each => each.Id == id).Select(each => each.Closing).SingleOrDefaultAsync(stop))?.Archived is not null;
+    // An opinion on a visit is bound into the cases that rest on that visit.
+    public async Task<bool> IsArchived(string id, CancellationToken stop)
+    {
+        var visits = await db.Inspections.IgnoreQueryFilters().Where(each => each.TaskId == id).Select(each => each.Id).ToListAsync(stop);
+        var further = db.Set<CaseEvidence>().Where(each => each.Origin == "inspection" && visits.Contains(each.OriginId!)).Select(each => each.CaseId);
+        var closings = await db.Set<Case>()
+            .IgnoreQueryFilters()
+            .AsNoTracking()
+            .Where(each => each.Id == id || visits.Contains(each.InspectionId!) || further.Contains(each.Id))
+            .Select(each => each.Closing)
+            .ToListAsync(stop);
+        return closings.Exists(closing => closing?.Archived is not null);
+    }
 }

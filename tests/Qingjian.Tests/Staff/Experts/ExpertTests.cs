@@ -1,9 +1,14 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Staff.Experts;
 using Qingjian.Staff.Experts.Invitations;
+using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
@@ -127,6 +132,52 @@ public abstract class ExpertTests(HostFixture host)
         (await lead.Look($"/api/experts?person={wangId}")).GetProperty("items")[0].Figure("invited").ShouldBe(0);
         (await story.Officer.Look($"{Invitations}?expertId={IdIn(own)}")).Figure("total").ShouldBe(3);
         (await lead.Look($"{lin}/sessions")).ValueKind.ShouldBe(JsonValueKind.Array);
+    }
+
+    [Fact]
+    public async Task An_archived_case_takes_no_opinion_and_its_invitation_is_withdrawn()
+    {
+        var story = await MoneyStory.Served(host);
+        var expertId = $"{await host.Unit("监测站", "611022", OrganisationKind.Branch, 1)}0";
+        using var lead = await host.As(Role.EnforcementLead);
+        using var expert = await host.As(Role.EnforcementOfficer, "611022", personId: expertId);
+        var facts = new
+        {
+            roles = new[] { "adviser" },
+            fields = new[] { "water" },
+            name = "",
+            unit = "",
+        };
+        var listed = await lead.Begin("/api/experts", new { personId = expertId, facts });
+        var invitation = await story.Officer.Begin(
+            Invitations,
+            new
+            {
+                matterId = story.Case,
+                expertId = IdIn(listed),
+                question = "整改是否到位？",
+                until = "2026-12-31",
+            }
+        );
+        await expert.Take(invitation, "accept", new { impartial = true }).Done();
+        await story.Published();
+        await story.Pay(390000);
+        await story.Close(MoneyStory.Performed);
+        (await VisitIsArchived()).ShouldBeFalse();
+        story.On("2027-04-26");
+        await story.Act(story.Officer, "archive", new { number = "2027-罚-1", term = "thirtyYears" });
+
+        (await expert.Take(invitation, "opine", new { opinion = "到位。" }).Code()).ShouldBe("invitation-archived");
+        await story.Officer.Take(invitation, "withdraw", Why).Done();
+        (await VisitIsArchived()).ShouldBeTrue();
+
+        Task<bool> VisitIsArchived() =>
+            host.InScope(async all =>
+            {
+                var db = all.GetRequiredService<MattersDb>();
+                var visit = await db.Inspections.SingleAsync(each => each.EnterpriseId == story.EnterpriseId);
+                return await new AdvisedCases(db).IsArchived(visit.TaskId, default);
+            });
     }
 }
 
