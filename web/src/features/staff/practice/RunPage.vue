@@ -22,6 +22,9 @@ usePage(() => run.value?.run.title)
 const over = computed(() => run.value?.run.state === 'finished')
 const chosen = ref<number>()
 const spot = computed(() => run.value?.spots.find(one => one.place === chosen.value))
+const asked = ref<HTMLElement>()
+// On a phone the question stands below the picture.
+watch(chosen, () => asked.value?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
 const found = computed(() => run.value?.spots.filter(one => one.kind === 'fault' && one.found).length ?? 0)
 
 const lookOf = (one: Spot): Pin['look'] => (one.key ? (one.given === one.key.solution ? 'right' : 'wrong') : one.given === null ? 'open' : 'answered')
@@ -84,7 +87,7 @@ onBeforeUnmount(() => clearInterval(timer))
     <div class="play">
       <SpotPicture :at="`/api/scene-runs/${id}`" :pictures="data.pictures" :pins="pins" :misses="data.misses" :chosen="chosen"
         :aiming="!over && data.missesLeft > 0 && found < data.faults" @point="point" @choose="place => { chosen = place }" />
-      <aside class="card">
+      <aside ref="asked" class="card">
         <template v-if="spot">
           <h2>{{ spot.place + 1 }}. {{ plainText(spot.name) }} <StateTag v-bind="words.HotSpotKind[spot.kind]" /></h2>
           <p class="question">{{ plainText(spot.question) }}</p>

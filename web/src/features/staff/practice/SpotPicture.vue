@@ -41,25 +41,28 @@ function click(event: MouseEvent) {
 
 <template>
   <div class="spot-picture">
-    <div class="frame">
-      <img ref="image" :src="`${at}/pictures/${picture}`" :alt="aiming ? '场景图：点击，或者用方向键移动后按回车' : '场景图'" :class="{ aiming }" draggable="false"
-        :tabindex="aiming ? 0 : undefined" @click="click" @keydown.enter="point" @keydown.left.prevent="move(-1, 0)" @keydown.right.prevent="move(1, 0)"
-        @keydown.up.prevent="move(0, -1)" @keydown.down.prevent="move(0, 1)">
-      <i class="sight" :style="placed(sight)" />
-      <template v-for="(miss, index) in misses" :key="index"><i v-if="miss.picture === picture" class="miss" :style="placed(miss)">✕</i></template>
-      <template v-for="pin in shown" :key="pin.place">
-        <i v-if="pin.kind === 'fault'" class="box" :style="{ ...placed(pin.at), width: `${pin.width * 100}%`, height: `${pin.height * 100}%` }" />
-        <button type="button" class="pin" :class="[pin.look, { chosen: pin.place === chosen }]" :title="pin.name" :aria-label="pin.name"
-          :style="placed(pin.kind === 'fault' ? { x: within(pin.at.x - pin.width / 2), y: within(pin.at.y - pin.height / 2) } : pin.at)"
-          @click="emit('choose', pin.place)">
-          {{ pin.place + 1 }}
-        </button>
-      </template>
+    <div class="window">
+      <div class="frame">
+        <img ref="image" :src="`${at}/pictures/${picture}`" :alt="aiming ? '场景图：点击，或者用方向键移动后按回车' : '场景图'" :class="{ aiming }" draggable="false"
+          :tabindex="aiming ? 0 : undefined" @click="click" @keydown.enter="point" @keydown.left.prevent="move(-1, 0)" @keydown.right.prevent="move(1, 0)"
+          @keydown.up.prevent="move(0, -1)" @keydown.down.prevent="move(0, 1)">
+        <i class="sight" :style="placed(sight)" />
+        <template v-for="(miss, index) in misses" :key="index"><i v-if="miss.picture === picture" class="miss" :style="placed(miss)">✕</i></template>
+        <template v-for="pin in shown" :key="pin.place">
+          <i v-if="pin.kind === 'fault'" class="box" :style="{ ...placed(pin.at), width: `${pin.width * 100}%`, height: `${pin.height * 100}%` }" />
+          <button type="button" class="pin" :class="[pin.look, { chosen: pin.place === chosen }]" :title="pin.name" :aria-label="pin.name"
+            :style="placed(pin.kind === 'fault' ? { x: within(pin.at.x - pin.width / 2), y: within(pin.at.y - pin.height / 2) } : pin.at)"
+            @click="emit('choose', pin.place)">
+            {{ pin.place + 1 }}
+          </button>
+        </template>
+      </div>
     </div>
     <p class="others">
       <el-radio-group v-if="pictures.length > 1" :model-value="picture" size="small" aria-label="照片" @update:model-value="one => { wanted = String(one) }">
         <el-radio-button v-for="(one, index) in pictures" :key="one" :value="one">第{{ index + 1 }}张</el-radio-button>
       </el-radio-group>
+      <span class="hint slide">左右滑动，查看整张图。</span>
       <slot :picture="picture" />
     </p>
   </div>
@@ -83,4 +86,12 @@ img:focus-visible + .sight { display: block; }
 .wrong { background: var(--overdue); }
 .chosen { box-shadow: 0 0 0 4px var(--alarm-yellow); }
 .others { display: flex; flex-wrap: wrap; align-items: center; justify-content: center; gap: var(--gap-3); margin-top: var(--gap-2); }
+.slide { display: none; }
+/* At the width of a phone no gauge can be read and no fault be hit. */
+@media (max-width: 600px) {
+  .window { overflow: auto hidden; }
+  .frame { max-width: none; }
+  img { height: 420px; max-width: none; max-height: none; }
+  .slide { display: inline; }
+}
 </style>
