@@ -29,7 +29,7 @@ function done() {
 
 <template>
   <el-dialog v-model="shown" :title="title" :width="`min(${slots.beside ? (wide ? 1380 : 1280) : wide ? 752 : 620}px, ${slots.beside ? 96 : 94}vw)`"
-    :top="slots.beside || wide ? '5vh' : undefined" append-to-body destroy-on-close :close-on-click-modal="false" :before-close="close">
+    top="5vh" append-to-body destroy-on-close :close-on-click-modal="false" :before-close="close">
     <div :class="{ beside: slots.beside, wide }">
       <FormPage v-model="model" name="" :verb="verb" :next="next" :save="save" :check="check" @saved="done" @cancel="close"><slot /></FormPage>
       <slot name="beside" />

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import { words } from '@/api/words'
@@ -15,6 +16,9 @@ import KeeperButton from './KeeperButton.vue'
 const props = defineProps<{ person: string }>()
 const session = useSession()
 const load = useLoad(async () => (await get('/api/qualifications', { person: props.person, size: 200 })).items)
+const mine = useLoad(() => get('/api/staff-files/mine'))
+/** Nobody enters or withdraws his own. */
+const keeps = computed(() => session.may('keepStaffFiles') && mine.data.value && mine.data.value.personId !== props.person)
 useLive('people', () => void load.reload())
 
 function training(rows: readonly RowOf<'/api/qualifications'>[]) {
@@ -29,7 +33,7 @@ function training(rows: readonly RowOf<'/api/qualifications'>[]) {
     <template #default="{ data }">
       <div class="head">
         <span>岗位培训 <StateTag v-bind="training(data).tag" /> <span class="hint">{{ training(data).says }}</span></span>
-        <EnterQualification :person="person" @done="load.reload" />
+        <EnterQualification v-if="keeps" :person="person" @done="load.reload" />
       </div>
       <el-table v-if="data.length" :data="data" row-key="id" size="small">
         <TableColumn v-slot="{ row }" :of="data" label="名称" min-width="190">
@@ -43,7 +47,7 @@ function training(rows: readonly RowOf<'/api/qualifications'>[]) {
         <TableColumn v-slot="{ row }" :of="data" label="证书" min-width="140">
           {{ plainText(row.issuer) }}<div class="code">{{ plainText(row.number) }}</div>
         </TableColumn>
-        <TableColumn v-if="session.may('keepStaffFiles')" v-slot="{ row }" :of="data" label="操作" width="56" class-name="no-print">
+        <TableColumn v-if="keeps" v-slot="{ row }" :of="data" label="操作" width="56" class-name="no-print">
           <KeeperButton v-if="!row.withdrawnFor" :path="`/api/qualifications/${row.id}/withdraw`" word="撤销" :title="`撤销资格：${row.title}`" look="link"
             next="撤销后不能恢复。" :along="{ version: row.version }" @done="load.reload" />
         </TableColumn>
