@@ -38,6 +38,22 @@ internal sealed class Person : IAsyncDisposable
 
     public Task Delete(string path, CancellationToken stop) => Send(HttpMethod.Delete, path, null, stop);
 
+    /// <summary>Takes an act on the version that is there now.</summary>
+    public async Task<JsonElement> Take(string thing, string act, object fields, CancellationToken stop)
+    {
+        var (read, body) = (await Get(thing, stop), JsonSerializer.SerializeToNode(fields)!);
+        body["version"] = (read.TryGetProperty("version", out var version) ? version : read.GetProperty("case").GetProperty("version")).GetInt64();
+        return await Post($"{thing}/{act}", body, stop);
+    }
+
+    /// <summary>Uploads the picture that stands in for a signature, a photo or a scan, and answers its id.</summary>
+    public async Task<string> StandIn(CancellationToken stop)
+    {
+        using var form = new MultipartFormDataContent();
+        form.Add(new StreamContent(typeof(Person).Assembly.GetManifestResourceStream("stand-in.png")!), "file", "demo.png");
+        return (await Send(HttpMethod.Post, "api/files/", form, stop)).GetProperty("id").GetString()!;
+    }
+
     public async ValueTask DisposeAsync()
     {
         try
@@ -51,7 +67,7 @@ internal sealed class Person : IAsyncDisposable
 
     private async Task<JsonElement> Send(HttpMethod method, string path, object? body, CancellationToken stop)
     {
-        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : JsonContent.Create(body) };
+        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : body as HttpContent ?? JsonContent.Create(body) };
         using var answer = await http.SendAsync(request, stop);
         var text = await answer.Content.ReadAsStringAsync(stop);
         if (!answer.IsSuccessStatusCode)

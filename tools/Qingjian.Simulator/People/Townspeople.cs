@@ -51,7 +51,8 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
     private async Task<bool> Acted(CancellationToken stop)
     {
         var all = true;
-        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, new TalentPool(As, clock).Fill, Evaluate })
+        var (pool, field) = (new TalentPool(As, clock), new FieldOffice(As, clock));
+        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, pool.Fill, field.Enforce, Evaluate })
             all &= await Done(act.Method.Name, async () =>
             {
                 await act(stop);
@@ -60,7 +61,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
         all &= await Done("CommandRoom", () => new CommandRoom(As, clock).Command(stop));
         all &= await Done("Storeroom", () => new Storeroom(As, clock).Fill(stop));
         all &= await Done("Inspectorate", () => new Inspectorate(As, clock).Inspect(stop));
-        all &= await Done("ReportOffice", () => new ReportOffice(As, DateOnly.FromDateTime(Day)).Work(stop));
+        all &= await Done("ReportOffice", () => new ReportOffice(As, Today).Work(stop));
         return all;
     }
 
@@ -101,11 +102,13 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Tim
         }
     }
 
+    private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime);
+
     private Task<Person> As(string name, CancellationToken stop) => Person.SignIn(pages, name, password, stop);
 
     private Task StaffFiles(CancellationToken stop) => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(stop);
 
-    private Task Evaluate(CancellationToken stop) => new EvaluationOffice(As, DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime)).Work(stop);
+    private Task Evaluate(CancellationToken stop) => new EvaluationOffice(As, Today).Work(stop);
 
     // The system of a plant marks by its own token: one in time, two too late.
     private async Task PlantMarks(CancellationToken stop)

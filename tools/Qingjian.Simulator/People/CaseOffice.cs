@@ -1,0 +1,169 @@
+using System.Text.Json;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>How far an offence is pursued.</summary>
+internal enum Reach
+{
+    OnSpot,
+    Filed,
+    Decided,
+    Paid,
+}
+
+/// <param name="Cause">Its code in <c>law/causes</c>.</param>
+/// <param name="Fine">Yuan, below what calls for a hearing.</param>
+internal sealed record Offence(string Cause, string Facts, int Fine, Reach Reach);
+
+/// <summary>Takes what a visit found to a penalty on the spot or to a case. The party waives its statement, so that no waiting time runs.</summary>
+internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> signIn, Person officer, TimeProvider clock)
+{
+    private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
+
+    /// <param name="receiver">Who takes the papers for the party.</param>
+    public async Task Pursue(string clue, Offence offence, string receiver, CancellationToken stop)
+    {
+        if (offence.Reach is Reach.OnSpot)
+        {
+            await PunishOnSpot(clue, offence, receiver, stop);
+            return;
+        }
+        await using var leader = await signIn("juzhang", stop);
+        var conditions = new
+        {
+            primaFacie = true,
+            punishable = true,
+            ownJurisdiction = true,
+            withinLimitation = true,
+        };
+        var begun = await officer.Post(
+            $"{clue}/case",
+            new
+            {
+                causeCode = offence.Cause,
+                reason = offence.Facts,
+                conditions,
+            },
+            stop
+        );
+        var file = $"api/cases/{begun.GetProperty("id")}";
+        await leader.Take(file, "approve-filing", new { opinion = "同意立案。" }, stop);
+        await officer.Take(file, "begin-investigation", new { noConflict = true }, stop);
+        if (offence.Reach is Reach.Filed)
+            return;
+        await Report(file, offence, stop);
+        await Review(file, stop);
+        await Serve(file, await officer.Take(file, "notice", new { }, stop), receiver, stop);
+        await officer.Take(
+            file,
+            "waiver",
+            new
+            {
+                confirmed = true,
+                hearing = true,
+                fileId = await officer.StandIn(stop),
+            },
+            stop
+        );
+        await Serve(file, await leader.Take(file, "decide", new { }, stop), receiver, stop);
+        if (offence.Reach is Reach.Paid)
+            await officer.Take(
+                file,
+                "payments",
+                new
+                {
+                    on = Today,
+                    principal = offence.Fine,
+                    lateFee = 0,
+                    receiptNo = "DEMO-0001",
+                    channel = "银行",
+                },
+                stop
+            );
+    }
+
+    private async Task PunishOnSpot(string clue, Offence offence, string receiver, CancellationToken stop)
+    {
+        var draft = await officer.Get($"{clue}/spot-penalty", stop);
+        var penalty = new
+        {
+            secondOfficerId = draft.GetProperty("clue").GetProperty("officers")[0].GetProperty("personId"),
+            facts = offence.Facts,
+            warning = false,
+            certificatesShown = true,
+            rightsTold = true,
+            statement = "没有意见，马上补填。",
+            finding = "当事人对事实没有异议。",
+            receiver,
+            refusedToSign = false,
+            fine = offence.Fine,
+            basisKey = $"{offence.Cause}/code",
+        };
+        await officer.Post($"{clue}/spot-penalty", penalty, stop);
+    }
+
+    private async Task Report(string file, Offence offence, CancellationToken stop)
+    {
+        string[] none = [];
+        await officer.Take(file, "basis", new { key = $"{offence.Cause}/code", reason = "适用行为发生时的法律。" }, stop);
+        await officer.Take(
+            file,
+            "assess",
+            new
+            {
+                choices = none,
+                adjustment = "none",
+                adjustmentPercent = 0,
+                confirmed = offence.Fine,
+                reason = "初次违法，配合调查。",
+            },
+            stop
+        );
+        var report = new
+        {
+            course = "现场检查并拍照取证。",
+            conclusion = $"{offence.Facts}，事实清楚。",
+            warning = false,
+            withFine = true,
+            other = none,
+            complex = false,
+            publicInterest = false,
+        };
+        await officer.Take(file, "submit-report", report, stop);
+    }
+
+    private async Task Review(string file, CancellationToken stop)
+    {
+        await using var reviewer = await signIn("anshen", stop);
+        var names = (await reviewer.Get($"{file}/choices", stop)).GetProperty("reviewItems").EnumerateArray();
+        await reviewer.Take(
+            file,
+            "review",
+            new
+            {
+                opinion = "同意。",
+                items = names.Select(name => new
+                {
+                    name,
+                    passed = true,
+                    note = "",
+                }),
+            },
+            stop
+        );
+    }
+
+    private Task<JsonElement> Serve(string file, JsonElement made, string receiver, CancellationToken stop) =>
+        officer.Take(
+            file,
+            $"papers/{made.GetProperty("paperId")}/serve",
+            new
+            {
+                method = "direct",
+                receiver,
+                place = "当事人办公室",
+                receivedOn = Today,
+            },
+            stop
+        );
+}

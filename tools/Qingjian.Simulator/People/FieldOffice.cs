@@ -1,0 +1,268 @@
+using System.Text.Json;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>The officers of the demo city look into complaints and visit enterprises in every county, so that evaluation, reports and the command screen have
+/// something to count. All that is found is invented.</summary>
+internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
+{
+    /// <param name="Firm">Part of its name.</param>
+    /// <param name="Account">Of the officer who writes the record: those of the counties have none.</param>
+    /// <param name="Source">Channel of a complaint, source of a clue; none for a routine visit.</param>
+    /// <param name="Nuisance">What is complained of; null where nobody complained.</param>
+    private sealed record Visit(
+        string Firm,
+        string Account,
+        string Crew,
+        string Element,
+        string Matter,
+        string? Source = null,
+        string? Nuisance = null,
+        Offence? Found = null
+    );
+
+    private const string Contact = "吴某";
+
+    private static readonly Visit[] Visits =
+    [
+        new(
+            "商州平湖矿业",
+            "zhifa1",
+            "秦佳佳、秦雪峰",
+            "air",
+            "料场扬尘很大",
+            "hotline",
+            "smoke",
+            new("V030", "破碎车间没有密闭，粉尘直接外排", 46_000, Reach.Paid)
+        ),
+        new(
+            "洛南青岭食品",
+            "zhifa2",
+            "谢晓明、陶雨桐",
+            "air",
+            "夜间有恶臭",
+            "cityLine",
+            "smell",
+            new("V032", "污水站没有加盖除臭，厂界恶臭明显", 18_000, Reach.Decided)
+        ),
+        new(
+            "山阳丰泽药业",
+            "zhifa1",
+            "钱春、秦雪峰",
+            "water",
+            "自行监测记录不全",
+            "other",
+            null,
+            new("V007", "没有保存自行监测的原始记录", 32_000, Reach.Decided)
+        ),
+        new(
+            "丹凤梅坞矿业",
+            "zhifa2",
+            "陶雨桐、秦雪峰",
+            "solid",
+            "废石露天堆放",
+            "letter",
+            "waste",
+            new("V043", "废石堆场没有防渗、防流失措施", 0, Reach.Filed)
+        ),
+        new("商州长虹食品", "zhifa2", "秦佳佳、陶雨桐", "water", "核对排污登记", Found: new("V019", "新增的生产线没有填报排污登记信息", 2_000, Reach.OnSpot)),
+        new("柞水白露药业", "zhifa1", "秦雪峰、陶雨桐", "air", "检查废气治理设施", Found: new("V029", "溶剂回收工段的废气没有密闭收集", 0, Reach.Filed)),
+        new("商南久安食品", "zhifa1", "秦雪峰、陶雨桐", "noise", "冷库机组夜间噪声扰民", "hotline", "noise"),
+        new("镇安东峪食品", "zhifa2", "陶雨桐、秦雪峰", "water", "厂外水沟发黑", "web", "sewage"),
+        new("商州天池热力", "zhifa1", "秦佳佳、秦雪峰", "air", "供暖期检查脱硫、除尘设施"),
+        new("洛南八达药业", "zhifa1", "谢晓明、秦雪峰", "water", "检查废水处理设施和台账"),
+        new("山阳千山热力", "zhifa2", "钱春、陶雨桐", "air", "供暖期检查脱硫、除尘设施"),
+        new("山阳三桥矿业", "zhifa2", "钱春、陶雨桐", "solid", "检查尾矿库的防渗和巡查记录"),
+    ];
+
+    // It is accepted, and waits for whoever looks at the demo.
+    private static readonly Visit Waiting = new("丹凤百川食品", "", "", "air", "锅炉冒黑烟", "hotline", "smoke");
+
+    /// <summary>Once in the life of the city: an enterprise that somebody has turned to already is left alone.</summary>
+    public async Task Enforce(CancellationToken stop)
+    {
+        await using var lead = await signIn("zhidui", stop);
+        foreach (var visit in Visits.Append(Waiting))
+        {
+            if (await First(lead, "sources", visit.Firm, stop) is not { } firm || await IsKnown(lead, visit.Firm, stop))
+                continue;
+            var complaint = visit.Nuisance is null ? null : await Complain(lead, visit, firm, stop);
+            if (visit == Waiting)
+                continue;
+            await using var officer = await signIn(visit.Account, stop);
+            var task = await Begin(lead, visit, Text(firm, "id"), stop);
+            await Send(lead, task, visit, stop);
+            await officer.Take(task, "accept", new { }, stop);
+            await Record(officer, task, visit.Found, stop);
+            await lead.Take(task, "verify", new { }, stop);
+            if (visit.Found is null)
+                await lead.Take(task, "close", new { }, stop);
+            else
+                await new CaseOffice(signIn, officer, clock).Pursue(await Clue(lead, visit, stop), visit.Found, Contact, stop);
+            var reply = visit.Found is null ? "已到现场检查，没有发现违法行为。" : $"已到现场检查，{visit.Found.Facts}，已立案查处。";
+            if (complaint is not null)
+                await lead.Take(complaint, "reply", new { reply }, stop);
+        }
+    }
+
+    private static async Task<bool> IsKnown(Person lead, string firm, CancellationToken stop) =>
+        (await First(lead, "tasks", firm, stop) ?? await First(lead, "clues", firm, stop) ?? await First(lead, "complaints", firm, stop)) is not null;
+
+    private static async Task<string> Complain(Person lead, Visit visit, JsonElement firm, CancellationToken stop)
+    {
+        var told = new
+        {
+            channel = visit.Source,
+            kind = visit.Nuisance,
+            division = Text(firm, "division"),
+            place = Text(firm, "name"),
+            text = $"{Text(firm, "name")}{visit.Matter}，请查处。",
+        };
+        var complaint = $"api/complaints/{Text(await lead.Post("api/complaints", told, stop), "id")}";
+        await lead.Take(complaint, "accept", new { matter = $"群众反映{visit.Matter}。", enterpriseId = Text(firm, "id") }, stop);
+        return complaint;
+    }
+
+    private async Task<string> Begin(Person lead, Visit visit, string enterpriseId, CancellationToken stop)
+    {
+        if (visit.Source is null)
+            return $"api/tasks/{Text(await lead.Post("api/tasks", new { enterpriseId, element = visit.Element, matter = visit.Matter }, stop), "id")}";
+        if (visit.Nuisance is null)
+            await lead.Post(
+                "api/clues",
+                new
+                {
+                    sourceCode = visit.Source,
+                    foundAt = clock.GetUtcNow(),
+                    enterpriseId,
+                    element = visit.Element,
+                    content = visit.Matter,
+                },
+                stop
+            );
+        var task = $"api/tasks/{Text(await lead.Take(await Clue(lead, visit, stop), "verify", new { opinion = "到现场核查。" }, stop), "taskId")}";
+        var dueOn = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(7);
+        await lead.Take(
+            task,
+            "triage",
+            new
+            {
+                priority = "normal",
+                alert = false,
+                dueOn,
+            },
+            stop
+        );
+        return task;
+    }
+
+    private static async Task Send(Person lead, string task, Visit visit, CancellationToken stop)
+    {
+        var people = (await lead.Get("api/joint-sessions/people", stop)).EnumerateArray().ToList();
+        var crew = Array.ConvertAll(visit.Crew.Split('、'), name => Text(people.First(one => Text(one, "name") == name), "personId"));
+        await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, stop);
+    }
+
+    private async Task Record(Person officer, string task, Offence? found, CancellationToken stop)
+    {
+        var record = $"api/inspections/{Text(await officer.Take(task, "arrive", new { }, stop), "id")}";
+        var blank = await officer.Get(record, stop);
+        var startedAt = blank.GetProperty("startedAt");
+        var content = blank.GetProperty("content").EnumerateObject().ToDictionary(field => field.Name, object (field) => field.Value);
+        content["siteContact"] = Contact;
+        content["siteContactDuty"] = "环保负责人";
+        content["certificateShownAt"] = content["rightsReadAt"] = startedAt;
+        content["partyConfirmed"] = true;
+        content["production"] = "检查时正常生产。";
+        content["permits"] = "环评批复和排污许可证齐全。";
+        content["treatment"] = "逐一查看了产污工段和治理设施。";
+        content["sampling"] = "未采样。";
+        content["found"] = found is not null;
+        content["violation"] = found?.Facts ?? "未发现违法行为";
+        content["measures"] = found is null ? "" : "责令改正。";
+        content["answers"] = Answers(blank.GetProperty("checklist"));
+        // A record ends after it began.
+        await Task.Delay(TimeSpan.FromSeconds(1), clock, stop);
+        await officer.Put(
+            record,
+            new
+            {
+                version = blank.GetProperty("version"),
+                startedAt,
+                endedAt = clock.GetUtcNow(),
+                content,
+            },
+            stop
+        );
+        var fileId = await officer.StandIn(stop);
+        if (found is not null)
+            await officer.Post(
+                $"{record}/photos",
+                new
+                {
+                    fileId,
+                    subject = "现场",
+                    proves = found.Facts,
+                    takenAt = startedAt,
+                },
+                stop
+            );
+        foreach (var one in (await officer.Get(task, stop)).GetProperty("crew").EnumerateArray())
+            await officer.Take(
+                record,
+                "signatures",
+                new
+                {
+                    role = "officer",
+                    personId = Text(one, "personId"),
+                    fileId,
+                    refused = false,
+                },
+                stop
+            );
+        await officer.Take(
+            record,
+            "signatures",
+            new
+            {
+                role = "party",
+                name = Contact,
+                fileId,
+                refused = false,
+            },
+            stop
+        );
+        await officer.Take(record, "seal", new { }, stop);
+    }
+
+    private static List<object> Answers(JsonElement checklist) =>
+        checklist.ValueKind is JsonValueKind.Null
+            ? []
+            :
+            [
+                .. from item in checklist.GetProperty("items").EnumerateArray()
+                let answer = Text(item, "answerType") switch
+                {
+                    "yes_no_na" => "na",
+                    "number" => "1",
+                    "day" => "2030-12-31",
+                    "choice" => item.GetProperty("choices")[0].GetString(),
+                    _ => "本次不涉及",
+                }
+                where item.GetProperty("key").GetBoolean()
+                select new
+                {
+                    itemId = Text(item, "id"),
+                    answer,
+                    note = "演示",
+                },
+            ];
+
+    private static async Task<string> Clue(Person lead, Visit visit, CancellationToken stop) =>
+        $"api/clues/{Text(await First(lead, "clues", visit.Firm, stop) ?? throw new KeyNotFoundException($"No clue on {visit.Firm}."), "id")}";
+
+    private static async Task<JsonElement?> First(Person lead, string list, string words, CancellationToken stop) =>
+        (await lead.Get($"api/{list}?q={words}", stop)).GetProperty("items").EnumerateArray().Cast<JsonElement?>().FirstOrDefault();
+
+    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
+}
