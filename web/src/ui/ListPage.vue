@@ -33,6 +33,8 @@ const props = withDefaults(defineProps<{
   states?: StateTab[]
   /** Filter values at first sight. `q` is always there. */
   initial?: Conditions
+  /** Conditions of the address that say which list this is: 重置 leaves them. */
+  given?: string[]
   /** Words inside the search field: what can be searched. */
   searchFor?: string
   /** Live topic upon which the list looks again. */
@@ -50,7 +52,7 @@ const props = withDefaults(defineProps<{
   rowClass?: (row: Row) => string
 }>(), {
   behind: () => [], rowKey: 'id', states: () => [], initial: () => ({}), searchFor: '名称、编号', topic: undefined, sort: undefined,
-  byDivision: true, selectable: false, rowPath: undefined, rowTitle: undefined, empty: undefined, rowClass: undefined,
+  given: undefined, byDivision: true, selectable: false, rowPath: undefined, rowTitle: undefined, empty: undefined, rowClass: undefined,
 })
 const emit = defineEmits<{ open: [row: Row] }>()
 defineSlots<{
@@ -75,7 +77,7 @@ defineSlots<{
 const slots = useSlots()
 const router = useRouter()
 const list = useList<Row>({
-  name: props.name, path: props.path, initial: { q: '', ...props.initial }, states: props.states,
+  name: props.name, path: props.path, initial: { q: '', ...props.initial }, given: props.given, states: props.states,
   byDivision: props.byDivision, topic: props.topic, sort: props.sort,
 })
 const { filter, state, page, size, sort: sorted, load, filtered } = list

@@ -113,3 +113,11 @@ it('resetting brings the first sight back', async () => {
   expect(list.filtered.value).toBe(false)
   expect(last()).toEqual({ page: '1', size: '20' })
 })
+
+it('resetting leaves what says which list it is', async () => {
+  const { list, router } = await show('/sources?measure=fines&industry=3011', { given: ['measure'] })
+  list.reset()
+  await settle()
+  expect(list.filtered.value).toBe(false)
+  expect(router.currentRoute.value.query).toEqual({ measure: 'fines' })
+})

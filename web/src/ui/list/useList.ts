@@ -15,6 +15,8 @@ export interface ListHow {
   path: string
   /** Filter values at first sight and after 重置. */
   initial: Filter
+  /** Conditions of the address that say which list this is: 重置 leaves them. */
+  given?: readonly string[]
   states: readonly { key: string }[]
   /** Whether the region chosen in the frame narrows this list. */
   byDivision: boolean
@@ -61,7 +63,7 @@ export function useList<Row>(how: ListHow) {
   }
 
   function reset() {
-    for (const key of Object.keys(filter)) if (!(key in how.initial)) delete filter[key]
+    for (const key of Object.keys(filter)) if (!(key in how.initial) && !how.given?.includes(key)) delete filter[key]
     Object.assign(filter, how.initial)
     state.value = ''
   }
@@ -117,7 +119,7 @@ export function useList<Row>(how: ListHow) {
   if (how.topic) useLive(how.topic, () => void load.reload())
 
   const filtered = computed(() => state.value !== ''
-    || Object.entries(filter).some(([key, value]) => Boolean(value) && value !== how.initial[key]))
+    || Object.entries(filter).some(([key, value]) => Boolean(value) && value !== how.initial[key] && !how.given?.includes(key)))
 
   const save = (format: 'xlsx' | 'csv', columns: string[]) => downloadList(how.path, { ...narrowed.value, format, columns: columns.join(',') })
 
