@@ -1,11 +1,14 @@
+using Qingjian.Insight.Analysis;
 using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Indicators;
 
 /// <summary>Works out the indicators of a year from the datasets that the plans name.</summary>
-internal sealed class CountIndicators(IndicatorLaw law, Counter counter, TimeProvider clock)
+internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisions divisions, CallerContext caller, TimeProvider clock)
 {
     private readonly DateOnly today = BeijingTime.DayOf(clock.GetUtcNow());
 
@@ -14,6 +17,8 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, TimePro
         var year = scope.Year ?? today.Year;
         if (year > today.Year || !law.Until(year).Any())
             return Refusal.OfField("indicator-year", "year", "这一年还没有开始，或者早于所有规划，请另选一年。");
+        if (!divisions.Within(caller.Current, scope.Division).Try(out _, out var why))
+            return why;
         var (last, plans) = (year == today.Year ? today : new(year, 12, 31), new List<ReadIndicators.Plan>());
         foreach (var plan in law.Until(year))
         {

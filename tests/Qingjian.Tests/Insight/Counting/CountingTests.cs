@@ -84,6 +84,7 @@ public abstract class CountingTests(ReleasedHost host)
         Reading(before["auto_valid_rate"]).ShouldBe((0, 24, "short"));
         Reading(before["certified_on_post_rate"]).ShouldBe((null, null, "unknown"));
         (await leader.GetAsync("/api/indicators?year=2027").Refused()).Problem.Text("code").ShouldBe("indicator-year");
+        (await leader.GetAsync("/api/indicators?division=500101").Refused()).Problem.Text("code").ShouldBe("analysis-area");
         (await leader.GetStringAsync("/api/indicators/export?format=csv")).ShouldContain("执法人员持证上岗率,约束性,今天的现状,75,100,50,%,未达标");
 
         using var county = await host.As(Role.EnforcementOfficer, "610402");
