@@ -3,6 +3,7 @@ using System.Text.Json;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Drills;
@@ -38,6 +39,8 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
             Units = [.. counted.Units.Select(one => one.Rank <= ask.Units && one.Points > 0 ? one with { Honour = Typed.Line(ask.UnitHonour) } : one)],
         };
         db.Add(new KeptRanks { Id = thing.Id, Ranks = ranks });
+        foreach (var one in ranks.Officers.Where(one => one.Honour is not null))
+            work.Tell(new OfficerHonoured(one.Person.Id, one.Honour!, $"{thing.Title}第{one.Rank}名", work.Today));
         work.Say($"公布名次，表彰个人{ranks.Officers.Count(one => one.Honour is not null)}名、集体{ranks.Units.Count(one => one.Honour is not null)}个")
             .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ranks, HouseJson.Options))));
         return null;

@@ -20,6 +20,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
     /// <summary>Headings that no item can have.</summary>
     public static readonly IReadOnlyList<string> OwnColumns = [Activity, Person, Unit];
 
+    private static readonly string[] Absent = ["缺考", "缺赛", "弃考", "弃权", "未参加"];
     private static readonly Dictionary<string, string> Titles = [];
 
     public string Key => "drill-scores";
@@ -40,7 +41,10 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             new(Person, "参加人员的姓名。", Required: true, Width: 12) { Also = ["参赛人员", "选手", "人员"] },
             new(Unit, "所在机构的简称；有同名人员时必填。", Width: 18) { Also = ["所在单位", "机构", "代表队"] },
             .. Entered(drills)
-                .Select(title => new TemplateColumn(title, "这一项的成绩；没有参加的不填。", Width: 14) { Also = [$"{title}成绩", $"{title}得分"] }),
+                .Select(title => new TemplateColumn(title, "这一项的成绩；没有参加的不填，或者写缺考。", Width: 14)
+                {
+                    Also = [$"{title}成绩", $"{title}得分"],
+                }),
         ];
     }
 
@@ -115,7 +119,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         var scores = new List<DrillScore>();
         foreach (var title in columns.Select(column => column.Title))
         {
-            if (cells.Number(title) is not { } score)
+            if (Absent.Contains(cells.AsTyped(title)) || cells.Number(title) is not { } score)
                 continue;
             if (drill.Items.FirstOrDefault(each => each.Title == title && each.Measure is null) is not { } item)
                 cells.Fault(title, $"“{drill.Title}”没有这个项目，请清空这一格。");

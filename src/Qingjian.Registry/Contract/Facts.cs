@@ -36,3 +36,11 @@ public sealed record LabelRenamed(string From, string To);
 /// <param name="Note">Who found it, and whose it is.</param>
 [StoredName("SourceFound")]
 public sealed record SourceFound(string Id, string Kind, string Name, string Division, double Longitude, double Latitude, string Note);
+
+/// <summary>Somebody was honoured; his file says so from now on.</summary>
+/// <param name="PersonId">Who.</param>
+/// <param name="Title">The honour.</param>
+/// <param name="Ground">What it was given for.</param>
+/// <param name="On">Beijing day.</param>
+[StoredName("OfficerHonoured")]
+public sealed record OfficerHonoured(string PersonId, string Title, string Ground, DateOnly On);

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
@@ -21,6 +22,7 @@ internal static class CareersModule
     {
         services.AddSingleton<UniformLaw>().AddScoped<ListUniforms>().AddScoped<IAssignmentBars, AssignmentBars>().AddScoped<IImportKind, ImportStaffFiles>();
         services.AddLife<StaffDb, Mentoring>(MentoringLife.Table).AddLife<StaffDb, Exemption>(ExemptionLife.Table);
+        services.Hears<OfficerHonoured, NoteHonour>();
     }
 
     public static void MapCareers(this IEndpointRouteBuilder app)

@@ -42,11 +42,12 @@ public abstract partial class EvaluationTests
         await Score(quarter.Branch.SecondId, null).Done();
         using var form = new MultipartFormDataContent
         {
-            { new StringContent("决赛成绩表\n序号,选手,知识竞赛成绩\n1,窦文博,６０\n2,秦雪峰,70\n3,路人,50\n4,何静,120\n"), "file", "成绩.csv" },
+            { new StringContent("决赛成绩表\n序号,选手,知识竞赛成绩\n1,窦文博,６０\n2,秦雪峰,70\n3,路人,50\n4,何静,120\n5,何静,缺考\n"), "file", "成绩.csv" },
         };
         form.Add(new StringContent((await lead.PostAsync("/api/imports/drill-scores/columns", form).Done()).GetProperty("headings").GetRawText()), "mapping");
         form.Headers.ContentLength = null;
         var batch = (await lead.PostAsync("/api/imports/drill-scores", form).Done()).Id();
+        (await lead.GetStringAsync($"/api/imports/batches/{batch}")).ShouldNotContain("不是数字");
         Number(await lead.PostAsync($"/api/imports/batches/{batch}/take", null).Done(), "taken").ShouldBe(1);
 
         var honours = new
@@ -71,6 +72,9 @@ public abstract partial class EvaluationTests
         var closed = await Read<DrillRanks>(lead, $"{drill}/ranks");
         closed.Units.Select(unit => (unit.Name, unit.Points, unit.Honour)).ShouldBe([("商州分局", 15, "先进集体"), ("市局", 11.75m, null)]);
         Number(await county.GetAsync($"/api{closed.Officers[0].Marks[1].Path}").Done(), "total").ShouldBe(10);
+        await host.TellFacts();
+        (await lead.GetStringAsync($"/api/staff-files/{quarter.City.OfficerId}")).ShouldContain("秋季大练兵第2名");
+        (await lead.GetStringAsync($"/api/staff-files/{quarter.City.SecondId}")).ShouldNotContain("标兵");
         await quarter.City.Meanwhile<InsightDb>(db => db.Set<DrillScore>().ForEachAsync(score => score.Score = 0));
         (await Ranks(county)).ShouldBe(["1 窦文博 18标兵", "2 秦雪峰 16.5标兵", "3 何静 12", "4 顾长河 7"]);
         (await lead.GetStringAsync($"{drill}/ranks/export?format=csv")).ShouldContain("先进集体,2,2,10,20,1,-10,60");
