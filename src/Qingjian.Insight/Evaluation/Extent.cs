@@ -10,20 +10,17 @@ namespace Qingjian.Insight.Evaluation;
 /// <param name="Segment">Label of sources that the request is narrowed to.</param>
 internal sealed record Extent(string Division, DateOnly From, DateOnly To, string? Segment = null)
 {
-    /// <summary>As many months before it where it is whole months; else as many days.</summary>
+    /// <summary>As many months before it where it is whole months; of a year so far, as much of the year before; else as many days.</summary>
     public Extent Before() =>
-        this with
-        {
-            From =
-                From.Day == 1 && To.AddDays(1).Day == 1
-                    ? From.AddMonths(((From.Year - To.Year) * 12) + From.Month - To.Month - 1)
-                    : From.AddDays(From.DayNumber - To.DayNumber - 1),
-            To = From.AddDays(-1),
-        };
+        From.Day == 1 && To.AddDays(1).Day == 1 ? Since(From.AddMonths(((From.Year - To.Year) * 12) + From.Month - To.Month - 1))
+        : From == new DateOnly(To.Year, 1, 1) ? this with { From = From.AddYears(-1), To = To.AddYears(-1) }
+        : Since(From.AddDays(From.DayNumber - To.DayNumber - 1));
 
     public CountQuestion Question(string measures, string? by = null, string? where = null) => new(measures, by, where, Division, From, To, Segment);
 
     public string AreaName(IDivisions divisions) => DivisionScope.Prefix(Division).Length == 0 ? "全部地区" : divisions.NameOf(Division);
+
+    private Extent Since(DateOnly first) => this with { From = first, To = From.AddDays(-1) };
 }
 
 /// <summary>What an address says of an <see cref="Extent"/>: the caller's area and this year where it says nothing.</summary>

@@ -8,7 +8,8 @@ namespace Qingjian.Insight.Evaluation.Concluding;
 internal static class EvaluationPaper
 {
     private const string Green = "1F6F5C",
-        Grey = "A9B3AE";
+        Grey = "A9B3AE",
+        Joint = "几个机构的人员合办的案件在各机构分别计入，合计只算一次。";
 
     public static byte[] Write(string title, ConcludedEvaluation evaluation, EvaluationSheet sheet, IReadOnlyList<ReadImprovements.Row> improvements)
     {
@@ -17,7 +18,7 @@ internal static class EvaluationPaper
             ("评估结论", Conclusion(evaluation, sheet)),
             ("主要指标", [Measures(sheet)]),
             ("案件来源", Sources(sheet)),
-            ("各地区和各机构", [.. Table(sheet, "counties", 5), .. Table(sheet, "units", 5)]),
+            ("各地区和各机构", [.. Table(sheet, "counties", 5), .. Table(sheet, "units", 5), new Paragraph(Joint, ParagraphKind.Note)]),
             ("案件类型和检查发现率", [.. Table(sheet, "kinds", 1), .. Table(sheet, "triggers", 2)]),
             ("超标和举报多而立案少的地区、行业", Warnings(sheet)),
             ("改进事项", Improvements(improvements)),
