@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
 
 namespace Qingjian.Insight.Counting;
 
@@ -40,6 +41,8 @@ internal static class CountingModule
         string key,
         [AsParameters] CountQuestion question,
         Counter counter,
+        IDivisions divisions,
+        CallerContext caller,
         CancellationToken stop
-    ) => (await counter.Table(key, question, stop)).ToAnswer();
+    ) => divisions.Within(caller.Current, question.Division).Try(out _, out var why) ? (await counter.Table(key, question, stop)).ToAnswer() : why.ToProblem();
 }

@@ -108,7 +108,7 @@ internal static class Gauges
         new("blind-industries", "各行业的超标、举报与立案", "industry", "行业", "orders.exceedances", "complaints.count", "cases.count"),
     ];
 
-    /// <summary>A task names the organisation that carries it out; a case has it from its officers.</summary>
+    /// <summary>A visit counts for one organisation, a case for those of all its officers.</summary>
     public static string DimensionOf(Table table, string measure) =>
         table.By == "unit" && measure.StartsWith("inspections.", StringComparison.Ordinal) ? "agency" : table.By;
 }

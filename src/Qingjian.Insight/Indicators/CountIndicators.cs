@@ -1,4 +1,3 @@
-using Qingjian.Insight.Analysis;
 using Qingjian.Insight.Counting;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;

@@ -4,12 +4,14 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Visits to a place whose officers have reported back. Tasks that were done on one visit count once.</summary>
-internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
+/// <summary>Visits to a place whose officers have reported back. Tasks that were done on one visit count once, for the organisation of
+/// the first officer.</summary>
+internal sealed class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces) : IDataset
 {
     private static readonly Member Drawn = new("double_random", "双随机抽查");
     private static readonly Member Campaign = new("campaign", "专项行动");
@@ -43,12 +45,13 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
         var words = law.Sources(BeijingTime.DayOf(db.Now));
         // The same pairs go out all year, so each crew is read once.
         var crews = new Dictionary<string, List<Member>>();
-        return db
+        var units = (await workplaces.OfPeople(stop)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));
+        return await db
             .Tasks.AsNoTracking()
             .Where(task => task.FeedbackAt != null && task.InspectionId != null && task.MergedInto == null)
             .In(slice.Division)
@@ -65,8 +68,6 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
                 task.Found,
                 task.Element,
                 Crew = (string)(object)task.Crew,
-                task.OrganisationId,
-                task.OrganisationName,
                 task.DrawId,
                 task.CampaignId,
                 task.ProblemId,
@@ -89,16 +90,18 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law) : IDataset
                         _ => Routine,
                     },
                     new(task.Element, words.Element(task.Element)),
-                    task.OrganisationId is { } unit ? new(unit, task.OrganisationName ?? "") : Member.None,
+                    Crew(task.Crew) is [var first, ..] ? units.GetValueOrDefault(first.Key, Member.None) : Member.None,
                     task.Found,
                     task.DueAt is { } due ? task.FeedbackAt <= due : null
                 )
                 {
                     EnterpriseId = task.EnterpriseId,
-                    Officers = crews.GetValueOrDefault(task.Crew) ?? (crews[task.Crew] = Members(task.Crew)),
+                    Officers = Crew(task.Crew),
                 },
                 stop
             );
+
+        List<Member> Crew(string stored) => crews.GetValueOrDefault(stored) ?? (crews[stored] = Members(stored));
     }
 
     private static List<Member> Members(string crew) =>

@@ -126,7 +126,8 @@ public abstract class CountingTests(ReleasedHost host)
         groups[0].GetProperty("cells").EnumerateArray().Select(cell => Number(cell, "value")).ShouldBe([0, null]);
         var issued = Number((await leader.GetAsync("/api/orders/statistics").Done()).GetProperty("sum"), "issued");
         Number(table.GetProperty("total")[0], "value").ShouldBe(issued);
-        Number((await stranger.GetAsync(months).Done()).GetProperty("total")[0], "value").ShouldBe(0);
+        (await stranger.GetAsync(months).Refused()).Problem.Text("code").ShouldBe("analysis-area");
+        Number((await stranger.GetAsync("/api/datasets/orders/table").Done()).GetProperty("total")[0], "value").ShouldBe(0);
         (await leader.GetStringAsync("/api/datasets/orders/rows/export?measure=closed-rate&format=csv")).ShouldContain("电子督办处理率");
 
         foreach (

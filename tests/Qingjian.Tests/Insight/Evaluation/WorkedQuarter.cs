@@ -241,8 +241,6 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
                         InitiatedBy = "test",
                         InitiatedByName = "支队长",
                         InitiatedAt = at.AddDays(-2),
-                        OrganisationId = people[by.OfficerId].OrganisationId,
-                        OrganisationName = by == Branch ? "商州分局" : "市局",
                         Crew = [.. new[] { by.OfficerId, by.SecondId }.Select(one => new CrewMember(one, people[one].Name, "", ""))],
                         InspectionId = id,
                         Found = found,

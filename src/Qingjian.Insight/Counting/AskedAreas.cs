@@ -2,10 +2,10 @@ using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
-namespace Qingjian.Insight.Analysis;
+namespace Qingjian.Insight.Counting;
 
 /// <summary>The area that an answer is about, and its parts.</summary>
-internal static class AnalysisAreas
+internal static class AskedAreas
 {
     /// <summary>What is asked, as far as it is the caller's. An area beside his is refused: its rows are hidden from him, which would read as nought.</summary>
     public static Outcome<string> Within(this IDivisions divisions, Caller caller, string? asked)
