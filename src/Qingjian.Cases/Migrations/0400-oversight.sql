@@ -10,7 +10,7 @@ CREATE TABLE matters_oversight_sample (
 CREATE INDEX matters_oversight_sample_round ON matters_oversight_sample (round_id);
 
 CREATE TABLE matters_oversight_finding (
-  id TEXT PRIMARY KEY, division TEXT NOT NULL, state TEXT NOT NULL, version BIGINT NOT NULL, round_id TEXT NOT NULL, place INTEGER NOT NULL,
+  id TEXT PRIMARY KEY, object_id TEXT NOT NULL, division TEXT NOT NULL, state TEXT NOT NULL, version BIGINT NOT NULL, round_id TEXT NOT NULL, place INTEGER NOT NULL,
   number TEXT NOT NULL, organisation_id TEXT NOT NULL, organisation_name TEXT NOT NULL, units TEXT NOT NULL, by_division TEXT NOT NULL,
   team TEXT NOT NULL, involved TEXT NOT NULL, sample_id TEXT, about TEXT, sort TEXT NOT NULL, facts TEXT NOT NULL, basis TEXT NOT NULL,
   demand TEXT NOT NULL, mend_by TEXT, due_at BIGINT, owner_id TEXT, owner_name TEXT, measures TEXT, report TEXT, files TEXT NOT NULL,

@@ -25,7 +25,8 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
         if (!(await Open(db, round, ask.SampleId, work)).Try(out var sample, out var why))
             return why;
         (sample.ExaminedBy, sample.Note) = (work.Caller.Name, Typed.Text(ask.Note));
-        work.Say($"查毕{sample.Number}");
+        // Not its number: the case may be sealed later.
+        work.Say($"查毕第{sample.Place + 1}件");
         return null;
     }
 }

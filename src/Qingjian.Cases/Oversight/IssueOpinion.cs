@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -19,6 +20,8 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 
     protected override async Task<Refusal?> Change(OversightRound round, Plain ask, Work work)
     {
+        if (await db.Noted(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Stop))
+            return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或者退回稽查组作废这次稽查。");
         var findings = await db.Noted(round).ToListAsync(work.Stop);
         var examined = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id && each.ExaminedBy != null).ToListAsync(work.Stop);
         var addressee = (await officers.Organisation(round.OrganisationId, work.Stop))?.Name ?? round.OrganisationName;

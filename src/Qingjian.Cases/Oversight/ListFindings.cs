@@ -101,9 +101,9 @@ internal static class ListFindings
     public static Expression<Func<OversightFinding, bool>> Late(DateTimeOffset now) =>
         f => (f.State == OversightFindingState.Open || f.State == OversightFindingState.Mending) && f.DueAt < now;
 
-    /// <summary>What an oversight has noted and not handed over, to be changed.</summary>
+    /// <summary>What an oversight has noted and not handed over, to be changed; sealed ones too.</summary>
     public static IQueryable<OversightFinding> Noted(this MattersDb db, OversightRound round) =>
-        db.Set<OversightFinding>().Where(f => f.RoundId == round.Id && f.State == OversightFindingState.Noted).OrderBy(f => f.Place);
+        db.Set<OversightFinding>().IgnoreQueryFilters().Where(f => f.RoundId == round.Id && f.State == OversightFindingState.Noted).OrderBy(f => f.Place);
 
     private static Expression<Func<OversightFinding, bool>> Upheld => f => f.State != OversightFindingState.Noted && f.State != OversightFindingState.Dropped;
 

@@ -21,7 +21,8 @@ internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : ByInspec
             .ToListAsync(work.Stop);
         if (taken.Contains(id))
             return Refusal.OfField("oversight-sample-twice", "number", "这一件已经在稽查范围里。");
-        work.Say($"指定{kind.InChinese()}{(await agencyWork.Take(round, kind, id, taken.Count, drawn: false, work.Stop)).Number}");
+        var sample = await agencyWork.Take(round, kind, id, taken.Count, drawn: false, work.Stop);
+        work.Say($"指定第{sample.Place + 1}件：{kind.InChinese()}");
         return null;
     }
 }

@@ -41,6 +41,7 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
             Involved = sample?.Involved ?? [],
             SampleId = sample?.Id,
             About = sample?.Number,
+            ObjectId = sample?.ObjectId ?? "",
             Sort = ask.Sort,
             Facts = Typed.Text(ask.Facts),
             Basis = Typed.Line(ask.Basis),

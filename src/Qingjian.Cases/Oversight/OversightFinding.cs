@@ -1,5 +1,6 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Oversight;
@@ -76,6 +77,10 @@ internal sealed class OversightFinding : ILiving<OversightFindingState>, IOverse
     /// <summary>The file in which it was found, and its number; null for what concerns the agency as a whole.</summary>
     public string? SampleId { get; init; }
     public string? About { get; init; }
+
+    /// <summary>Id of that case or record; empty without one.</summary>
+    [UnderSeal]
+    public string ObjectId { get; init; } = "";
     public OversightFault Sort { get; init; }
     public required string Facts { get; init; }
     public required string Basis { get; init; }

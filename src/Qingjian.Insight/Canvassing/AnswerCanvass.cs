@@ -41,6 +41,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
                 faults[$"cells.{at}"] = [why.Message];
         if (faults.Count > 0)
             return new Refusal("canvass-cell", $"有{faults.Count}列需要更正，请按各列的提示修改。", faults);
+        thing.FirstAnsweredAt ??= work.Now;
         (thing.Cells, thing.AnsweredBy, thing.AnsweredAt, thing.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
         work.Say(said.Count > 0 ? $"填报，更正{said.Count}项" : "填报").Because(string.Join('；', said)).Keep(cells);
         return null;

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Insight.Analysis;
 using Qingjian.Insight.Counting;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
@@ -89,7 +90,11 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     private CanvassColumn? Described(Column? asked)
     {
         if (asked?.Kind is CanvassKind.Counted)
-            return counter.Models.FirstOrDefault(model => model.Key == asked.Dataset)?.Measures.FirstOrDefault(each => each.Key == asked.Measure) is { } measure
+            return
+                counter
+                    .Models.FirstOrDefault(model => model.Key == asked.Dataset && Duties.Of(Role.SuperiorReader).Contains(model.Needs))
+                    ?.Measures.FirstOrDefault(each => each.Key == asked.Measure)
+                    is { } measure
                 ? new(measure.Title, asked.Kind, measure.Unit, asked.Dataset, measure.Key, measure.Definition, measure.How)
                 : null;
         return

@@ -29,6 +29,9 @@ internal sealed class CanvassReply : ILiving<CanvassReplyState>
     public string? AnsweredBy { get; set; }
     public DateTimeOffset? AnsweredAt { get; set; }
 
+    /// <summary>A later correction does not make it late.</summary>
+    public DateTimeOffset? FirstAnsweredAt { get; set; }
+
     /// <summary>Whether its cells count: not while it is sent back.</summary>
     public bool Counts => State is CanvassReplyState.Answered or CanvassReplyState.Merged;
 

@@ -89,7 +89,7 @@ internal static class MergeReplies
                     reply.Id,
                     reply.Area,
                     reply.State,
-                    (reply.State is CanvassReplyState.Waiting ? db.Now : reply.AnsweredAt) > reply.DueAt,
+                    (reply.State is CanvassReplyState.Waiting ? db.Now : reply.FirstAnsweredAt) > reply.DueAt,
                     reply.Counts,
                     reply.AnsweredBy,
                     reply.AnsweredAt,

@@ -1,16 +1,21 @@
+using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Counting;
 using Qingjian.Platform.Access;
 
 namespace Qingjian.Insight.Canvassing;
 
-/// <summary>What the living data say of an area now, as far as the caller may see them.</summary>
-internal sealed class Prefill(Counter counter, CallerContext caller)
+/// <summary>What the living data say of an area now, whoever asks: without sealed cases, and for all sources.</summary>
+internal sealed class Prefill(IServiceScopeFactory scopes) : IDisposable
 {
+    private AsyncServiceScope? reader;
+
+    public void Dispose() => reader?.Dispose();
+
     /// <returns>One for each column; null for a free one, and for one that cannot be counted.</returns>
     public async Task<IReadOnlyList<CanvassCount?>> Of(Canvass canvass, string area, CancellationToken stop)
     {
-        // A canvass is about all sources, whichever label the page is narrowed to.
-        caller.Segment = null;
+        reader ??= scopes.AsReaderOf(canvass.Division);
+        var counter = reader.Value.ServiceProvider.GetRequiredService<Counter>();
         var (counts, prefix) = (new List<CanvassCount?>(), DivisionScope.Prefix(area));
         foreach (var column in canvass.Columns)
         {

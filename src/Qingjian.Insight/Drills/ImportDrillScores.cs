@@ -99,12 +99,18 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
     {
         var (name, unit) = (Typed.NameKey(cells.Text(Person)), Typed.NameKey(cells.Text(Unit)));
         var named = drill.Participants.Where(one => Typed.NameKey(one.Name) == name).ToList();
-        if ((named.Count > 1 ? named.FindAll(one => Typed.NameKey(one.Unit) == unit) : named) is [var person])
+        // A sheet may hold a namesake who takes no part; a unit is written in full or in short.
+        if (
+            named.FindAll(one =>
+                Typed.NameKey(one.Unit) is var his && (unit.EndsWith(his, StringComparison.Ordinal) || his.EndsWith(unit, StringComparison.Ordinal))
+            )
+            is [var person]
+        )
             return person;
         if (named.Count == 0)
             cells.Fault(Person, "参加人员中没有这个人，请核对姓名。");
         else
-            cells.Fault(Unit, $"有同名的参加人员（{string.Join('、', named.Select(one => one.Unit))}），请写明单位；同一单位的请在活动页面录入。");
+            cells.Fault(Unit, $"叫这个名字的参加人员在{string.Join('、', named.Select(one => one.Unit))}，请照此写明单位；同一单位同名的请在活动页面录入。");
         return null;
     }
 

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
 using Qingjian.Platform.Datasets;
 using Qingjian.Vocabulary;

@@ -70,7 +70,7 @@ public static class SheetExport
         ArgumentNullException.ThrowIfNull(columns);
         ArgumentNullException.ThrowIfNull(rows);
         using var writer = new StreamWriter(target, new UTF8Encoding(true), 1 << 16, leaveOpen: true) { NewLine = "\r\n" };
-        writer.WriteLine(string.Join(',', columns.Select(c => Quoted(c.Title))));
+        writer.WriteLine(string.Join(',', columns.Select(c => Quoted(Text(c.Title)))));
         foreach (var row in rows)
             writer.WriteLine(string.Join(',', columns.Select(c => Quoted(Text(c.Value(row))))));
     }

@@ -23,6 +23,8 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IDiv
         [Asks("目标值", Optional = true)] decimal? Target = null
     ) : IAsk;
 
+    public override Task<Refusal?> Not(ConcludedEvaluation thing, Work work) => Task.FromResult(thing.FromAbove(work.Caller));
+
     public override async Task<Refusal?> Do(ConcludedEvaluation thing, Request ask, Work work)
     {
         var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == thing.Id, work.Stop)).Sheet;
@@ -53,6 +55,7 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IDiv
             OwnerId = owner!.Id,
             OwnerName = owner.Name,
             AssignedBy = work.Caller.PersonId,
+            ByDivision = work.Caller.DivisionCode,
             AssignedAt = work.Now,
             DueAt = BeijingTime.EndOf(ask.DueOn),
         };

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Counting;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
@@ -54,6 +55,7 @@ internal static class ConcludeEvaluation
             Conclusion = Typed.Text(request.Conclusion),
             ConcludedBy = db.Caller.PersonId,
             ConcludedByName = db.Caller.Name,
+            ByDivision = db.Caller.DivisionCode,
             ConcludedAt = db.Now,
         };
         db.Add(

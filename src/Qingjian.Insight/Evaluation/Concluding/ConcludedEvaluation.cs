@@ -32,9 +32,21 @@ internal sealed class ConcludedEvaluation : ILiving<EvaluationState>
     public required string Conclusion { get; init; }
     public required string ConcludedBy { get; init; }
     public required string ConcludedByName { get; init; }
+
+    /// <summary>Division code of the office that concluded it.</summary>
+    public required string ByDivision { get; init; }
     public DateTimeOffset ConcludedAt { get; init; }
     public EvaluationState State { get; set; }
     public long Version { get; set; }
+
+    /// <summary>Why the caller may only read it, or null.</summary>
+    public Refusal? FromAbove(Caller caller) =>
+        ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
+            ? null
+            : Refusal.Of("evaluation-from-above", "这是上级作出的评估，交办和作废由作出评估的机关办理。") with
+            {
+                OfPerson = true,
+            };
 
     public Standing Standing() =>
         new(

@@ -49,6 +49,9 @@ internal sealed class Improvement : ILiving<ImprovementState>
     public required string OwnerId { get; set; }
     public required string OwnerName { get; set; }
     public required string AssignedBy { get; init; }
+
+    /// <summary>Division code of the office that assigned it; none below that judges it.</summary>
+    public required string ByDivision { get; init; }
     public DateTimeOffset AssignedAt { get; init; }
     public DateTimeOffset DueAt { get; set; }
     public string Report { get; set; } = "";
@@ -65,12 +68,9 @@ internal sealed class Improvement : ILiving<ImprovementState>
 
     /// <summary>Why the caller may not judge this work, or null.</summary>
     public Refusal? OwnWork(Caller caller) =>
-        caller.PersonId == OwnerId
-            ? Refusal.Of("improvement-own", "责任人不能验收、调整或者撤销自己的改进事项，请由其他负责人办理。") with
-            {
-                OfPerson = true,
-            }
-            : null;
+        caller.PersonId == OwnerId ? Refusal.Of("improvement-own", "责任人不能验收、调整或者撤销自己的改进事项，请由其他负责人办理。") with { OfPerson = true }
+        : ByDivision.StartsWith(caller.Division, StringComparison.Ordinal) ? null
+        : Refusal.Of("improvement-from-above", "这是上级交办的改进事项，验收、调整和撤销由交办的机关办理。") with { OfPerson = true };
 
     public Standing Standing() => new("improvement", "改进事项", Title, EvaluationTitle, State.InChinese(), $"/improvements/{Id}", Turns());
 
@@ -96,7 +96,15 @@ internal sealed class Improvement : ILiving<ImprovementState>
                     ShowsFrom = DueAt,
                 },
             ],
-            ImprovementState.Reported => [new("验收", ReportedAt ?? AssignedAt) { Of = Duty.ApproveReports, Except = [OwnerId] }],
+            ImprovementState.Reported =>
+            [
+                new("验收", ReportedAt ?? AssignedAt)
+                {
+                    Of = Duty.ApproveReports,
+                    In = ByDivision,
+                    Except = [OwnerId],
+                },
+            ],
             _ => [],
         };
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Counting;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Evaluation.Improving;

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
@@ -33,6 +34,7 @@ internal static class ApplyAsModelUnit
         Desk<ModelUnitReview> desk,
         IPersonnel personnel,
         ModelUnitLaw law,
+        IPostHolders holders,
         CancellationToken stop
     )
     {
@@ -43,6 +45,10 @@ internal static class ApplyAsModelUnit
             return why.ToProblem();
         if (!ModelUnitMark.For(sheet.Body.Items, request.Marks, explained: false).Try(out var marks, out why))
             return why.ToProblem();
+        if (
+            !(await holders.Holding(Duty.KeepStaffFiles, stop)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
+        )
+            return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。").ToProblem();
         var review = new ModelUnitReview
         {
             Id = NewId.Make(),

@@ -67,7 +67,7 @@ internal sealed class Mentoring : ILiving<MentoringState>
                 [
                     new Turn("提交总结", BegunAt)
                     {
-                        Of = Duty.HandleTasks,
+                        Of = Duty.ReadPeople,
                         People = [MentorId],
                         Due = DueAt,
                         Urges = true,

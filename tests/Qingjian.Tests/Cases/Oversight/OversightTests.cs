@@ -145,6 +145,8 @@ public abstract class OversightTests(HostFixture host)
                 .AsTask());
         (await lead.Take(directed, "name-sample", new { number = typed[0] }).Code()).ShouldBe("oversight-sample-unknown");
         (await Get(head, $"{round}/samples")).Each("samples", "kind").ShouldBe(["inspection"]);
+        (await head.GetAsync(first).Code()).ShouldBe("not-found");
+        (await head.GetStringAsync(round)).ShouldNotContain(samples.Each("samples", "number")[0]);
         await Find(lead, directed, null).Done();
         await lead.Take(directed, "void", new { reason = "并入省厅的稽查" }).Done();
         (await Get(lead, $"{directed}/samples")).Each("findings", "state").ShouldBe(["dropped"]);

@@ -225,7 +225,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
                     title = "出动车辆",
                     unit = "台次",
                 },
-                new { kind = "text", title = "困难" },
+                new { kind = "text", title = "=困难" },
             },
         };
         (await first.PostAsJsonAsync("/api/canvasses", wish).Code()).ShouldBe("canvass-areas");
@@ -260,10 +260,17 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
         await Run<UrgeLateReplies>();
         (await silent.GetAsync(replies[2]).Done()).Each("steps", "title").Count(title => title == "催报").ShouldBe(2);
 
+        await Answer(first, 0, "2", "", "3").Done();
+        (await city.GetAsync($"{canvass}/table").Done())
+            .GetProperty("rows")
+            .EnumerateArray()
+            .Select(row => row.GetProperty("late").GetBoolean())
+            .ShouldBe([false, false, true]);
         await city.Take(canvass, "close").Done();
         (await city.GetAsync($"{canvass}/table").Done()).Each("rows", "state").ShouldBe(["merged", "merged", "missed"]);
         (await Sums()).ShouldBe(["6 不含1个没有数的地区", "0 不含1个没有数的地区", "3 不含2个没有数的地区", " "]);
         var lines = (await city.GetStringAsync($"{canvass}/table/export?format=csv")).Split("\r\n");
+        lines[0].ShouldContain(",'=困难,");
         lines[2].ShouldStartWith("洛南县,4,0,,人手不足,已汇总");
         lines[2].ShouldEndWith("举报件数（系统数1）：线下受理三件");
         lines[3].ShouldStartWith("丹凤县,,,,,未填报");

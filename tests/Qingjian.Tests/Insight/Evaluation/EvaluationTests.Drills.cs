@@ -42,7 +42,13 @@ public abstract partial class EvaluationTests
         await Score(quarter.Branch.SecondId, null).Done();
         using var form = new MultipartFormDataContent
         {
-            { new StringContent("决赛成绩表\n序号,选手,知识竞赛成绩\n1,窦文博,６０\n2,秦雪峰,70\n3,路人,50\n4,何静,120\n5,何静,缺考\n"), "file", "成绩.csv" },
+            {
+                new StringContent(
+                    "决赛成绩表\n序号,选手,知识竞赛成绩,单位\n0,窦文博,99,别的局的大队\n1,窦文博,６０\n2,秦雪峰,70\n3,路人,50\n4,何静,120\n5,何静,缺考\n"
+                ),
+                "file",
+                "成绩.csv"
+            },
         };
         form.Add(new StringContent((await lead.PostAsync("/api/imports/drill-scores/columns", form).Done()).GetProperty("headings").GetRawText()), "mapping");
         form.Headers.ContentLength = null;

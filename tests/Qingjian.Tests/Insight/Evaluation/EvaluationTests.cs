@@ -180,6 +180,23 @@ public abstract partial class EvaluationTests(HostFixture host)
         await leader.Take(item, "send-back", new { reason = "请写明措施" }).Done();
         await owner.Take(item, "report", new { report = "按线索安排检查" }).Done();
         (await owner.Take(item, "accept", new { reason = "合格" }).Code()).ShouldBe("improvement-own");
+        using var below = await host.As(Role.BureauLeader, "611002");
+        (await below.Box("todo")).ShouldNotContain(items[1].Id);
+        (await below.Take(item, "cancel", new { reason = "不必" }).Code()).ShouldBe("improvement-from-above");
+        var ofCounty = await leader
+            .PostAsJsonAsync(
+                "/api/evaluations",
+                new
+                {
+                    asked.title,
+                    asked.conclusion,
+                    asked.from,
+                    asked.to,
+                    division = "611002",
+                }
+            )
+            .Done();
+        (await below.Take($"/api/evaluations/{ofCounty.Id()}", "withdraw", new { reason = "不服" }).Code()).ShouldBe("evaluation-from-above");
         await leader.Take(item, "accept", new { reason = "达到目标" }).Done();
         quarter.City.Day(12, 5);
         var reached = await Read<TakenFigure>(owner, $"{item}/figure");

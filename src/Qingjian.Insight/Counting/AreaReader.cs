@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 
-namespace Qingjian.Insight.Evaluation;
+namespace Qingjian.Insight.Counting;
 
 /// <summary>Figures that several people share must not depend on who asks.</summary>
 internal static class AreaReader
