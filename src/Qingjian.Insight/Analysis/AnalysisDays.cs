@@ -29,7 +29,7 @@ internal enum AnalysisPeriod
     [Says("去年")]
     LastYear,
 
-    [Says("近12个月")]
+    [Says("近一年")]
     TwelveMonths,
 
     [Says("指定日期")]

@@ -38,7 +38,7 @@ internal sealed record Gauge(string Group, MeasureHead Head, int Better, Counted
                 Aggregate.Median => $"{cell.Rows}条记录的中位数",
                 Aggregate.NinthDecile => $"{cell.Rows}条记录的第90百分位数",
                 Aggregate.Mean => $"{Number(cell.Part)} ÷ {Number(cell.Whole)}",
-                _ => $"{Number(cell.Part)} ÷ {Number(cell.Whole)} × 100%",
+                _ => $"{Number(cell.Part)} ÷ {Number(cell.Whole)} × 100",
             };
 }
 

@@ -61,7 +61,7 @@ public abstract partial class EvaluationTests(HostFixture host)
         (sheet.Before.From, sheet.Before.To).ShouldBe((new(2026, 6, 1), new(2026, 8, 31)));
         var before = sheet.Gauges.ToDictionary(gauge => gauge.Head.Key, gauge => gauge.Before.Value);
         (before["cases.count"], before["inspections.find-rate"], before["decisions.median-days"]).ShouldBe((8, 0, null));
-        sheet.Gauges.Single(gauge => gauge.Head.Key == "inspections.find-rate").Working.ShouldBe("3 ÷ 8 × 100%");
+        sheet.Gauges.Single(gauge => gauge.Head.Key == "inspections.find-rate").Working.ShouldBe("3 ÷ 8 × 100");
         await Opens(leader, sheet.Gauges.Select(gauge => gauge.Now));
 
         var fines = (await leader.GetAsync($"/api/fines/totals?{WorkedQuarter.Days}").Done()).GetProperty("total");
