@@ -8,7 +8,7 @@ using Xunit;
 namespace Qingjian.SystemTests;
 
 /// <summary>R13 for the database servers alone: no commit is acknowledged without a standby, promotion loses none, and a primary that was only
-/// frozen acknowledges none when it wakes.</summary>
+/// frozen holds nobody up and acknowledges none when it wakes.</summary>
 public sealed class PromotionTests
 {
     [Fact]
@@ -19,7 +19,7 @@ public sealed class PromotionTests
         (await three.Run("first")).Code.ShouldBe(2);
 
         // It would wait a quarter of an hour for a server that is silent.
-        await using var house = new PostgresServers($"{three.ConnectionString};Timeout=900");
+        await using var house = new PostgresServers($"{three.ConnectionString};Timeout=900;Command Timeout=0");
         await (await house.OpenConnectionAsync()).DisposeAsync();
 
         // The second server, which would win a tie, misses these rows.
@@ -29,7 +29,9 @@ public sealed class PromotionTests
         await three.Freeze(2);
         await Should.ThrowAsync<NpgsqlException>(() => CommitAsTheHouse(three));
         await three.Thaw(2);
+        await using var busy = await house.OpenConnectionAsync();
         await three.Freeze(0);
+        var unanswered = Ask(busy, "SELECT 1");
         var refused = await three.Run("promote");
         (refused.Code, refused.Said.Contains("两个备库", StringComparison.Ordinal)).ShouldBe((2, true), refused.Said);
 
@@ -41,6 +43,7 @@ public sealed class PromotionTests
         await Patience.Until(() => house.ConnectionString.Contains(three.Addresses[2], StringComparison.Ordinal), "the new primary followed", () => "");
         await using (var followed = await house.OpenConnectionAsync())
             await Ask(followed, "INSERT INTO kept VALUES (0)");
+        await Should.ThrowAsync<NpgsqlException>(unanswered.WaitAsync(TimeSpan.FromMinutes(1)));
 
         var late = Ask(old, "INSERT INTO kept VALUES (-1)");
         await three.Thaw(0);

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Storage;
 
 /// <summary>Pooled connections to the PostgreSQL server that takes writes. Where the connection string names several, each is asked once a second
 /// and the primary is followed. The driver's own choice asks them one after the other, so that a machine without power
-/// would hold up every connection.</summary>
+/// would hold up every connection. Commands that still wait for a primary that was replaced fail at once.</summary>
 public sealed class PostgresServers : DbDataSource
 {
     // The time line counts promotions: a primary that was replaced and does not know it yet has a lower one.
@@ -123,7 +123,10 @@ public sealed class PostgresServers : DbDataSource
             (server.Asked, server.Fault) = (true, fault);
             if (timeLine > highest || (timeLine == highest && primary is null or { Fault: not null }))
             {
+                var former = primary;
                 (primary, highest) = (server, timeLine.Value);
+                if (former != server)
+                    former?.Lines.Cut();
                 if (!ending.IsCancellationRequested)
                     Clear();
             }
@@ -142,10 +145,23 @@ public sealed class PostgresServers : DbDataSource
             ?? new NpgsqlException("No suitable host was found: none of the servers is the primary.", new IOException("No primary.", faults.FirstOrDefault()));
     }
 
-    private sealed class Server(string address)
+    private sealed class Server
     {
-        public string Address => address;
-        public NpgsqlDataSource Pool { get; } = NpgsqlDataSource.Create(address);
+        public Server(string address)
+        {
+            Address = address;
+            Pool = new NpgsqlDataSourceBuilder(address).UsePhysicalConnectionInitializer(Lines.Add, Add).Build();
+
+            Task Add(NpgsqlConnection connection)
+            {
+                Lines.Add(connection);
+                return Task.CompletedTask;
+            }
+        }
+
+        public string Address { get; }
+        public PostgresLines Lines { get; } = new();
+        public NpgsqlDataSource Pool { get; }
         public bool Asked { get; set; }
         public Exception? Fault { get; set; }
     }
