@@ -13,7 +13,7 @@ namespace Qingjian.Bench.Nation;
 internal static class BillionBench
 {
     private const int Hours = 365 * 24,
-        Times = 3,
+        Times = 25,
         Rate = 5000;
 
     /// <param name="args">Store, readings.</param>

@@ -27,7 +27,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         var factors = new List<FactorSeries>();
         foreach (var code in CodesOf(query, rows, duties))
         {
-            var own = rows.Select(row => (Reading: row, Factor: row.Find(code)!)).Where(pair => pair.Factor is not null).ToList();
+            var own = rows.Select(row => (Reading: row, Factor: row.Find(code)!)).Where(pair => pair.Factor is not null);
             var (points, gaps, seconds) = SeriesOf.Make(own, query.Shown, step, from, until, dueBefore, Math.Clamp(query.Points, 50, 5000), connected);
             bucket = Math.Max(bucket, seconds);
             var known = duties?.Factors.FirstOrDefault(factor => factor.Code == code);

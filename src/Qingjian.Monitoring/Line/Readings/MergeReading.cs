@@ -48,7 +48,7 @@ internal static class MergeReading
             if (at < 0)
             {
                 // A value of another field may stand under the same code; a factor without values adds nothing to one that has some.
-                if (cell.Values.Count == 0 && cells.Exists(known => known.Code == cell.Code))
+                if (cell.Values.Length == 0 && cells.Exists(known => known.Code == cell.Code))
                     continue;
                 cells.Add(cell);
                 added = true;
@@ -88,7 +88,7 @@ internal static class MergeReading
     private static bool IsReplay(List<Cell> cells, List<Cell> arriving) =>
         arriving.Count > 0
         && cells.Exists(known => known.Origin.Raw == arriving[0].Origin.Raw)
-        && arriving.TrueForAll(cell => cells.Exists(known => known.Code == cell.Code && (cell.Values.Count == 0 || known.Overlaps(cell))));
+        && arriving.TrueForAll(cell => cells.Exists(known => known.Code == cell.Code && (cell.Values.Length == 0 || known.Overlaps(cell))));
 
     private static List<Part> Pack(List<Cell> cells)
     {

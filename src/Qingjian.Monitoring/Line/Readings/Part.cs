@@ -51,11 +51,11 @@ internal readonly record struct Origin(RawId Raw, long ReceivedAt, long QnTime)
 internal readonly record struct Part(Layout Layout, Origin Origin, PartMarks Marks, ReadOnlyMemory<byte> Body);
 
 /// <summary>One factor, unpacked. A flag that was not sent is read as N (ruling M7).</summary>
-internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Marks, IReadOnlyList<CellValue> Values, Origin Origin, bool Late)
+internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Marks, CellValue[] Values, Origin Origin, bool Late)
 {
     public bool SameAs(Cell other)
     {
-        if (Flag != other.Flag || Values.Count != other.Values.Count)
+        if (Flag != other.Flag || Values.Length != other.Values.Length)
             return false;
         foreach (var value in Values)
         {
@@ -71,8 +71,8 @@ internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Ma
     /// <summary>Whether both speak of one field; if not they add to each other.</summary>
     public bool Overlaps(Cell other)
     {
-        if (Values.Count == 0 || other.Values.Count == 0)
-            return Values.Count == other.Values.Count;
+        if (Values.Length == 0 || other.Values.Length == 0)
+            return Values.Length == other.Values.Length;
         foreach (var value in Values)
         foreach (var theirs in other.Values)
             if (theirs.Field == value.Field)

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Contract;
 
@@ -67,7 +68,7 @@ internal static class SeriesOf
     /// <param name="points">Most points wanted; more are put together in equal buckets.</param>
     /// <param name="connected">When the source began to be heard; null for always.</param>
     public static (IReadOnlyList<SeriesPoint> Points, IReadOnlyList<SeriesGap> Gaps, int BucketSeconds) Make(
-        IReadOnlyList<(Reading Reading, FactorReading Factor)> readings,
+        IEnumerable<(Reading Reading, FactorReading Factor)> readings,
         SeriesValue which,
         TimeSpan step,
         DateTimeOffset from,
@@ -82,14 +83,15 @@ internal static class SeriesOf
         if (all.Count <= points)
             return (all, gaps, 0);
         var seconds = (int)Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / points / step.TotalSeconds) * step.TotalSeconds);
-        return (
-            [
-                .. all.GroupBy(point => (point.At - from).Ticks / (seconds * TimeSpan.TicksPerSecond))
-                    .Select(bucket => Bucket([.. bucket], from.AddSeconds(bucket.Key * seconds))),
-            ],
-            gaps,
-            seconds
-        );
+        List<SeriesPoint> buckets = [];
+        for (var (first, next) = (0, 1); first < all.Count; first = next++)
+        {
+            var start = from.AddSeconds((all[first].At - from).Ticks / (seconds * TimeSpan.TicksPerSecond) * seconds);
+            for (var end = start.AddSeconds(seconds); next < all.Count && all[next].At < end; )
+                next++;
+            buckets.Add(Bucket(CollectionsMarshal.AsSpan(all)[first..next], start));
+        }
+        return (buckets, gaps, seconds);
     }
 
     /// <summary>N and T count for judgement (HJ 212-2017 table 8).</summary>
@@ -119,25 +121,27 @@ internal static class SeriesOf
         );
     }
 
-    private static SeriesPoint Bucket(List<SeriesPoint> points, DateTimeOffset at)
+    // By loops: a year of hours has thousands of buckets.
+    private static SeriesPoint Bucket(ReadOnlySpan<SeriesPoint> points, DateTimeOffset at)
     {
-        var valid = points.Where(point => point.Valid).ToList();
-        var values = points.Where(point => point.Value is not null).ToList();
-        var flag = points.Where(point => !IsValid(point.Flag)).GroupBy(point => point.Flag).OrderByDescending(group => group.Count()).FirstOrDefault()?.Key
-            ?? 'N';
-        var shown = valid.Count > 0 ? valid : values;
-        return new SeriesPoint(
-            at,
-            shown.Count == 0 ? null : decimal.Round(shown.Average(point => point.Value!.Value), 4),
-            shown.Count == 0 ? null : shown.Min(point => point.Low ?? point.Value),
-            shown.Count == 0 ? null : shown.Max(point => point.High ?? point.Value),
-            flag,
-            points.Count,
-            valid.Count > 0,
-            points.Exists(point => point.Late),
-            points.Exists(point => point.Revised),
-            points.Exists(point => point.Suspect)
-        );
+        var (valid, late, revised, suspect) = (false, false, false, false);
+        List<char>? abnormal = null;
+        foreach (var point in points)
+        {
+            (valid, late, revised, suspect) = (valid || point.Valid, late || point.Late, revised || point.Revised, suspect || point.Suspect);
+            if (!IsValid(point.Flag))
+                (abnormal ??= []).Add(point.Flag);
+        }
+        var flag = abnormal?.CountBy(each => each).MaxBy(each => each.Value).Key ?? 'N';
+
+        // Values that do not count are shown only where there are no others.
+        var (shown, sum, low, high) = (0, 0m, decimal.MaxValue, decimal.MinValue);
+        foreach (var point in points)
+            if (point.Value is { } value && point.Valid == valid)
+                (shown, sum, low, high) = (shown + 1, sum + value, Math.Min(low, point.Low ?? value), Math.Max(high, point.High ?? value));
+        return shown == 0
+            ? new(at, null, null, null, flag, points.Length, valid, late, revised, suspect)
+            : new(at, decimal.Round(sum / shown, 4), low, high, flag, points.Length, valid, late, revised, suspect);
     }
 
     // A stretch may begin in the middle of a period, which then belongs to what lies before it.
@@ -150,8 +154,8 @@ internal static class SeriesOf
     private static List<SeriesGap> Gaps(List<SeriesPoint> points, TimeSpan step, DateTimeOffset from, DateTimeOffset until, DateTimeOffset connected)
     {
         var gaps = new List<SeriesGap>();
-        var expected = from;
-        if (connected - from > step * 0.5)
+        var (expected, half) = (from, step * 0.5);
+        if (connected - from > half)
         {
             expected = connected < until ? connected : until;
             Add(gaps, from, expected, GapKind.Before, "接入前");
@@ -159,7 +163,7 @@ internal static class SeriesOf
         foreach (var point in points)
         {
             // A beat that comes a little late is no gap.
-            if (point.At - expected > step * 0.5 && point.At > expected)
+            if (point.At - expected > half && point.At > expected)
                 Add(gaps, expected, point.At, GapKind.Missing, "缺数");
             if (point.Flag == 'F')
                 Add(gaps, point.At, point.At + step, GapKind.Stopped, "停运");
@@ -169,7 +173,7 @@ internal static class SeriesOf
                 Add(gaps, point.At, point.At + step, GapKind.Missing, "缺数");
             expected = point.At + step;
         }
-        if (until - expected > step * 0.5)
+        if (until - expected > half)
             Add(gaps, expected, until, GapKind.Missing, "缺数");
         return gaps;
     }

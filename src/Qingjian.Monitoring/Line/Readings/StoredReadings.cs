@@ -7,6 +7,8 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>Answers other rooms' questions from the store.</summary>
 internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arrivals) : IReadings
 {
+    private static readonly FactorReading Nothing = new("", 'N');
+
     public IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
         [.. store.Read(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Packed)];
 
@@ -46,7 +48,7 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
             var at = factors.Count - 1;
             while (at >= 0 && factors[at].Code != cell.Code)
                 at--;
-            var factor = Fill(at < 0 ? new FactorReading(cell.Code, cell.Flag) : factors[at], cell);
+            var factor = Fill(at < 0 ? Nothing : factors[at], cell);
             if (at < 0)
                 factors.Add(factor);
             else
@@ -68,7 +70,7 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
             factor.Total
         );
         Dictionary<string, string>? others = null;
-        foreach (var each in cell.Values)
+        foreach (ref readonly var each in cell.Values.AsSpan())
             switch (each.Field)
             {
                 case "Avg" or "Rtd":
@@ -96,7 +98,7 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
                     Put(ref others, factor.Others, each);
                     break;
             }
-        return new FactorReading(factor.Code, cell.HasFlag ? cell.Flag : factor.Flag)
+        return new FactorReading(cell.Code, cell.HasFlag || ReferenceEquals(factor, Nothing) ? cell.Flag : factor.Flag)
         {
             Value = value,
             Min = min,
