@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Org.BouncyCastle.Crypto.Parameters;
+using System.Text;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
@@ -8,9 +8,11 @@ using Qingjian.Evidence.Tree;
 namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>The keys that sign the log: numbered, and made on first start. After a change of key the old one signs beside the new one for a day. Each
-/// signs twice: with ECDSA, which any browser checks, and with Ed25519, which witnesses of the C2SP standard ask for.</summary>
+/// signs twice: with ECDSA, which any browser checks, and with Ed25519, which witnesses of the C2SP standard ask for. The tree in
+/// SM3 is signed with SM2 too, so that it can be checked by national algorithms alone.</summary>
 internal sealed class LogKeys(IKeyShelf shelf)
 {
+    private const int SeedBytes = 32;
     private static readonly TimeSpan BothSign = TimeSpan.FromDays(1);
 
     /// <summary>The trees of the log with those who sign now and all who ever did.</summary>
@@ -36,9 +38,12 @@ internal sealed class LogKeys(IKeyShelf shelf)
     {
         var number = Numbers().Max() + 1;
         Make(number, now);
-        using var signer = Read(number, Origin(origin)).Own;
+        using var signer = EcdsaP256Signer.FromPem(Origin(origin), shelf.Read(NameOf(number)));
         return signer.Key;
     }
+
+    /// <summary>What checks the signatures of a key; null for a kind that the house does not sign with.</summary>
+    public static INoteVerifier? VerifierOf(NoteKey key) => EcdsaP256Verifier.For(key) ?? (INoteVerifier?)Ed25519Verifier.For(key) ?? Sm2Verifier.For(key);
 
     // The name a log was made with is kept beside its keys: a later change of the setting must not look like another log.
     private string Origin(string wished)
@@ -50,29 +55,30 @@ internal sealed class LogKeys(IKeyShelf shelf)
 
     private LogTree Tree(ITreeHash hash, string origin, DateTimeOffset now)
     {
-        var keys = Numbers().Order().Select(number => Read(number, origin)).ToList();
-        var signing = keys.TakeLast(BothUntil(now) is null ? 1 : 2).ToList();
+        var pems = Numbers().Order().Select(number => shelf.Read(NameOf(number))).ToList();
+        List<List<INoteSigner>> suites =
+        [
+            [.. pems.Select(pem => EcdsaP256Signer.FromPem(origin, pem))],
+            [.. pems.Select(pem => new Ed25519Signer(origin, Seed(pem, "ed25519")))],
+        ];
+        if (hash is Sm3TreeHash)
+            suites.Add([.. pems.Select(pem => Sm2Signer.FromSeed(origin, Seed(pem, "sm2")))]);
+        var signing = BothUntil(now) is null ? 1 : 2;
         return new LogTree(
             hash,
             origin,
-            [.. signing.Select(static key => key.Own), .. signing.Select(static key => key.ForWitnesses)],
-            [.. keys.Select(static key => EcdsaP256Verifier.For(key.Own.Key)!), .. keys.Select(static key => Ed25519Verifier.For(key.ForWitnesses.Key)!)]
+            [.. suites.SelectMany(keys => keys.TakeLast(signing))],
+            [.. suites.SelectMany(static keys => keys).Select(static key => VerifierOf(key.Key)!)]
         );
     }
 
-    private (EcdsaP256Signer Own, Ed25519Signer ForWitnesses) Read(int number, string origin)
-    {
-        var pem = shelf.Read(NameOf(number));
-        return (EcdsaP256Signer.FromPem(origin, pem), new Ed25519Signer(origin, Seed(pem)));
-    }
-
-    // The second key follows from the first: one file holds both, and houses of before have it too.
-    private static byte[] Seed(string pem)
+    // The further keys follow from the first: one file holds all, and houses of before have them too.
+    private static byte[] Seed(string pem, string suite)
     {
         using var key = ECDsa.Create();
         key.ImportFromPem(pem);
         var secret = key.ExportParameters(includePrivateParameters: true).D!;
-        return HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, Ed25519PrivateKeyParameters.KeySize, info: "qingjian evidence log ed25519"u8.ToArray());
+        return HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, SeedBytes, info: Encoding.ASCII.GetBytes($"qingjian evidence log {suite}"));
     }
 
     private void Make(int number, DateTimeOffset now)

@@ -18,7 +18,7 @@ public sealed class LogOptions
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan CheckpointEvery { get; set; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Keeps a second tree in SM3 over the same entries.</summary>
+    /// <summary>Keeps a second tree in SM3 over the same entries, whose checkpoints are signed with SM2 too.</summary>
     public bool Sm3 { get; set; }
 
     internal string SecondPlaceOf(HouseStore house) => SecondPlace is { Length: > 0 } place ? place : Path.Combine(house.Folder, "evidence-second");

@@ -158,13 +158,7 @@ public sealed class CheckHouse
             house.Keys is { Length: > 0 } own ? own
             : File.Exists(published) ? File.ReadAllText(published)
             : "";
-        return
-        [
-            .. lines
-                .Split('\n')
-                .Select(static line => NoteKey.TryParse(line, out var key) ? (INoteVerifier?)EcdsaP256Verifier.For(key!) ?? Ed25519Verifier.For(key!) : null)
-                .OfType<INoteVerifier>(),
-        ];
+        return [.. lines.Split('\n').Select(static line => NoteKey.TryParse(line, out var key) ? LogKeys.VerifierOf(key!) : null).OfType<INoteVerifier>()];
     }
 
     private static IEnumerable<string> Checkpoints(string folder) => Trees.Select(tree => Path.Combine(folder, LogLayout.Checkpoint(tree))).Where(File.Exists);

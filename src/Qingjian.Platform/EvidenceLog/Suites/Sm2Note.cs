@@ -30,6 +30,10 @@ public sealed class Sm2Signer : INoteSigner
     /// <inheritdoc/>
     public NoteKey Key { get; }
 
+    // Any bytes give a number from 1 to n-2.
+    internal static Sm2Signer FromSeed(string name, byte[] seed) =>
+        new(name, new BigInteger(1, seed).Mod(Curve.N.Subtract(BigInteger.Two)).Add(BigInteger.One).ToByteArrayUnsigned());
+
     /// <inheritdoc/>
     public byte[] Sign(ReadOnlySpan<byte> text)
     {
