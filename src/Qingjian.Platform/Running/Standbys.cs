@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
@@ -29,8 +30,9 @@ internal enum StandbyState
 /// <param name="LagBytes">Of the write-ahead log, not yet replayed there.</param>
 internal sealed record Standby(string Name, StandbyState State, double? LagSeconds, long? LagBytes);
 
-/// <summary>The standbys that follow the database, and those that its settings name and that do not. A house without any has no such part.</summary>
-internal sealed partial class Standbys(HouseStore house) : IHealthSource
+/// <summary>The standbys that follow the database, and those that its settings name and that do not. A program that serves alone and has none has no
+/// such part.</summary>
+internal sealed partial class Standbys(HouseStore house, Node node) : IHealthSource
 {
     // What a cluster may lose with its primary.
     private const int LongestLagSeconds = 60;
@@ -41,7 +43,8 @@ internal sealed partial class Standbys(HouseStore house) : IHealthSource
         FROM pg_stat_replication WHERE state IS NULL OR (state <> 'backup' AND replay_lsn IS NOT NULL)
         """;
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) => await Read(stop) is { Count: > 0 } all ? [Part(all)] : [];
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
+        await Read(stop) is var all && (all.Count > 0 || node.Clustered) ? [Part(all)] : [];
 
     public async Task<IReadOnlyList<Standby>> Read(CancellationToken stop)
     {
@@ -83,8 +86,13 @@ internal sealed partial class Standbys(HouseStore house) : IHealthSource
     public static HealthPart Part(IReadOnlyList<Standby> all)
     {
         var missing = all.Count(one => one.State == StandbyState.Missing);
-        var detail = string.Join("，", all.Select(one => $"{one.Name} {one.State.InChinese()}")) + "。";
+        var detail = all.Count == 0 ? "数据库没有备库。" : string.Join("，", all.Select(one => $"{one.Name} {one.State.InChinese()}")) + "。";
         return new HealthPart("数据库备库", Soundness.Sound, $"{all.Count - missing} / {all.Count} 台在线", detail) { OfHouse = true }
+            .Unless(
+                all.All(one => one.State == StandbyState.Asynchronous),
+                Soundness.Doubtful,
+                "没有同步备库，主库损坏会丢失已应答的报文。请增加备库，并把它写入 PostgreSQL 的 synchronous_standby_names。"
+            )
             .Unless(all.Any(one => one.State == StandbyState.CatchingUp), Soundness.Doubtful, "有备库正在追赶，追上之前不能接替主库。")
             .Unless(missing > 0, Soundness.Faulty, "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务。")
             .Unless(all.Any(one => one.LagSeconds > LongestLagSeconds), Soundness.Faulty, "有备库落后一分钟以上。请检查它的磁盘和网络。");

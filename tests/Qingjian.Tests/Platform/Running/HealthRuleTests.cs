@@ -77,5 +77,13 @@ public sealed class HealthRuleTests
     }
 
     [Fact]
+    public void A_database_whose_commits_wait_for_no_standby_is_in_doubt()
+    {
+        Standbys.Part([]).State.ShouldBe(Soundness.Doubtful);
+        Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0)]).Advice!.ShouldContain("synchronous_standby_names");
+        Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0), new("s3", StandbyState.Synchronous, 0, 0)]).State.ShouldBe(Soundness.Sound);
+    }
+
+    [Fact]
     public void A_standby_is_faulty_a_minute_behind() => Standbys.Part([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(Soundness.Faulty);
 }
