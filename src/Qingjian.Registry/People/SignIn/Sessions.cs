@@ -109,7 +109,8 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             Name = agent[..Math.Min(agent.Length, 200)],
             CreatedAt = now,
             SeenAt = now,
-            ProvenAt = now,
+            // The identity service may have let him through without asking anything.
+            ProvenAt = outside && !account.TwoFactorEnabled ? null : now,
             EndsAt = now.AddHours(policy.SessionHours),
             Address = caller.Current.Address,
             Outside = outside,

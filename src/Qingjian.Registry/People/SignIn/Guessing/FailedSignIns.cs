@@ -18,13 +18,19 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
     /// <param name="why">For the trail alone.</param>
     public async Task Note(Account? account, string name, string why)
     {
-        Mishaps.SignInFailed();
         var (policy, source) = (await policies.InForce(CancellationToken.None), Tallies.SourceOf(db.Caller.Address));
         if (await tallies.Add(new(TallyKind.Address, "", source), db.Now + Window) == policy.TriesOfAddress)
         {
             await tallies.Add(new(TallyKind.Alarm, "", source), db.Now + AlarmLasts);
             live.Raise("inbox");
         }
+        await Record(account, name, why);
+    }
+
+    /// <summary>The same for a failure in which no secret was tried: it does not count against the address.</summary>
+    public async Task Record(Account? account, string name, string why)
+    {
+        Mishaps.SignInFailed();
         if (await tallies.Add(new(TallyKind.Told, ""), db.Now + Window) > OneByOne)
             await Untold(account);
         else

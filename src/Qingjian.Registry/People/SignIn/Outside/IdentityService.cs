@@ -77,7 +77,7 @@ internal static class IdentityService
             MaxResponseContentBufferSize = 1 << 20,
         };
         var documents = new HttpDocumentRetriever(oidc.Backchannel) { RequireHttps = new Uri(own.Authority).Scheme == Uri.UriSchemeHttps };
-        oidc.ConfigurationManager = new Discovery($"{own.Provider}/.well-known/openid-configuration", documents);
+        oidc.ConfigurationManager = new Discovery(own.Provider, documents);
         oidc.Events = new()
         {
             OnTokenValidated = WantSignature,
@@ -112,17 +112,23 @@ internal static class IdentityService
             .GetRequiredService<ILogger<Discovery>>()
             .LogWarning("An answer of the identity service was not taken: {Why}", context.Failure?.Message.ReplaceLineEndings(" "));
         services.GetRequiredService<CallerContext>().Current = Caller.Nobody with { Address = http.Connection.RemoteIpAddress?.ToString() };
-        await services.GetRequiredService<FailedSignIns>().Note(null, "统一身份认证", "认证服务拒绝了登录，或者它的应答不能采信");
-        http.Response.Redirect(Back("failed"));
+        await services.GetRequiredService<FailedSignIns>().Record(null, "统一身份认证", "认证服务拒绝了登录，或者它的应答不能采信");
+        http.Response.Redirect(context.Properties?.RedirectUri?.Replace(Back("back"), Back("failed"), StringComparison.Ordinal) ?? Back("failed"));
         context.HandleResponse();
     }
 
     /// <summary>Asks anew at each sign-in. The library's own keeps what it read for hours and renews it in the background: it would send people to a service
     /// that is down, and refuse the first sign-ins after a change of keys.</summary>
-    private sealed class Discovery(string address, IDocumentRetriever documents) : IConfigurationManager<OpenIdConnectConfiguration>
+    private sealed class Discovery(string provider, IDocumentRetriever documents) : IConfigurationManager<OpenIdConnectConfiguration>
     {
-        public Task<OpenIdConnectConfiguration> GetConfigurationAsync(CancellationToken cancel) =>
-            OpenIdConnectConfigurationRetriever.GetAsync(address, documents, cancel);
+        // OpenID Connect Discovery 4.3. Tokens are held against the issuer that is named here, bindings are kept under the one of the settings.
+        public async Task<OpenIdConnectConfiguration> GetConfigurationAsync(CancellationToken cancel)
+        {
+            var found = await OpenIdConnectConfigurationRetriever.GetAsync($"{provider}/.well-known/openid-configuration", documents, cancel);
+            return found.Issuer?.TrimEnd('/') == provider
+                ? found
+                : throw new InvalidOperationException($"SignIn:Oidc:Authority is {provider}, but the service calls itself {found.Issuer}.");
+        }
 
         public void RequestRefresh() { }
     }

@@ -73,7 +73,7 @@ internal static class SignInFromOutside
         var bound = db.Bindings.Where(binding => binding.LoginProvider == provider && binding.ProviderKey == seen.Subject);
         if (await db.Accounts.FirstOrDefaultAsync(each => bound.Any(binding => binding.UserId == each.Id), stop) is not { } account)
         {
-            await failures.Note(null, seen.Name, "统一身份没有绑定账号");
+            await failures.Record(null, seen.Name, "统一身份没有绑定账号");
             return Refusal
                 .Of("outside-unbound", $"“{seen.Name}”还没有绑定本系统的账号。请用账号和口令登录一次，即可绑定；没有账号的请联系安全管理员。")
                 .ToProblem(StatusCodes.Status401Unauthorized);
@@ -81,7 +81,7 @@ internal static class SignInFromOutside
         var posts = await db.PostsOf(account, stop);
         if (account.Disabled || posts.Count == 0)
         {
-            await failures.Note(account, seen.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
+            await failures.Record(account, seen.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
             return Refusal.Of("outside-barred", "您在本系统的账号已停用，或者没有在任的岗位，请联系安全管理员。").ToProblem(StatusCodes.Status401Unauthorized);
         }
         if (!(await door.ByCode(account, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var by, out var why))

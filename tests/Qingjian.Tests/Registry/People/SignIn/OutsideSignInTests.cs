@@ -71,6 +71,8 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
         (await Finish(next), await Finish(copied)).ShouldBe(("", "outside-lapsed"));
         (await next.GetAsync("/api/session").Done()).GetProperty("post").Text("role").ShouldBe("enforcementOfficer");
 
+        (await next.PostAsJsonAsync("/api/session/factor", new { ticket = "", code = "" }).Outcome()).ShouldBe("confirm-wanted");
+        await next.PostAsJsonAsync("/api/session/confirm", new { secret = Visitors.Password }).Done();
         var phone = await host.SetUpFactor(next);
         await Visit(next);
         (await Finish(next), await Finish(next, "00000"), await Finish(next, phone.Next(host))).ShouldBe(("code-wanted", "code-wrong", ""));
@@ -117,16 +119,19 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
             )
             {
                 city.Claims[claim] = value;
-                (await Visit(browser)).ShouldBe("?outside=failed", claim);
+                (await Visit(browser)).ShouldBe("?outside=failed&then=%2Ftasks", claim);
                 city.Claims.Clear();
             }
             foreach (var fault in new[] { "denied", "unsigned", "forged" })
             {
                 city.Fault = fault;
-                (await Visit(browser)).ShouldBe("?outside=failed", fault);
+                (await Visit(browser)).ShouldBe("?outside=failed&then=%2Ftasks", fault);
             }
-            using (var unasked = await browser.GetAsync($"{Path}/back?code=1&state=1"))
+            for (var time = 0; time < SignInPolicy.Initial.TriesOfAddress; time++)
+            {
+                using var unasked = await browser.GetAsync($"{Path}/back?code=1&state=1");
                 unasked.RequestMessage!.RequestUri!.Query.ShouldBe("?outside=failed");
+            }
             (await Finish(browser)).ShouldBe("outside-lapsed");
 
             (city.Fault, city.Claims["nbf"]) = (null, now + 240);
