@@ -11,5 +11,5 @@ public sealed class WebhookOptions
 
     /// <summary>Seconds that a receiver has to answer, counted from the look-up of its name.</summary>
     [Range(1, 30)]
-    public int AnswerSeconds { get; set; } = 5;
+    public int AnswerSeconds { get; set; } = 15;
 }
