@@ -72,13 +72,13 @@ internal sealed class Uplink : IDisposable
         var awaited = (packet.Head, Answered: new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
         Interlocked.Exchange(ref usedAt, Environment.TickCount64);
         if (!packet.Head.AnswerWanted)
-            return await Write(packet.Raw.Frame, patience, stop);
+            return await Write(Ended(packet.Raw.Frame), patience, stop);
         lock (waiting)
             waiting.Add(awaited);
         try
         {
             Interlocked.CompareExchange(ref silentSince, Environment.TickCount64, 0);
-            return await Write(packet.Raw.Frame, patience, stop) && await awaited.Answered.Task.WaitAsync(patience, stop);
+            return await Write(Ended(packet.Raw.Frame), patience, stop) && await awaited.Answered.Task.WaitAsync(patience, stop);
         }
         catch (Exception fault) when (fault is TimeoutException or OperationCanceledException)
         {
@@ -90,6 +90,9 @@ internal sealed class Uplink : IDisposable
                 waiting.Remove(awaited);
         }
     }
+
+    // A packet is stored as soon as its CRC has come, also without its CR LF. A platform that reads by lines would join it to the next.
+    private static byte[] Ended(byte[] frame) => frame.AsSpan().EndsWith("\r\n"u8) ? frame : [.. frame.AsSpan().TrimEnd("\r\n"u8), .. "\r\n"u8];
 
     // Half a frame spoils all that follows, so a write that does not end ends the connection, and with it the waiting of the others.
     private async Task<bool> Write(byte[] frame, TimeSpan patience, CancellationToken stop)
@@ -167,6 +170,8 @@ internal sealed class Uplink : IDisposable
             if (at < 0)
                 return false;
             Interlocked.Exchange(ref silentSince, 0);
+            if (answer.Mn.Length == 0 && waiting.FindLastIndex(each => answer.Answers(each.Head)) != at)
+                note("平台的应答没有 MN，分不清答的是哪一台，可能漏发。请改为每个 MN 单独连接");
             waiting[at].Answered.TrySetResult(true);
             waiting.RemoveAt(at);
             return true;

@@ -43,7 +43,7 @@ public abstract class ForwardingTests(HostFixture host)
         using (var logger = host.Logger())
             foreach (var frame in ofA.Concat(ofB))
             {
-                logger.Send(frame);
+                logger.Send(frame == ofB[^1] ? frame.TrimEnd() : frame);
                 if (frame.Contains("Flag=5", StringComparison.Ordinal))
                     logger.Answer().ShouldNotBeNull().ShouldContain("CN=9014");
             }
