@@ -30,6 +30,7 @@ public sealed class ArchiveTests : IDisposable
         await Ask(three, "INSERT INTO kept SELECT generate_series(1001, 2000)");
         var between = (DateTime)(await Ask(three, "SELECT date_trunc('second', now()) + '1 s' FROM pg_sleep(1.1)"))!;
         var middle = await Archived(three, "INSERT INTO kept VALUES (2001)");
+        var later = (DateTime)(await Ask(three, "SELECT date_trunc('second', now()) + '1 s' FROM pg_sleep(1.1)"))!;
         await Archived(three, "INSERT INTO kept VALUES (2002)");
         await Says(three, 2, "已经存在", "restore");
         await three.LoseAll();
@@ -42,8 +43,10 @@ public sealed class ArchiveTests : IDisposable
             await DamageAndAnotherKeyAreSaid(three, middle, whole);
         File.Move($"{folder}/away", middle, overwrite: true);
         (await RowsAfter(three, "restore")).ShouldBe(2002);
-        if (Long)
-            (await RowsAfter(three, "restore", between.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2000);
+        if (!Long)
+            return;
+        (await RowsAfter(three, "restore", between.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2000);
+        (await RowsAfter(three, "restore", later.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2001, "the first try went too far back");
     }
 
     private async Task DamageAndAnotherKeyAreSaid(ThreeServers three, string segment, byte[] whole)
@@ -66,12 +69,13 @@ public sealed class ArchiveTests : IDisposable
         return segment;
     }
 
-    private static async Task<long> RowsAfter(ThreeServers three, params string[] command)
+    private async Task<long> RowsAfter(ThreeServers three, params string[] command)
     {
         await Says(three, 0, "已恢复", command);
         three.Boot(0);
         await Patience.Until(async () => (await three.Run("status")).Said.Contains("没有备库跟随的主库", StringComparison.Ordinal), "it serves");
         var rows = (long)(await Ask(three, "SELECT count(*) FROM kept"))!;
+        await Archived(three, "SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'test', '')");
         await three.LoseAll();
         return rows;
     }
