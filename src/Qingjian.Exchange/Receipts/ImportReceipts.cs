@@ -82,7 +82,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
                     cells.Check.Note(Result, "这一条已经登记为退回，不再改动。");
                 return Unchanged(cells);
             }
-            if (reason is not null)
+            if (reason is not null && SaysRefused(cells))
                 cells.Check.Note(Reason, $"退回给“{meant.Matter.Title}”（{meant.Batch}）。");
             return cells.Close(new Dictionary<string, string>(), () => Take(form, meant, reason, stop));
         };
@@ -116,6 +116,8 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             cells.Fault(Result, $"看不出“{result}”是接收还是退回，请改填“接收”或者“退回”。");
         return reason.Length > 0 ? reason : "平台没有说明原因";
     }
+
+    private static bool SaysRefused(Cells cells) => cells.Text(Result) is { Length: > 0 } result ? Refusing().IsMatch(result) : cells.Text(Reason).Length > 0;
 
     private static SentRow? Meant(Cells cells, string title, List<SentRow> rows)
     {

@@ -85,6 +85,8 @@ public abstract partial class UpwardTests(HostFixture host)
 
         var read = await head.Receipt(form, receipt + "6,没有的厂,失败,不详\n7,D厂,处理中,\n");
         Lists.Faults(read).Select(fault => fault[..fault.IndexOf('：', StringComparison.Ordinal)]).ShouldBe(["行8 单位名称", "行9 结果"]);
+        var undecided = read.GetProperty("rows").EnumerateArray().Single(line => line.GetProperty("number").GetInt32() == 9);
+        undecided.GetProperty("notes").GetArrayLength().ShouldBe(0, "a result that is not understood goes back to nobody");
         await head.TakeIn(read);
         await head.TakeIn(await head.Receipt(form, receipt));
         (await head.Lines(batch)).ShouldBe(["D厂 new accepted", "E厂 new refused 地址不详；缺门牌", "F厂(一期) new refused 系统繁忙", "G厂 new refused 重复"]);
