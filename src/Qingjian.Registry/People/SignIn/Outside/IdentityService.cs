@@ -86,13 +86,11 @@ internal static class IdentityService
         };
     }
 
-    // The handler takes an unsigned token on the word of TLS alone.
-    private static Task WantSignature(TokenValidatedContext context)
-    {
-        if (string.IsNullOrEmpty(context.SecurityToken.RawSignature))
-            context.Fail("The ID token bears no signature.");
-        return Task.CompletedTask;
-    }
+    // The handler takes an unsigned token on the word of TLS alone. Thrown, the failure keeps the page that was asked for.
+    private static Task WantSignature(TokenValidatedContext context) =>
+        string.IsNullOrEmpty(context.SecurityToken.RawSignature)
+            ? throw new AuthenticationFailureException("The ID token bears no signature.")
+            : Task.CompletedTask;
 
     // Roles and whatever else the service says are dropped here.
     private static Task KeepLittle(TicketReceivedContext context)
