@@ -59,8 +59,9 @@ internal static class MoveHouse
 
     private static string AddressOf(string? to)
     {
+        const string example = "例如 --to \"Host=127.0.0.1;Database=qingjian;Username=qingjian\"";
         if (string.IsNullOrWhiteSpace(to))
-            throw Wrong("move 要用 --to 指出新的数据库，例如 --to \"Host=127.0.0.1;Database=qingjian;Username=qingjian\"");
+            throw Wrong($"move 要用 --to 指出新的数据库，{example}");
         try
         {
             // One statement may carry a month of readings, and the session waits while SQLite is read.
@@ -70,7 +71,7 @@ internal static class MoveHouse
         }
         catch (ArgumentException fault)
         {
-            throw Wrong($"--to 写得不对（{fault.Message}）");
+            throw Wrong($"--to 写得不对（{fault.Message}），{example}");
         }
 
         static OptionsValidationException Wrong(string sentence) => new("To", typeof(MoveHouse), [sentence]);

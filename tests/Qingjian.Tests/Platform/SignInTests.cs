@@ -143,7 +143,9 @@ public abstract class SignInTests(HostFixture host)
     public async Task A_write_without_the_pages_header_is_refused()
     {
         using var bare = new HttpClient { BaseAddress = host.Address };
-        (await Code(await bare.PostAsJsonAsync("/api/session", new { name = "a", password = "b" }))).ShouldBe("403 foreign-origin");
+        var refused = await bare.PostAsJsonAsync("/api/session", new { name = "a", password = "b" });
+        (await refused.Content.ReadAsStringAsync()).ShouldContain("X-Requested-With");
+        (await Code(refused)).ShouldBe("403 foreign-origin");
     }
 
     [Fact]
