@@ -46,10 +46,10 @@ const preview = async () => { table.value = await act(() => fetchFile(`/api/parc
         <ImportPage v-if="table" opens="enterprises" :brought="table" />
         <RowShares v-model="state" :counts="data.rows.counts" :states="words.ParcelRowState" />
         <el-table :data="data.rows.items" empty-text="没有这样的行">
-          <TableColumn v-slot="{ row }" :of="data.rows.items" label="状态" min-width="150">
+          <TableColumn v-slot="{ row }" :of="data.rows.items" label="处理情况" min-width="150">
             <StateTag v-bind="words.ParcelRowState[row.state]" /> {{ plainText(row.reason) }}
           </TableColumn>
-          <TableColumn v-for="(heading, at) in data.headings" :key="at" v-slot="{ row }" :of="data.rows.items" :label="plainText(heading)" min-width="170">
+          <TableColumn v-for="(heading, at) in data.headings" :key="at" v-slot="{ row }" :of="data.rows.items" :label="plainText(heading)" min-width="220">
             {{ plainText(row.cells[at] ?? '') || '未填' }}
           </TableColumn>
         </el-table>

@@ -44,7 +44,7 @@ const looks = {
       <p v-else-if="['sealed', 'sent'].includes(thing.state) && session.may('reportUpward')" class="ways no-print">
         <el-button v-if="thing.parcelNumber" type="primary" @click="act(() => download(`/api/upward-batches/${id}/parcel`))">下载交换包</el-button>
         <el-button @click="save('xlsx')">下载表格（中文表头）</el-button><el-button @click="save('csv')">下载文本表格（字段代码）</el-button>
-        <el-button v-if="thing.state === 'sent'" @click="router.push('/upward-receipts')">导入回执</el-button>
+        <el-button v-if="thing.state === 'sent'" @click="router.push({ path: '/upward-receipts', query: { 报表: thing.formName } })">导入回执</el-button>
       </p>
       <LoadState v-if="thing.state !== 'dropped'" :load="rows">
         <template #default="{ data }">

@@ -7,12 +7,18 @@ import { plainText } from '@/ui/words'
 /** Which column of the file stands for which of the template: proposals are confirmed by a person and remembered. */
 type View = Schemas['ImportColumnsView']
 export interface Choice { at: number, column: string | null }
-const props = defineProps<{ view: View, busy: boolean }>()
+const props = defineProps<{
+  view: View
+  busy: boolean
+  /** By the title of a column: what the page that led here knows of all rows. */
+  known: Record<string, unknown>
+}>()
 const emit = defineEmits<{ confirm: [choices: Choice[], given: Record<string, string>], head: [row: number], cancel: [] }>()
 
 const chosen = ref<Record<number, string>>({})
 // What the list itself lacks may be the same for all its rows.
-const given = ref<Record<string, string>>({})
+const given = ref<Record<string, string>>(Object.fromEntries(props.view.columns.flatMap(
+  one => one.choices.filter(choice => choice === props.known[one.title]).map(choice => [one.title, choice]))))
 watch(() => props.view, now => { chosen.value = Object.fromEntries(now.headings.map(one => [one.at, one.column ?? ''])) }, { immediate: true })
 const taken = computed(() => new Set(Object.values(chosen.value).filter(Boolean)))
 const absent = computed(() => props.view.columns.filter(one => !taken.value.has(one.title) && (one.required || one.choices.length + one.offers.length > 0)))

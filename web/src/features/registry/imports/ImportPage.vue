@@ -160,7 +160,8 @@ useLive('imports', () => void follow())
     <p v-if="problem" class="refused" role="alert">
       <b>{{ problem.title }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
     </p>
-    <ImportMapping v-if="columns" :view="columns" :busy="busy" @confirm="(choices, given) => check(choices, given)" @head="row => look(row)"
+    <ImportMapping v-if="columns" :view="columns" :busy="busy" :known="route.query" @confirm="(choices, given) => check(choices, given)"
+      @head="row => look(row)"
       @cancel="columns = undefined" />
     <section v-if="batch?.working" aria-label="导入进度" class="working">
       <h2>{{ plainText(batch.fileName) }}</h2>
