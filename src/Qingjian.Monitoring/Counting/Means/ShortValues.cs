@@ -58,6 +58,13 @@ internal sealed class ShortValues(IReadings readings)
             var moments = readings.Of(station.Mn, PeriodKind.Realtime, BeijingTime.InstantOf(hour), BeijingTime.InstantOf(hour.AddHours(1)));
             if (moments.Count > 0)
                 Make(station, binding, hour, interval, moments, sent, rule, all, Put);
+            // A logger that was silent for a day is not asked for hour by hour.
+            else if (
+                readings.Take(station.Mn, PeriodKind.Realtime, BeijingTime.InstantOf(hour), BeijingTime.InstantOf(until), 1, newestFirst: false) is [var next]
+            )
+                hour = HourOf(BeijingTime.ClockOf(next.Time)).AddHours(-1);
+            else
+                break;
         }
         foreach (var list in found.Values)
             list.Sort((one, other) => one.Start.CompareTo(other.Start));
