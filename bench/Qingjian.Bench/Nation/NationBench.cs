@@ -15,6 +15,7 @@ internal sealed class NationBench(Ground ground, Land land, LoggerLines loggers,
 {
     private const int Nation = 45_000,
         Minutes = 30,
+        LongStepSeconds = 5,
         WarmUpOutfalls = 100;
     private const double Halves = 60.0 / Minutes,
         TwoCores = 2 * 3600;
@@ -170,7 +171,13 @@ internal sealed class NationBench(Ground ground, Land land, LoggerLines loggers,
     }
 
     /// <param name="times">How often an hour has it.</param>
-    private async Task Step(string what, double times, Func<Task> work) => Count(what, await Cost(work) * times);
+    private async Task Step(string what, double times, Func<Task> work)
+    {
+        var cost = await Cost(work);
+        Count(what, cost * times);
+        if (cost.Sum > LongStepSeconds)
+            await Console.Error.WriteLineAsync(FormattableString.Invariant($"  {BeijingTime.ClockOf(clock.GetUtcNow()):HH:mm} {what}: {cost.Sum:0} s"));
+    }
 
     private void Count(string what, Spent spent) => hour[what] = hour.GetValueOrDefault(what) + spent;
 
