@@ -68,8 +68,9 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
 
     public void OnNext(DiagnosticListener value)
     {
+        // Unless one is named, an event is made of every command and every changed row.
         if (value.Name == DbLoggerCategory.Name)
-            value.Subscribe(this);
+            value.Subscribe(this, name => name == CoreEventId.SaveChangesStarting.Name);
     }
 
     public void OnNext(KeyValuePair<string, object?> value)
