@@ -2,7 +2,7 @@
 import {
   DataLine, Finished, Flag, List, Odometer, OfficeBuilding, Promotion, Setting, Suitcase, Sunny, User,
 } from '@element-plus/icons-vue'
-import { computed, type Component } from 'vue'
+import { computed, useTemplateRef, watch, type Component } from 'vue'
 import { useRoute } from 'vue-router'
 import { bySection, entryOf, isSingle, useMenu } from './menu'
 import type { MenuGroup } from './routes'
@@ -24,12 +24,23 @@ const active = computed(() => {
   return (own?.section ? entries.find(entry => entry.section === own.section) : own)?.path ?? route.path
 })
 
+// A long group reaches below the window.
+const nav = useTemplateRef('nav')
+const unfoldsInMillis = 350
+watch(active, (_now, _before, onCleanup) => {
+  const timer = setTimeout(() => {
+    const entry = nav.value?.querySelector('.el-menu-item.is-active')
+    if (nav.value && entry) nav.value.scrollTop += Math.max(0, entry.getBoundingClientRect().bottom - nav.value.getBoundingClientRect().bottom)
+  }, unfoldsInMillis)
+  onCleanup(() => clearTimeout(timer))
+}, { immediate: true })
+
 const sum = (counts: { count: number }[]) => counts.reduce((all, one) => all + one.count, 0)
 const badge = (count: number) => (count > 99 ? '99+' : String(count))
 </script>
 
 <template>
-  <nav class="side-menu" aria-label="主菜单">
+  <nav ref="nav" class="side-menu" aria-label="主菜单">
     <el-menu router :default-active="active" :collapse="folded" :collapse-transition="false" unique-opened @select="emit('went')">
       <template v-for="branch in menu" :key="branch.group">
         <el-menu-item v-if="isSingle(branch)" :index="branch.entries[0]!.path">
