@@ -8,45 +8,18 @@ namespace Qingjian.Tests.Architecture;
 /// <summary>Within a room too, arrows run one way: a folder names only folders below it, so that each can be read, changed and moved by itself.</summary>
 public sealed class FolderTests
 {
-    /// <summary>Wings of a room from the ground up: each may name those before it.</summary>
-    private static readonly Dictionary<string, string[]> Wings = new()
-    {
-        ["Monitoring"] = ["Contract", "Line", "Devices", "Judging", "Counting", "Supervision", "Checking"],
-        ["Cases"] = ["Ordinary", "Weighing", "Measures", "Transfers", "Collection", "Redress", "Summary", "Special", "Quality", "Oversight", "Binding"],
-        ["Matters"] =
-        [
-            "Contract",
-            "Deadlines",
-            "Forms",
-            "Inquiry",
-            "Draws",
-            "Targeting",
-            "Complaints",
-            "Mending",
-            "Campaigns",
-            "Emergencies",
-            "Measures",
-            "Plans",
-            "Duties",
-            "Assistance",
-            "Help",
-            "Handbook",
-            "Samples",
-            "Recordings",
-            "Tracks",
-            "Mobile",
-            "Command",
-        ],
-    };
-
-    public static TheoryData<string> WithWings => [.. Wings.Keys];
+    private const string Drawing = "docs/architecture.md";
 
     [Theory]
-    [MemberData(nameof(WithWings))]
+    [InlineData("Monitoring")]
+    [InlineData("Matters")]
+    [InlineData("Cases")]
     public void A_wing_names_only_the_wings_below_it(string room)
     {
-        var order = Wings[room].ToList();
-        Arrows(room).Select(arrow => arrow.From).Except(order).ShouldBeEmpty("draw the wing in its place");
+        // The manual lists the wings of a room from the ground up.
+        var line = File.ReadLines(Path.Combine(HostFixture.Repository, Drawing)).Single(each => each.StartsWith($"- **{room}**:", StringComparison.Ordinal));
+        List<string> order = ["Contract", .. Regex.Matches(line, @"`(\w+)`").Select(wing => wing.Groups[1].Value)];
+        Arrows(room).SelectMany(arrow => new[] { arrow.From, arrow.To }).Except(order).ShouldBeEmpty($"Name the wing in {Drawing}, behind those that it uses.");
         Arrows(room).Where(arrow => order.IndexOf(arrow.To) > order.IndexOf(arrow.From)).Select(arrow => arrow.ToString()).ShouldBeEmpty();
     }
 
