@@ -18,13 +18,18 @@ internal sealed class Uplink : IDisposable
     private readonly Action<string> note;
     private readonly SemaphoreSlim writing = new(1);
     private readonly List<(PacketHead Head, TaskCompletionSource<bool> Answered)> waiting = [];
-    private volatile bool closed;
+    private readonly HashSet<string> monitors = [];
+    private volatile bool closed,
+        ambiguous;
     private long silentSince,
         usedAt;
 
     private Uplink(Socket socket, Action<string> note) => (this.socket, this.note) = (socket, note);
 
     public bool IsOpen => !closed;
+
+    /// <summary>It has carried several monitors, and an answer named none of them.</summary>
+    public bool IsAmbiguous => ambiguous;
 
     /// <summary>Ticks of its last packet.</summary>
     public long UsedAt => Interlocked.Read(ref usedAt);
@@ -71,6 +76,9 @@ internal sealed class Uplink : IDisposable
     {
         var awaited = (packet.Head, Answered: new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
         Interlocked.Exchange(ref usedAt, Environment.TickCount64);
+        // Also of a packet that asks for no answer: some platforms answer all.
+        lock (waiting)
+            monitors.Add(packet.Raw.Mn);
         if (!packet.Head.AnswerWanted)
             return await Write(Ended(packet.Raw.Frame), patience, stop);
         lock (waiting)
@@ -166,12 +174,19 @@ internal sealed class Uplink : IDisposable
     {
         lock (waiting)
         {
+            // Monitors share QNs. Even where only one packet waits, this may be the late answer to another.
+            if (answer.Mn.Length == 0 && monitors.Count > 1)
+            {
+                if (!ambiguous)
+                    note("平台的应答没有 MN，分不清答的是哪一台，已改用每个 MN 单独连接并重发。请在“修改”中打开这一项");
+                ambiguous = true;
+                waiting.ForEach(each => each.Answered.TrySetResult(false));
+                return false;
+            }
             var at = waiting.FindIndex(each => answer.Answers(each.Head));
             if (at < 0)
                 return false;
             Interlocked.Exchange(ref silentSince, 0);
-            if (answer.Mn.Length == 0 && waiting.FindLastIndex(each => answer.Answers(each.Head)) != at)
-                note("平台的应答没有 MN，分不清答的是哪一台，可能漏发。请改为每个 MN 单独连接");
             waiting[at].Answered.TrySetResult(true);
             waiting.RemoveAt(at);
             return true;

@@ -13,6 +13,7 @@ internal enum Delivery
 internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<string> note, CancellationToken stop) : IDisposable
 {
     private readonly Dictionary<string, Task<Uplink?>> links = [];
+    private volatile bool perMonitor = relay.PerMonitor;
 
     public bool IsStopped => stop.IsCancellationRequested;
 
@@ -21,12 +22,18 @@ internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<st
     {
         for (; tries > 0; tries--)
         {
-            if (stop.IsCancellationRequested || await LinkOf(relay.PerMonitor ? packet.Raw.Mn : "") is not { } link)
+            if (stop.IsCancellationRequested || await LinkOf(perMonitor ? packet.Raw.Mn : "") is not { } link)
                 return Delivery.Unreachable;
             if (await link.Send(packet, relay.Patience(), stop))
                 return Delivery.Done;
             if (stop.IsCancellationRequested)
                 return Delivery.Unreachable;
+            if (link.IsAmbiguous)
+            {
+                // Only a connection of its own tells whose packet such a platform answers. This try says nothing, and does not count.
+                perMonitor = true;
+                return await Send(packet, tries);
+            }
             note($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "没有应答" : "还没有应答，连接就断了")}");
             // A line that died without a word looks just so.
             if (link.Silence > relay.Patience() * (relay.Resends + 3))

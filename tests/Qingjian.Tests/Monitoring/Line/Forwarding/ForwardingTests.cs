@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
@@ -136,6 +137,36 @@ public abstract class ForwardingTests(HostFixture host)
     {
         var answer = PacketHead.Of("ST=91;CN=9014;CP=&&QN=20261118090000001;CN=2011&&"u8);
         (answer.IsAnswer, answer.Answers(new(2011, "20261118090000001", "A", true)), answer.Answers(new(2011, "2", "A", true))).ShouldBe((true, true, false));
+    }
+
+    [Fact]
+    public async Task An_answer_without_MN_never_counts_for_the_packet_of_another_monitor_with_the_same_QN()
+    {
+        using var old = new UpperPlatform { Of2005 = true, Answers = frame => !frame.Contains("MN=UNKNOWN", StringComparison.Ordinal) }.Open();
+        using var stop = new CancellationTokenSource();
+        var relay = new Relay
+        {
+            Id = "",
+            Division = "",
+            Choice = null!,
+            AnswerSeconds = 120,
+        };
+        using var links = new Uplinks(relay, new(IPAddress.Loopback, old.Port), 10, _ => { }, stop.Token);
+
+        var unknown = links.Send(Of("UNKNOWN"));
+        await Until(() => Task.FromResult(!old.Heard.IsEmpty));
+        var known = links.Send(Of("KNOWN"));
+
+        (await Task.WhenAny(unknown, known) == known).ShouldBeTrue();
+        (await known).ShouldBe(Delivery.Done);
+        await stop.CancelAsync();
+        (await unknown).ShouldNotBe(Delivery.Done);
+
+        static Outbound Of(string mn)
+        {
+            var frame = Encoding.ASCII.GetBytes(GatewayBench.Frame($"QN=20261118090000000;ST=31;CN=2011;PW=123456;MN={mn};Flag=5;CP=&&&&"));
+            return new(new(default, mn, 0, default, [], frame), PacketHead.Of(frame));
+        }
     }
 
     private static RelayTerms Terms(int port) => new("省平台", "127.0.0.1", port, [2011, 2061], AnswerSeconds: 1, Resends: 1);

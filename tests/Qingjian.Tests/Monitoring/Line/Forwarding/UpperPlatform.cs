@@ -22,6 +22,9 @@ internal sealed class UpperPlatform : IDisposable
 
     public Func<string, bool> Answers { get; set; } = _ => true;
 
+    /// <summary>Its answers name no monitor.</summary>
+    public bool Of2005 { get; init; }
+
     /// <summary>Said on each new connection.</summary>
     public string Greeting { get; init; } = "";
 
@@ -50,9 +53,12 @@ internal sealed class UpperPlatform : IDisposable
         {
             Heard.Enqueue((number, text + "\r\n"));
             if (Regex.Match(text, @"QN=(\d+);.*MN=(\w+);Flag=5") is { Success: true, Groups: var head } && Answers(text + "\r\n"))
-                line.Send(Encoding.ASCII.GetBytes(GatewayBench.Frame($"QN={head[1]};ST=91;CN=9014;PW=123456;MN={head[2]};Flag=4;CP=&&&&")));
+                line.Send(Encoding.ASCII.GetBytes(Answer(head[1].Value, head[2].Value)));
         }
     }
+
+    private string Answer(string qn, string mn) =>
+        GatewayBench.Frame(Of2005 ? $"ST=91;CN=9014;CP=&&QN={qn};CN=2011&&" : $"QN={qn};ST=91;CN=9014;PW=123456;MN={mn};Flag=4;CP=&&&&");
 
     public void Dispose()
     {

@@ -27,6 +27,11 @@ watch(open, now => {
 })
 
 const mns = (text: string) => text.split(/[\s,，、;；]+/).filter(Boolean)
+const check = (now: typeof model.value) => ({
+  name: now.name.trim() ? undefined : ['请填写平台名称'],
+  address: now.address.trim() ? undefined : ['请填写 IP 地址'],
+  port: now.port ? undefined : ['请填写端口'],
+})
 function save() {
   const { port, only, except, ...rest } = model.value
   const terms = { ...rest, port: port ?? 0, only: mns(only), except: mns(except), version: props.file?.version ?? 0 }
@@ -35,7 +40,7 @@ function save() {
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="file ? '修改转发' : '新增上级平台'" :verb="file ? '保存' : '开始转发'" :save="save" wide
+  <ActDialog v-model="model" v-model:open="open" :title="file ? '修改转发' : '新增上级平台'" :verb="file ? '保存' : '开始转发'" :save="save" :check="check" wide
     :next="file ? '对尚未发出的报文同样适用' : '从现在收到的报文起转发；以前的可以补发'" @done="emit('done')">
     <FormField v-slot="{ id }" field="name" label="平台名称" required><el-input :id="id" v-model="model.name" maxlength="50" /></FormField>
     <div class="pair">
@@ -53,7 +58,9 @@ function save() {
     </FormField>
     <div class="pair">
       <FormField v-slot="{ id }" field="area" label="地区" hint="不选为整个辖区"><CountyPicker :id="id" v-model="model.area" /></FormField>
-      <FormField v-slot="{ id }" field="perMonitor" label="每个 MN 单独连接" hint="平台按连接认设备的，请打开"><el-switch :id="id" v-model="model.perMonitor" /></FormField>
+      <FormField v-slot="{ id }" field="perMonitor" label="每个 MN 单独连接" hint="平台按连接认设备，或者应答不带 MN 的，请打开">
+        <el-switch :id="id" v-model="model.perMonitor" />
+      </FormField>
       <FormField v-slot="{ id }" field="only" label="只转发这些 MN" hint="一行一个；不填为地区内的全部">
         <el-input :id="id" v-model="model.only" type="textarea" :rows="2" />
       </FormField>
@@ -71,5 +78,5 @@ function save() {
 </template>
 
 <style scoped>
-.pair { display: grid; grid-template-columns: 1fr 1fr; column-gap: var(--gap-4); }
+.pair { display: grid; grid-template-columns: 1fr 1fr; gap: var(--gap-4); }
 </style>
