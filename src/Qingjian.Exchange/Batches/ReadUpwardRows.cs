@@ -15,7 +15,9 @@ internal static class ReadUpwardRows
 
     /// <param name="Blank">The house has nothing for it, so a person may give it.</param>
     /// <param name="Supplied">What a person has given since, for the next check.</param>
-    internal sealed record Cell(string Heading, string Text, bool Blank, string? Supplied);
+    /// <param name="Pending">That is not in <paramref name="Text"/>.</param>
+    /// <param name="Choices">The words for which the platform has codes; empty where it takes any text.</param>
+    internal sealed record Cell(string Heading, string Text, bool Blank, string? Supplied, bool Pending, IReadOnlyList<string> Choices);
 
     internal sealed record Whole(IReadOnlyList<Cell> Cells, bool MaySupply);
 
@@ -48,10 +50,13 @@ internal static class ReadUpwardRows
         var supplied = await db
             .Supplements.AsNoTracking()
             .Where(one => one.FormName == row.FormName && one.MatterId == row.MatterId)
-            .ToDictionaryAsync(one => one.Heading, one => one.Text, stop);
+            .ToDictionaryAsync(one => one.Heading, stop);
         var cells = form.Columns.Zip(row.Cells, (column, text) =>
-            new Cell(column.Name, text, row.Blanks.Contains(column.Name), supplied.GetValueOrDefault(column.Name))
-        );
+        {
+            var given = supplied.GetValueOrDefault(column.Name);
+            var pending = given is not null && row.Lacks(given, form);
+            return new Cell(column.Name, text, row.Blanks.Contains(column.Name), given?.Text, pending, [.. column.Codes?.Keys ?? []]);
+        });
         return TypedResults.Ok(new Whole([.. cells], row.Matter.NotFor(db.Caller) is null));
     }
 }

@@ -12,6 +12,16 @@ internal sealed class SealUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, Plain>
 
     public override async Task<Refusal?> Do(UpwardBatch thing, Plain ask, Work work)
     {
+        var supplied =
+            from row in db.Rows
+            join given in db.Supplements on new { row.FormName, row.MatterId } equals new { given.FormName, given.MatterId }
+            where row.BatchId == thing.Id
+            select new { Row = row, Given = given };
+        if ((await supplied.AsNoTracking().ToListAsync(work.Stop)).Find(each => each.Row.Lacks(each.Given, thing.Form)) is { } late)
+            return Refusal.Of(
+                "batch-unchecked",
+                $"“{late.Row.Matter.Title}”的{late.Given.Heading}在核对以后又作了补填，还不在这一批里。请先重新核对，再封批。"
+            );
         work.Say($"封批，共{thing.Count}条").Keep(await db.Leaving(thing).Select(row => row.Sha256).ToListAsync(work.Stop));
         return null;
     }

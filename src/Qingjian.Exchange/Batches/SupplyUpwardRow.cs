@@ -11,7 +11,10 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>补填: gives a column for which the house has nothing. What the house does know is mended at the matter, so that both say the same.</summary>
 internal static class SupplyUpwardRow
 {
-    internal sealed record Request([Asks("哪一项")] string Heading, [Asks("内容", Most = 2000)] string Text);
+    internal sealed record Request(
+        [Asks("哪一项")] string Heading,
+        [Asks("内容", Optional = true, Most = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
+    );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, ExchangeDb db, CancellationToken stop)
     {
@@ -34,7 +37,8 @@ internal static class SupplyUpwardRow
                     Text = text,
                 }
             );
-        await db.Commit(new Act("upward-row.supply", "upward-row", id, $"为“{row.FormName}”补填{row.Matter.Title}的{request.Heading}"), stop);
+        var did = text.Length > 0 ? "补填" : "撤回补填：";
+        await db.Commit(new Act("upward-row.supply", "upward-row", id, $"为“{row.FormName}”{did}{row.Matter.Title}的{request.Heading}"), stop);
         return TypedResults.NoContent();
     }
 }

@@ -1,3 +1,4 @@
+using Qingjian.Exchange.Forms;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
@@ -75,6 +76,10 @@ internal sealed class UpwardRow : IScoped
     public required List<string> Faults { get; init; }
     public UpwardCause Cause { get; init; }
     public UpwardRowState State { get; set; }
+
+    /// <summary>Whether this was given, changed or taken back after the row was made in its form.</summary>
+    public bool Lacks(Supplement given, UpwardForm form) =>
+        Blanks.Contains(given.Heading) && form.Columns.Zip(Cells).Any(cell => cell.First.Name == given.Heading && cell.First.Coded(given.Text) != cell.Second);
 }
 
 /// <summary>补填: what a platform asks of a matter and the house has no place for. It goes with every later row.</summary>
@@ -84,6 +89,7 @@ internal sealed class Supplement
     public required string MatterId { get; init; }
     public required string Heading { get; init; }
 
+    /// <summary>Empty once it is taken back.</summary>
     [Encrypted("向上级平台上报的内容")]
     public required string Text { get; set; }
 }

@@ -28,7 +28,7 @@ internal sealed class FormFiller(UpwardForm form)
                 row.Blanks.Add(column.Name);
                 word = supplied(column.Name) ?? "";
             }
-            var text = column.Codes?.GetValueOrDefault(word) ?? word;
+            var text = column.Coded(word);
             row.Cells.Add(text);
             if (Fault(column, fitting, text) is { } fault)
                 row.Faults.Add(fault);

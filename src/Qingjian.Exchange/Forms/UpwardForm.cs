@@ -25,6 +25,9 @@ internal sealed record UpwardColumn(
     IReadOnlyDictionary<string, string>? Codes = null
 )
 {
+    /// <summary>A word as it stands in the platform's file.</summary>
+    public string Coded(string word) => Codes?.GetValueOrDefault(word) ?? word;
+
     /// <summary>Takes time in proportion to the text, whatever a bureau has written.</summary>
     /// <exception cref="ArgumentException">The pattern is malformed.</exception>
     /// <exception cref="NotSupportedException">It looks back or ahead.</exception>

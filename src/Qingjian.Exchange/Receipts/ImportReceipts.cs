@@ -182,9 +182,12 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     [GeneratedRegex(@"[〔〕\[\]【】()]")]
     private static partial Regex Brackets();
 
-    [GeneratedRegex("^((已|校验|审核|上传|上报|导入|入库|接收)?(成功|通过|接收|入库|正常)|不退回)。?$")]
+    [GeneratedRegex(
+        "^(((已|校验|审核|处理|上传|上报|导入|入库|接收)?(成功|通过|接收|入库|正常|合格|无误|(无|没有|未见|未发现)(错误|异常|问题))|不退回)[，,。！!]?){1,2}$"
+    )]
     private static partial Regex Accepting();
 
-    [GeneratedRegex("失败|退回|驳回|拒|错误|异常|[不未](成功|通过|接收|入库)")]
+    // 未退回 and 无异常 hold a word of refusal, and are none.
+    [GeneratedRegex("(?<!(无|不|未|没有)(见|发现|被)?)(失败|退回|驳回|拒|错误|异常)|[不未](成功|通过|接收|入库|合格)")]
     private static partial Regex Refusing();
 }

@@ -56,6 +56,21 @@ public abstract partial class UpwardTests(HostFixture host)
         await clerk.Take(first, "recheck").Done();
         (await clerk.Lines(first)).ShouldBe(["A厂 new ready", "B厂 new ready", "C厂 new held 地址超过8个字；流域“丙河”不合格式"]);
 
+        // What is given or taken back after the check is not in the file: the cell says so, and the batch is not sealed without it.
+        var ready = (await clerk.RowsOf(first))[0];
+        foreach (var river in (string[])["乙河", ""])
+        {
+            await Supply(clerk, ready, "流域", river).Done();
+            var cells = (await clerk.Look($"/api/upward-rows/{ready.Id()}")).GetProperty("cells");
+            (cells[4].Text("text"), cells[4].Text("supplied"), cells[4].GetProperty("pending").GetBoolean()).ShouldBe(("甲河", river, true));
+            cells[2].GetProperty("choices").EnumerateArray().Select(word => word.GetString()).ShouldBe(["在产", "停产"], ignoreOrder: true);
+            (await clerk.Take(first, "seal").Code()).ShouldBe("batch-unchecked");
+        }
+        await clerk.Take(first, "recheck").Done();
+        (await clerk.Lines(first))[0].ShouldBe("A厂 new held 缺少流域");
+        await Supply(clerk, (await clerk.RowsOf(first))[0], "流域", "甲河").Done();
+        await clerk.Take(first, "recheck").Done();
+
         (await clerk.GetAsync($"{first}/file").Code()).ShouldBe("batch-not-sealed");
         await clerk.Send(first);
         (await clerk.Table($"{first}/file")).ShouldBe(["单位名称|地址|状态|来源|流域", "A厂|东路1号|1|县局|甲河", "B厂|=西路2号|1|县局|乙河"]);
@@ -82,6 +97,11 @@ public abstract partial class UpwardTests(HostFixture host)
             "省平台校验结果\n序号,DWMC,校验结果,错误原因\n1,D厂,校验通过,\n2,E厂,不通过,地址不详\n3,E厂,不通过,缺门牌\n4,F厂（一期）,失败,系统繁忙\n5,G厂,未入库,重复\n";
         Lists.Faults(await head.Receipt(form, receipt)).Count.ShouldBe(5, "nothing has left yet");
         await head.Send(batch);
+
+        var denied = await head.Receipt(form, "DWMC,结果,原因\nD厂,未退回,\nD厂,无错误,\nD厂,未发现异常,\nD厂,处理成功,\nD厂,合格,\nD厂,,校验通过，无异常\n");
+        Lists.Faults(denied).ShouldHaveSingleItem().ShouldContain("看不出“未退回”");
+        await head.TakeIn(denied);
+        (await head.Lines(batch))[0].ShouldBe("D厂 new accepted");
 
         var read = await head.Receipt(form, receipt + "6,没有的厂,失败,不详\n7,D厂,处理中,\n");
         Lists.Faults(read).Select(fault => fault[..fault.IndexOf('：', StringComparison.Ordinal)]).ShouldBe(["行8 单位名称", "行9 结果"]);

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, shallowRef, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { download, fetchFile, get } from '@/api/client'
 import { words } from '@/api/words'
@@ -26,22 +26,29 @@ watch(state, () => { page.value = 1 })
 watch([state, page], () => void contents.reload())
 if (handles) useLive('imports', () => void contents.reload())
 const table = shallowRef<File>()
-const preview = async () => { table.value = await act(() => fetchFile(`/api/parcels/${id}/table`)) }
+async function preview() {
+  table.value = undefined
+  table.value = await act(() => fetchFile(`/api/parcels/${id}/table`))
+}
+const waiting = computed(() => contents.data.value?.rows.counts?.waiting ?? 0)
+const confirm = computed(() => (waiting.value ? `还有 ${waiting.value} 条没有导入。办结后不能再导入，发送方也不会自动再报。仍要办结吗？` : '回执已经交给发送方了吗？'))
 </script>
 
 <template>
   <LifePage :path="`/api/parcels/${id}`" topic="parcels" :title="one => `${one.formName} 第${one.number}号`" :subtitle="one => one.sender"
-    :state="one => words.ParcelState[one.state]" :looks="{ finish: { confirm: '回执已经交给发送方了吗？' } }"
+    :state="one => words.ParcelState[one.state]" :looks="{ finish: { confirm } }"
     :facts="one => [['核验', '签名、内容和序号都已核验'], ['内容', `${one.subject} ${one.count} 条`], ['对方的批次', one.batch], ['制成', fullText(one.packedAt)],
       ['接收', fullText(one.receivedAt)], ['摘要', one.sha256.slice(0, 16)]]">
     <LoadState v-if="handles" :load="contents">
       <template #default="{ data }">
         <p class="ways no-print">
-          <el-button v-if="data.rows.counts?.waiting && session.may('editSources')" type="primary" @click="preview">预览并导入</el-button>
+          <el-button v-if="waiting && session.may('editSources')" type="primary" @click="preview">预览并导入</el-button>
           <el-button @click="act(() => download(`/api/parcels/${id}/receipt`))">下载回执</el-button>
-          <el-button @click="act(() => download(`/api/parcels/${id}/table`))">下载表格</el-button>
+          <el-button v-if="!data.imports || waiting" @click="act(() => download(`/api/parcels/${id}/table`))">
+            {{ data.imports ? '下载待导入的行' : '下载表格' }}
+          </el-button>
           <span v-if="!data.imports" class="hint">这类内容只留存和查看，不写入本系统的档案。</span>
-          <span v-else-if="data.rows.counts?.waiting" class="hint">待导入的行由管理企业档案的人员导入，导入以前不写入回执。</span>
+          <span v-else-if="waiting" class="hint">待导入的行由管理企业档案的人员导入，导入以前不写入回执。</span>
         </p>
         <ImportPage v-if="table" opens="enterprises" :brought="table" />
         <RowShares v-model="state" :counts="data.rows.counts" :states="words.ParcelRowState" />

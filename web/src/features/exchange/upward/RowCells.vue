@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { get } from '@/api/client'
+import type { Schemas } from '@/api/served'
 import AskForm from '@/ui/AskForm.vue'
+import type { Fit } from '@/ui/asked'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -9,11 +11,15 @@ import { plainText } from '@/ui/words'
 /** One row as the platform gets it. What the house has nothing for can be given here. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/upward-rows/${props.id}`))
-const heading = ref('')
+const chosen = shallowRef<Schemas['ReadUpwardRowsCell']>()
 const asking = ref(false)
-const fit = computed(() => ({ heading: null, text: { label: heading.value } }))
-function supply(which: string) {
-  heading.value = which
+const fit = computed<Fit>(() => {
+  const words = chosen.value?.choices ?? []
+  const coded = words.length ? { kind: 'choice' as const, choices: Object.fromEntries(words.map(word => [word, word])) } : {}
+  return { heading: null, text: { label: chosen.value?.heading ?? '', required: !chosen.value?.supplied, ...coded } }
+})
+function supply(cell: Schemas['ReadUpwardRowsCell']) {
+  chosen.value = cell
   asking.value = true
 }
 </script>
@@ -23,13 +29,18 @@ function supply(which: string) {
     <template #default="{ data }">
       <el-descriptions :column="1" border size="small">
         <el-descriptions-item v-for="cell in data.cells" :key="cell.heading" :label="plainText(cell.heading)">
-          <span v-if="cell.blank && cell.supplied">{{ plainText(cell.supplied) }}（补填）</span>
-          <span v-else :class="{ hint: !cell.text }">{{ plainText(cell.text) || '未填' }}</span>
-          <el-button v-if="cell.blank && data.maySupply" link type="primary" :aria-label="`补填${cell.heading}`" @click="supply(cell.heading)">补填</el-button>
+          <span :class="{ hint: !cell.text }">{{ plainText(cell.text) || '未填' }}</span>
+          <span v-if="cell.pending" class="pending">（{{ cell.supplied ? `已补填“${plainText(cell.supplied)}”` : '已撤回补填' }}，重新核对或者生成下一批时生效）</span>
+          <span v-else-if="cell.blank && cell.supplied">（补填{{ cell.supplied === cell.text ? '' : `：${plainText(cell.supplied)}` }}）</span>
+          <el-button v-if="cell.blank && data.maySupply" link type="primary" :aria-label="`补填${cell.heading}`" @click="supply(cell)">补填</el-button>
         </el-descriptions-item>
       </el-descriptions>
     </template>
   </LoadState>
-  <AskForm v-model:open="asking" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading }"
-    next="只用于这张报表，以后每次上报都带上。档案里有这一项的，请改在档案里。" @done="load.reload()" />
+  <AskForm v-model:open="asking" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :fit="fit" :along="{ heading: chosen?.heading }"
+    :given="{ text: chosen?.supplied ?? '' }" next="只用于这张报表，以后每次上报都带上。档案里有这一项的，请改在档案里。" @done="load.reload()" />
 </template>
+
+<style scoped>
+.pending { color: var(--near-text); }
+</style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import type { StateWord } from '@/ui/tone'
 
 /** How the rows of a batch or parcel stand: a bar of their shares, and a choice of those to list. */
@@ -7,6 +7,8 @@ const props = defineProps<{ counts?: Readonly<Record<string, number>> | null, st
 const chosen = defineModel<string>({ required: true })
 const shares = computed(() => Object.entries(props.states).map(([key, state]) => ({ key, ...state, count: props.counts?.[key] ?? 0 })).filter(one => one.count))
 const all = computed(() => shares.value.reduce((sum, one) => sum + one.count, 0))
+// When the last row of the chosen state is gone, so is its button.
+watch(shares, now => { if (!now.some(one => one.key === chosen.value)) chosen.value = '' })
 </script>
 
 <template>

@@ -33,7 +33,8 @@ const ofRow = (row: Row) => row.notes.filter(one => used.value.every(({ at }) =>
             </p>
           </td>
           <td v-for="column in used" :key="column.at"
-            :class="{ wrong: said(row.faults, column.at).length, noted: said(row.notes, column.at).length, changed: changed(row, column.at) }">
+            :class="{ wrong: said(row.faults, column.at).length, noted: said(row.notes, column.at).length, changed: changed(row, column.at),
+                      long: (row.cells[column.at]?.length ?? 0) > 8 }">
             <template v-if="changed(row, column.at)"><s>{{ plainText(changed(row, column.at)!.from) || '（空）' }}</s> → <b>{{
               plainText(changed(row, column.at)!.to) || '（空）' }}</b></template>
             <template v-else>{{ plainText(row.cells[column.at] ?? '') || '（空）' }}</template>
@@ -56,7 +57,7 @@ td { min-width: 72px; max-width: 320px; overflow-wrap: break-word; }
 th { position: sticky; top: 0; background: var(--page); white-space: nowrap; z-index: 1; }
 td:nth-child(2) { white-space: nowrap; }
 .changed { background: #eaf3f0; } .changed s { color: var(--ink-3); } .noted { background: #fdf6e3; } .wrong { background: #fbe3df; }
-td:nth-child(3), td.noted, td.wrong { min-width: 170px; }
+td:nth-child(3), td.noted, td.wrong, td.long { min-width: 170px; }
 .why { margin: 2px 0 0; color: var(--overdue-text); } .note { margin: 2px 0 0; color: var(--near-text); }
 .why, .note { white-space: normal; } td:nth-child(2) .note { min-width: 200px; }
 .bad { color: var(--overdue-text); font-weight: 600; } .good { color: var(--in-time-text); }
