@@ -35,7 +35,7 @@ export const useDivisions = defineStore('divisions', () => {
   }
 
   const nameOf = (code: string) => find(tree.value, code)?.name
-  const chosenName = computed(() => nameOf(chosen.value) ?? tree.value[0]?.name ?? '')
+  const chosenName = computed(() => nameOf(chosen.value) ?? (tree.value.length > 1 ? '全国' : tree.value[0]?.name ?? ''))
   /** Code of the chosen region, or else of the whole one of the post. */
   const area = computed(() => chosen.value || (tree.value[0]?.code ?? ''))
 

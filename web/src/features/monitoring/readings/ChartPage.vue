@@ -7,6 +7,7 @@ import PlotStack from '@/ui/chart/PlotStack.vue'
 import { colourOf } from '@/ui/chart/plots'
 import LoadState from '@/ui/LoadState.vue'
 import StateBox from '@/ui/StateBox.vue'
+import { copyText } from '@/ui/copyText'
 import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -107,7 +108,7 @@ const question = computed(() => {
   }
 })
 const save = (format: 'xlsx' | 'csv') => act(async () => { if (question.value) await download('/api/readings/export', { ...question.value, format }) })
-const copied = () => act(() => navigator.clipboard.writeText(location.href), '已复制此视图的网址')
+const copied = () => copyText(location.href, '已复制此视图的网址')
 </script>
 
 <template>

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { act } from '@/ui/say'
+import { copyText } from '@/ui/copyText'
 
 /** A new secret, for as long as the dialog stays open. */
 const secret = defineModel<string>({ required: true })
 const example = computed(() => `curl -H "Authorization: Bearer 密钥" ${location.origin}/api/divisions/tree`)
-const copy = () => act(() => navigator.clipboard.writeText(secret.value), '已复制')
+const copy = () => copyText(secret.value)
 </script>
 
 <template>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { act } from '@/ui/say'
+import { copyText } from '@/ui/copyText'
 import { curlOf, exampleOf, fieldsOf, type Call, type Description } from './description'
 
 const props = defineProps<{ description: Description, call: Call }>()
 const fields = computed(() => fieldsOf(props.description, props.call))
 const curl = computed(() => curlOf(props.description, props.call, location.origin))
 const answers = computed(() => Object.entries(props.call.responses).map(([status, of]) => ({ status, example: exampleOf(props.description, of) })))
-const copy = () => act(() => navigator.clipboard.writeText(curl.value), '已复制')
+const copy = () => copyText(curl.value)
 </script>
 
 <template>

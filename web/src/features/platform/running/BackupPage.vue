@@ -91,6 +91,7 @@ async function ask(work: () => Promise<unknown>, done: string) {
                 核验
               </el-button>
               {{ row.checkedAt ? minuteText(row.checkedAt) : '未核验' }}
+              <p v-if="row.runs && row.checkedAt && minuteText(row.checkedAt) < minuteText(row.at)" class="hint">核验的是当天较早的一份</p>
             </TableColumn>
           </el-table>
           <StateBox v-else kind="empty" title="还没有备份记录" detail="自动备份，以及在这里或者服务器上做的备份，都会列出来。" />

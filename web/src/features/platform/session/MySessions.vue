@@ -7,9 +7,11 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
+import { copyText } from '@/ui/copyText'
 import { act, confirmAct } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
+import { browserName } from './browserName'
 
 type Mine = Schemas['SessionEndpointsTokenView']
 
@@ -17,6 +19,7 @@ const load = useLoad(() => get('/api/tokens'))
 const model = ref({ name: '', days: 90 })
 const made = ref('')
 const kinds: Record<string, string> = { token: '令牌', screen: '挂屏' }
+const nameOf = (row: Mine) => plainText(row.kind === 'browser' ? browserName(row.name) : row.name)
 
 async function save() {
   made.value = (await call('POST', '/api/tokens', model.value)).token
@@ -26,19 +29,12 @@ async function save() {
 
 async function end(row: Mine) {
   const word = kinds[row.kind] ?? '会话'
-  if (!await confirmAct(`结束${word}“${plainText(row.name)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
+  if (!await confirmAct(`结束${word}“${nameOf(row)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
   await act(() => call('DELETE', `/api/tokens/${row.id}`), '已结束')
   await load.reload()
 }
 
-/** 「Chrome 120，Windows」 out of what a browser says of itself. */
-function browserName(agent: string): string {
-  const found = /(Edg|HuaweiBrowser|QQBrowser|Firefox|Chrome|Safari)\/(\d+)/.exec(agent)
-  const system = /HarmonyOS|Android|iPhone|Windows|Mac OS|Linux/.exec(agent)?.[0]
-  return found ? `${found[1] === 'Edg' ? 'Edge' : found[1]} ${found[2]}${system ? `，${system}` : ''}` : agent || '未说明的程序'
-}
-
-const copy = () => act(() => navigator.clipboard.writeText(made.value), '已复制')
+const copy = () => copyText(made.value)
 </script>
 
 <template>
@@ -50,7 +46,7 @@ const copy = () => act(() => navigator.clipboard.writeText(made.value), '已复�
         <template #default="{ data }">
           <el-table :data="data" row-key="id">
             <TableColumn v-slot="{ row }" :of="data" label="名称或浏览器" min-width="240" show-overflow-tooltip>
-              {{ plainText(row.kind === 'browser' ? browserName(row.name) : row.name) }}
+              {{ nameOf(row) }}
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="类型" width="90">{{ kinds[row.kind] ?? '浏览器' }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="来自" width="150">{{ row.address ?? '未记录' }}</TableColumn>

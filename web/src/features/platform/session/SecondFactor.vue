@@ -8,6 +8,7 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
+import { copyText } from '@/ui/copyText'
 import { act, confirmAct } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { dateText } from '@/ui/words'
@@ -49,7 +50,7 @@ async function leave() {
   return router.push('/sign-in')
 }
 
-const copy = () => act(() => navigator.clipboard.writeText(recovery.value!.join('\n')), '已复制')
+const copy = () => copyText(recovery.value!.join('\n'))
 const print = () => window.print()
 </script>
 
@@ -75,7 +76,7 @@ const print = () => window.print()
             <ol>
               <li>在手机上打开验证器（支持 TOTP 的应用，不需要联网）。</li>
               <li>扫这个二维码。扫不了的，输入密钥，算法选 {{ words.CodeHash[data.offer.hash].word }}：<code>{{ data.offer.secret.replace(/.{4}(?!$)/g, '$& ') }}</code></li>
-              <li>把验证器显示的数字填在下面。</li>
+              <li>把验证器显示的数字填在下面。刷新本页后二维码会变，须重新扫。</li>
             </ol>
           </div>
           <FormField v-slot="{ id }" field="code" label="动态码" required>

@@ -7,6 +7,7 @@ import ActDialog from '@/ui/ActDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
+import { copyText } from '@/ui/copyText'
 import { act, confirmAct } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { dateText, fullText, plainText } from '@/ui/words'
@@ -20,7 +21,7 @@ const made = shallowRef<Answer<'/api/suppliers', 'post'>>()
 const fresh = () => ({ name: '', division: divisions.chosen, origin: '', kinds: [] as string[], days: 365 })
 const model = ref(fresh())
 const save = async () => { made.value = await call('POST', '/api/suppliers', model.value) }
-const copy = (key: string) => act(() => navigator.clipboard.writeText(key), '已复制')
+const copy = (key: string) => copyText(key)
 type Supplier = Answer<'/api/suppliers'>[number]
 async function end({ id, name, lastAt }: Supplier) {
   const last = lastAt ? `它最近一次发送是 ${fullText(lastAt)}。` : '它还没有发送过。'
