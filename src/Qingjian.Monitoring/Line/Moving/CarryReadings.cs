@@ -6,11 +6,12 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Moving;
 
-/// <summary>Readings with their revisions, changes and cursor, from the month files to PostgreSQL.</summary>
+/// <summary>Readings with their blocks, revisions, changes and cursor, from the month files to PostgreSQL.</summary>
 internal static class CarryReadings
 {
     public static void Run(ICarrier carrier, string folder)
     {
+        carrier.Run(PostgresReadingStore.BlockSchema);
         using var files = new MonthFiles(folder, "readings");
         var stations = new Numbering(carrier, "monitoring.reading_station", "mn", 0);
         var layouts = new Numbering(carrier, "monitoring.reading_layout", "text", 1);
@@ -53,6 +54,16 @@ internal static class CarryReadings
                     Width = 3600,
                 }
             );
+        // A file that no program with blocks has written lacks the table.
+        if (file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'block'") == 1)
+            carrier.Carry(
+                new("monitoring.reading_block", ["time", "station", "hours"], () => file.Rows("SELECT time, station, hours FROM block", Block))
+                {
+                    Scope = scope,
+                }
+            );
+
+        object?[] Block(SqliteStatement row) => [row.Int64(0), (long)station[row.Int32(1)], row.Blob(2).ToArray()];
 
         object?[] Read(SqliteStatement row)
         {

@@ -60,8 +60,13 @@ internal interface IReadingStore : IDisposable
     /// <summary>Changes of period values (not of realtime values) after a position, in order.</summary>
     IReadOnlyList<ReadingChange> Changes(long after, int take);
 
-    /// <summary>Forgets readings of a kind before a time (in PostgreSQL as far as whole months allow), and changes older than <paramref name="changesBefore"/>
-    /// (Unix ms).</summary>
+    /// <summary>Puts hour values into those <see cref="HourBlock"/>s that end by a time. No answer of the store changes by it. Works in short steps
+    /// beside the thread that writes.</summary>
+    /// <returns>How many rows went into blocks.</returns>
+    long Archive(long before, CancellationToken stop);
+
+    /// <summary>Forgets readings of a kind before a time (as far as whole blocks allow, in PostgreSQL whole months), and changes older than
+    /// <paramref name="changesBefore"/> (Unix ms). Works beside the thread that writes.</summary>
     void Drop(PeriodKind kind, long before, long changesBefore);
 
     long BytesOnDisk();

@@ -10,7 +10,8 @@ using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Monitoring.Line.Readings;
 
-/// <summary>Packs raw packets that are a day old and lets go what has been kept long enough, once an hour; one worker at a time.</summary>
+/// <summary>Packs raw packets that are a day old, lets go what has been kept long enough and archives old hours, once an hour; one worker at a
+/// time.</summary>
 internal sealed class KeepStores(
     IRawStore raw,
     IReadingStore readings,
@@ -23,6 +24,9 @@ internal sealed class KeepStores(
     ILogger<KeepStores> log
 ) : BackgroundService
 {
+    // By then loggers have sent what they owed, and pages and jobs that look at all of them have moved on.
+    public static readonly TimeSpan ArchiveAfter = TimeSpan.FromDays(35);
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         if (!node.Plays(NodeRoles.Worker))
@@ -57,5 +61,8 @@ internal sealed class KeepStores(
             readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepRealtime), changes);
         foreach (var kind in (PeriodKind[])[PeriodKind.Minute, PeriodKind.FiveMinute])
             readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepMinutes), changes);
+        var archived = readings.Archive(Beijing.LocalSeconds(now - ArchiveAfter), stop);
+        if (archived > 0)
+            log.LogInformation("{Count} hours of readings were packed into blocks.", archived);
     }
 }

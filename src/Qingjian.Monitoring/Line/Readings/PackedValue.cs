@@ -15,6 +15,9 @@ internal static class PackedValue
     /// <summary>Most bytes one value can take.</summary>
     public static int Room(int textLength) => Varint.MaxLength + textLength;
 
+    /// <summary>Bytes of text behind the number with which a value begins.</summary>
+    public static int TextLength(ulong raw) => (raw & 7) == Special ? Math.Max(0, (int)(raw >> 3) - 1) : 0;
+
     public static int Write(Span<byte> to, ReadOnlySpan<byte> text)
     {
         if (IsMissing(text))

@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>Readings in PostgreSQL: one table for each kind, partitioned by month of the data. A batch comes by binary COPY: the next periods of their
 /// loggers straight into the table, the others into a staging table, from which they are merged in the same transaction, cursor and changes with it. The
 /// workers of a cluster merge side by side, each in his lanes, and take turns only to number the changes and commit.</summary>
-internal sealed class PostgresReadingStore : IReadingStore
+internal sealed partial class PostgresReadingStore : IReadingStore
 {
     private const string Schema = """
         CREATE SCHEMA IF NOT EXISTS monitoring;
@@ -38,7 +38,7 @@ internal sealed class PostgresReadingStore : IReadingStore
 
     private readonly PostgresServers source;
     private readonly HouseStore? cluster;
-    private readonly Lock writing = new();
+    private readonly FairLock writing = new();
     private readonly PostgresNames<string> stations;
     private readonly PostgresNames<Layout> layouts;
     private readonly HighWater<(int Station, PeriodKind Kind)> newest = new();
@@ -62,7 +62,7 @@ internal sealed class PostgresReadingStore : IReadingStore
 
     public void Reopen()
     {
-        lock (writing)
+        using (writing.Enter())
         {
             writer?.Dispose();
             writer = null;
@@ -74,7 +74,10 @@ internal sealed class PostgresReadingStore : IReadingStore
             var tables = kinds.Select(kind =>
                 $"CREATE TABLE IF NOT EXISTS {kind.Table} PARTITION OF monitoring.reading FOR VALUES IN ({kind.Number}) PARTITION BY RANGE (time);"
             );
-            writer.Lay(Schema + string.Concat(tables), ["monitoring.reading_lane", .. kinds.Select(kind => kind.Table)]);
+            writer.Lay(
+                Schema + BlockSchema + string.Concat(tables),
+                ["monitoring.reading_lane", "monitoring.reading_block", .. kinds.Select(kind => kind.Table)]
+            );
             writer.Run(
                 "CREATE TEMP TABLE IF NOT EXISTS staged (n INTEGER NOT NULL, kind SMALLINT NOT NULL, time BIGINT NOT NULL, station INTEGER NOT NULL, parts "
                     + "BYTEA NOT NULL) ON COMMIT DELETE ROWS"
@@ -107,7 +110,7 @@ internal sealed class PostgresReadingStore : IReadingStore
 
     public void Write(IReadOnlyList<IncomingReading> readings, LanePlaces from, long cursor, long now)
     {
-        lock (writing)
+        using (writing.Enter())
         {
             if (writer is null)
                 throw new StoreException("PostgreSQL: not connected", 0);
@@ -128,10 +131,11 @@ internal sealed class PostgresReadingStore : IReadingStore
 
     private void Commit(IReadOnlyList<IncomingReading> readings, LanePlaces from, long cursor, long now, bool guess)
     {
-        using var transaction = writer!.Begin([.. from.Lanes.Numbers.Select(lane => $"{writer.Turn}.{lane}")]);
+        using var transaction = writer!.Begin(TurnsOf(from.Lanes));
         if (cluster is not null && !PlacesOf(from.Lanes, writer.Connection).SameAs(from))
             throw new StoreException("another worker has filled these lanes meanwhile", 0);
-        var results = Merge(readings, guess);
+        var revived = Revive(readings);
+        var results = Merge(readings, guess && !revived);
         writer.Take(writer.Turn);
         var told = Tell(readings, results, now);
         writer.Run(
@@ -146,6 +150,8 @@ internal sealed class PostgresReadingStore : IReadingStore
         Interlocked.Exchange(ref surePosition, told);
         Interlocked.Exchange(ref this.cursor, cursor);
     }
+
+    private string[] TurnsOf(Lanes lanes) => [.. lanes.Numbers.Select(lane => $"{writer!.Turn}.{lane}")];
 
     /// <returns>What all lanes have done then.</returns>
     private long MoveLanes(Lanes lanes, long chunk)
@@ -311,101 +317,97 @@ internal sealed class PostgresReadingStore : IReadingStore
         return told;
     }
 
-    private List<StoredReading> Ask(string sql, params object[] values)
+    /// <summary>A row, or a block, which has no revision.</summary>
+    private readonly record struct Found(long Time, int Station, int? Revision, byte[] Bytes)
     {
-        var found = new List<(long Time, int Station, int Revision, short Kind, byte[] Parts)>();
-        using (var connection = source.OpenConnection())
-        using (var command = connection.Command(sql, values))
-        using (var rows = command.ExecuteReader())
-            while (rows.Read())
-                found.Add((rows.GetInt64(0), rows.GetInt32(1), rows.GetInt32(2), rows.GetInt16(3), rows.GetFieldValue<byte[]>(4)));
-        // Only now: a name that is new here is fetched over another connection of the same pool.
-        return found.ConvertAll(row => new StoredReading(
-            stations[row.Station],
-            (PeriodKind)row.Kind,
-            row.Time,
-            row.Revision,
-            PackedParts.Read(row.Parts, row.Time, layouts)
-        ));
+        public bool IsBlock => Revision is null;
+    }
+
+    private static List<Found> Fetch(NpgsqlCommand command)
+    {
+        var found = new List<Found>();
+        using var rows = command.ExecuteReader();
+        while (rows.Read())
+            found.Add(new(rows.GetInt64(0), rows.GetInt32(1), rows.GetFieldValue<int?>(2), rows.GetFieldValue<byte[]>(3)));
+        return found;
+    }
+
+    // Gives its connection back before anything is unpacked: a name that is new here is fetched over another one of the same pool.
+    private List<Found> Fetch(string sql, params object[] values)
+    {
+        using var connection = source.OpenConnection();
+        using var command = connection.Command(sql, values);
+        return Fetch(command);
+    }
+
+    private List<StoredReading> Unpack(IEnumerable<Found> found, PeriodKind kind, long from, long until)
+    {
+        List<StoredReading> rows = [],
+            archived = [];
+        foreach (var (time, station, revision, bytes) in found)
+            if (revision is null)
+                archived.AddRange(HourBlock.Unpack(bytes, stations[station], from, until));
+            else
+                rows.Add(new(stations[station], kind, time, revision.Value, PackedParts.Read(bytes, time, layouts)));
+        return HourBlock.Join(rows, archived);
+    }
+
+    // Rows and blocks in one statement, so that an hour which is just being archived is seen once.
+    private List<Found> Current(PeriodKind kind, long from, long until, string whose, object who, string limit = "", string ofBlock = "hours")
+    {
+        var rows = $"SELECT time, station, rev, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3 AND {whose} {limit}";
+        if (kind != PeriodKind.Hour)
+            return Fetch(rows, (short)kind, from, until, who);
+        var blocks = $"SELECT time, station, NULL, {ofBlock} FROM monitoring.reading_block WHERE time > $5 AND time < $3 AND {whose}";
+        return Fetch($"({rows}) UNION ALL {blocks}", (short)kind, from, until, who, HourBlock.Reach(from));
     }
 
     private int StationOf(string mn) => stations.Find(mn) ?? -1;
 
     public IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until) =>
-        Ask(
-            """
-            SELECT time, station, rev, kind, parts FROM monitoring.reading WHERE station = $1 AND kind = $2 AND time >= $3 AND time < $4 ORDER BY time
-            """,
-            StationOf(mn),
-            (short)kind,
-            from,
-            until
-        );
+        Unpack(Current(kind, from, until, "station = $4", StationOf(mn)).OrderBy(row => row.Time), kind, from, until);
 
-    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst) =>
-        Ask(
-            $"""
-            SELECT time, station, rev, kind, parts FROM monitoring.reading
-            WHERE station = $1 AND kind = $2 AND time >= $3 AND time < $4 ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT $5
-            """,
-            StationOf(mn),
-            (short)kind,
-            from,
-            until,
-            most
-        );
+    public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst)
+    {
+        var (way, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {most}");
+        // Blocks are only named, and read as far as they are needed.
+        var found = Current(kind, from, until, "station = $4", StationOf(mn), limit, "''::bytea").OrderBy(row => way * row.Time).ToLookup(row => row.IsBlock);
+        var taken = Unpack(found[false], kind, from, until);
+        foreach (var block in found[true])
+        {
+            var (start, end) = (Math.Max(from, block.Time), Math.Min(until, HourBlock.EndOf(block.Time)));
+            if (taken.Count(hour => newestFirst ? hour.Time >= end : hour.Time < start) == most)
+                break;
+            taken = [.. Read(mn, kind, start, end).UnionBy(taken, hour => hour.Time).OrderBy(hour => way * hour.Time).Take(most)];
+        }
+        return taken;
+    }
 
-    public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until) =>
-        Ask("SELECT time, station, rev, kind, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3", (short)kind, from, until);
+    public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until) => Unpack(Current(kind, from, until, "$4", true), kind, from, until);
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns) =>
-        Ask(
-            "SELECT time, station, rev, kind, parts FROM monitoring.reading WHERE kind = $1 AND time >= $2 AND time < $3 AND station = ANY($4)",
-            (short)kind,
-            from,
-            until,
-            stations.Find(mns)
-        );
+        Unpack(Current(kind, from, until, "station = ANY($4)", stations.Find(mns)), kind, from, until);
 
     public StoredReading? Latest(string mn, PeriodKind kind, long from, long until) =>
-        Ask(
-            """
-            SELECT time, station, rev, kind, parts FROM monitoring.reading
-            WHERE station = $1 AND kind = $2 AND time >= $3 AND time < $4 ORDER BY time DESC LIMIT 1
-            """,
-            StationOf(mn),
-            (short)kind,
-            from,
-            until
-        )
-            is [var latest]
-            ? latest
-            : null;
+        Take(mn, kind, from, until, 1, newestFirst: true) is [var latest] ? latest : null;
 
-    public IReadOnlyList<StoredReading> Revisions(string mn, PeriodKind kind, long time) =>
-        Ask(
-            """
-            SELECT time, station, rev, kind, parts FROM monitoring.reading_revision WHERE station = $1 AND kind = $2 AND time = $3 ORDER BY rev
-            """,
-            StationOf(mn),
-            (short)kind,
-            time
-        );
+    public IReadOnlyList<StoredReading> Revisions(string mn, PeriodKind kind, long time)
+    {
+        const string sql = "SELECT time, station, rev, parts FROM monitoring.reading_revision WHERE station = $1 AND kind = $2 AND time = $3 ORDER BY rev";
+        return Unpack(Fetch(sql, StationOf(mn), (short)kind, time), kind, time, time + 1);
+    }
 
-    public IReadOnlyList<StoredReading> RevisedIn(PeriodKind kind, long from, long until) =>
+    public IReadOnlyList<StoredReading> RevisedIn(PeriodKind kind, long from, long until)
+    {
+        const string sql = "SELECT time, station, rev, parts FROM monitoring.reading_revision WHERE kind = $1 AND time >= $2 AND time < $3";
+        return
         [
-            .. Ask(
-                    """
-                    SELECT time, station, rev, kind, parts FROM monitoring.reading_revision WHERE kind = $1 AND time >= $2 AND time < $3
-                    """,
-                    (short)kind,
-                    from,
-                    until
-                )
+            .. Unpack(Fetch(sql, (short)kind, from, until), kind, from, until)
                 .OrderBy(reading => reading.Mn, StringComparer.Ordinal)
                 .ThenBy(reading => reading.Time)
                 .ThenBy(reading => reading.Revision),
         ];
+    }
 
     public IReadOnlyList<ReadingChange> Changes(long after, int take)
     {
@@ -445,17 +447,16 @@ internal sealed class PostgresReadingStore : IReadingStore
 
     public void Drop(PeriodKind kind, long before, long changesBefore)
     {
-        lock (writing)
-        {
-            var dropped = PostgresPartitions.DropBefore(source, $"monitoring.reading_{(int)kind}", before * 1000);
-            writer?.Forget(dropped);
-        }
-        // Revisions go with their months.
+        // Not under the lock: a late batch that finds its month gone is written again, as by any other worker of a cluster.
+        var dropped = PostgresPartitions.DropBefore(source, $"monitoring.reading_{(int)kind}", before * 1000);
+        writer?.Forget(dropped);
+        // Revisions and blocks go with their months.
         var month = Month.OfLocal(before * 1000).StartLocal / 1000;
         foreach (
             var (sql, value) in new (string, long)[]
             {
                 ($"DELETE FROM monitoring.reading_revision WHERE kind = {(int)kind} AND time < $1", month),
+                ("DELETE FROM monitoring.reading_block WHERE time < $1", kind == PeriodKind.Hour ? month : long.MinValue),
                 // By position, which has the index: the changes of a week are not read through to find those of an hour.
                 // What a wild clock dated ahead is no bound.
                 (
@@ -479,7 +480,7 @@ internal sealed class PostgresReadingStore : IReadingStore
 
     public void Dispose()
     {
-        lock (writing)
+        using (writing.Enter())
             writer?.Dispose();
     }
 }

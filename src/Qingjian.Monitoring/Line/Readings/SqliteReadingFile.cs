@@ -18,6 +18,7 @@ internal sealed class SqliteReadingFile : IDisposable
             kind INTEGER NOT NULL, slot INTEGER NOT NULL, station INTEGER NOT NULL, second INTEGER NOT NULL,
             rev INTEGER NOT NULL, parts BLOB NOT NULL,
             PRIMARY KEY (kind, slot, station, second, rev)) WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS block (time INTEGER NOT NULL, station INTEGER NOT NULL, hours BLOB NOT NULL, UNIQUE (time, station));
         CREATE TABLE IF NOT EXISTS change (
             position INTEGER PRIMARY KEY, told INTEGER NOT NULL, mn TEXT NOT NULL, kind INTEGER NOT NULL, time INTEGER NOT NULL,
             late INTEGER NOT NULL, revised TEXT NOT NULL);
@@ -39,12 +40,15 @@ internal sealed class SqliteReadingFile : IDisposable
         update,
         insertRevision,
         findRevisions,
+        findBlock,
         insertStation,
         insertLayout,
         insertChange,
         progress;
     private readonly SqliteStatement? insertHeard;
-    private readonly HashSet<(PeriodKind, int, long)> heard = [];
+
+    // The day last noted of each series, which spares the table nearly every row.
+    private readonly Dictionary<(PeriodKind, int), long> heard = [];
     private readonly Dictionary<string, int> stations = new(StringComparer.Ordinal);
     private readonly Dictionary<Layout, int> layoutNumbers = [];
     private readonly List<Layout> layouts = [];
@@ -63,6 +67,7 @@ internal sealed class SqliteReadingFile : IDisposable
         update = file.Prepare("UPDATE reading SET rev=?5, parts=?6 WHERE kind=?1 AND slot=?2 AND station=?3 AND second=?4");
         insertRevision = file.Prepare("INSERT INTO revision VALUES (?1,?2,?3,?4,?5,?6)");
         findRevisions = file.Prepare("SELECT parts FROM revision WHERE kind=?1 AND slot=?2 AND station=?3 AND second=?4 ORDER BY rev");
+        findBlock = file.Prepare("SELECT hours, mn FROM block JOIN station ON no = station WHERE time=?1 AND station=?2");
         insertStation = file.Prepare("INSERT INTO station VALUES (?1,?2)");
         insertLayout = file.Prepare("INSERT INTO layout VALUES (?1,?2)");
         insertChange = file.Prepare("INSERT INTO change VALUES (?1,?2,?3,?4,?5,?6,?7)");
@@ -99,10 +104,11 @@ internal sealed class SqliteReadingFile : IDisposable
         Key(insert, incoming.Kind, slot, station, second).Bind(5, buffer.WrittenSpan).Execute();
         if (file.Changes == 1)
         {
-            var day = Slot.DayOf(incoming.Kind, slot);
-            if (insertHeard is not null && heard.Add((incoming.Kind, station, day)))
-                insertHeard.Bind(1, (int)incoming.Kind).Bind(2, station).Bind(3, day).Execute();
-            return New;
+            Hear(incoming.Kind, station, Slot.DayOf(incoming.Kind, slot));
+            if (incoming.Kind != PeriodKind.Hour || Archived(station, incoming.Time, incoming.Time + 1) is not [var archived])
+                return New;
+            // The hour is not new: it becomes a row again, and is merged like any other.
+            Key(update, incoming.Kind, slot, station, second).Bind(5, archived.Revision).Bind(6, Pack(archived.Parts, archived.Time)).Execute();
         }
 
         Key(find, incoming.Kind, slot, station, second);
@@ -181,22 +187,70 @@ internal sealed class SqliteReadingFile : IDisposable
         return layoutNumbers[layout] = layouts.Count;
     }
 
-    public void Drop(PeriodKind kind, long before, long changesBefore)
+    private void Hear(PeriodKind kind, int station, long day)
     {
-        using (var delete = file.Prepare("DELETE FROM reading WHERE kind=?1 AND slot<?2"))
-            delete.Bind(1, (int)kind).Bind(2, Slot.Of(kind, before)).Execute();
-        using (var delete = file.Prepare("DELETE FROM revision WHERE kind=?1 AND slot<?2"))
-            delete.Bind(1, (int)kind).Bind(2, Slot.Of(kind, before)).Execute();
-        using (var delete = file.Prepare("DELETE FROM change WHERE told<?1"))
-            delete.Bind(1, changesBefore).Execute();
-        file.Run("PRAGMA incremental_vacuum(4000)");
+        if (insertHeard is null || (heard.TryGetValue((kind, station), out var last) && last == day))
+            return;
+        insertHeard.Bind(1, (int)kind).Bind(2, station).Bind(3, day).Execute();
+        heard[(kind, station)] = day;
     }
+
+    // A stretch within one block.
+    private List<StoredReading> Archived(int station, long from, long until)
+    {
+        try
+        {
+            return findBlock.Bind(1, HourBlock.StartOf(from)).Bind(2, station).Step()
+                ? HourBlock.Unpack(findBlock.Blob(0), findBlock.Text(1), from, until)
+                : [];
+        }
+        finally
+        {
+            findBlock.Reset();
+        }
+    }
+
+    /// <summary>Moves the hours of a few stations, from one on, into their blocks of one start.</summary>
+    /// <returns>How many rows they were.</returns>
+    public int Archive(long start, int first)
+    {
+        var (end, rows) = (HourBlock.EndOf(start), new List<StoredReading>());
+        var these = $"""
+            kind = {(int)PeriodKind.Hour} AND station >= {first} AND station < {first + HourBlock.AtOnce}
+            AND slot IN (WITH RECURSIVE s(n) AS (SELECT {start / 3600} UNION ALL SELECT n + 1 FROM s WHERE n + 1 < {end / 3600}) SELECT n FROM s)
+            """;
+        using (var row = file.Prepare($"SELECT mn, slot * 3600 + second, rev, parts FROM reading CROSS JOIN station ON no = station WHERE {these}"))
+            while (row.Step())
+                rows.Add(new(row.Text(0), PeriodKind.Hour, row.Int64(1), row.Int32(2), PackedParts.Read(row.Blob(3), row.Int64(1), layouts)));
+        Delete("reading", these);
+        foreach (var own in rows.GroupBy(hour => hour.Mn))
+            WriteBlock(HourBlock.Join([.. own], Archived(stations[own.Key], start, end)));
+        return rows.Count;
+    }
+
+    /// <param name="hours">All that one block is to hold.</param>
+    public void WriteBlock(IReadOnlyList<StoredReading> hours)
+    {
+        var station = StationNumber(hours[0].Mn);
+        using var put = file.Prepare("INSERT OR REPLACE INTO block VALUES (?1,?2,?3)");
+        put.Bind(1, HourBlock.StartOf(hours[0].Time)).Bind(2, station).Bind(3, HourBlock.Pack(hours)).Execute();
+        foreach (var hour in hours)
+            Hear(hour.Kind, station, hour.Time / 86_400);
+    }
+
+    public void Delete(string table, string condition) => file.Run($"DELETE FROM {table} WHERE {condition}");
+
+    /// <summary>Gives free pages back to the disk: more than one step of tidying frees.</summary>
+    public void Shrink() => file.Run("PRAGMA incremental_vacuum(500)");
 
     public void Dispose()
     {
         wal.Dispose();
         insertHeard?.Dispose();
-        foreach (var statement in (SqliteStatement[])[insert, find, update, insertRevision, findRevisions, insertStation, insertLayout, insertChange, progress])
+        foreach (
+            var statement in (SqliteStatement[])
+                [insert, find, update, insertRevision, findRevisions, findBlock, insertStation, insertLayout, insertChange, progress]
+        )
             statement.Dispose();
         file.Dispose();
     }

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 
 /// <summary>Readings in one SQLite file for each month of the data (Beijing time). Of a batch that touches several months the newest file
 /// is written last and carries cursor and changes; what a crash leaves in an older file is found equal when the batch is done again.</summary>
-internal sealed class SqliteReadingStore : IReadingStore
+internal sealed partial class SqliteReadingStore : IReadingStore
 {
     private const int MostOpen = 3;
 
@@ -18,7 +18,7 @@ internal sealed class SqliteReadingStore : IReadingStore
     private readonly SortedDictionary<Month, SqliteReadingFile> open = [];
     private readonly Dictionary<Month, Names> names = [];
     private readonly Lock reading = new();
-    private readonly Lock writing = new();
+    private readonly FairLock writing = new();
     private long cursor,
         position;
 
@@ -33,7 +33,7 @@ internal sealed class SqliteReadingStore : IReadingStore
 
     public void Reopen()
     {
-        lock (writing)
+        using (writing.Enter())
         {
             // Readers stay open: on a full disk a file that nobody holds cannot be opened again.
             Close();
@@ -53,7 +53,7 @@ internal sealed class SqliteReadingStore : IReadingStore
 
     public void Write(IReadOnlyList<IncomingReading> readings, long cursor, long now)
     {
-        lock (writing)
+        using (writing.Enter())
         {
             var byMonth = new SortedDictionary<Month, List<IncomingReading>>();
             foreach (var incoming in readings)
@@ -133,7 +133,8 @@ internal sealed class SqliteReadingStore : IReadingStore
 
     public IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until)
     {
-        var found = new List<StoredReading>();
+        List<StoredReading> found = [],
+            archived = [];
         foreach (var month in MonthsOf(from, until))
         {
             using var lease = files.Rent(month);
@@ -142,6 +143,7 @@ internal sealed class SqliteReadingStore : IReadingStore
             var known = NamesOf(month, lease.File);
             if (!known.Numbers.TryGetValue(mn, out var station))
                 continue;
+            archived.AddRange(Archived(lease.File, known, BlocksOf(kind, month, from, until), station, from, until));
             // One step into the index for each slot: other stations' rows in between are not read.
             using var list = lease.File.Prepare(
                 """
@@ -160,7 +162,7 @@ internal sealed class SqliteReadingStore : IReadingStore
                     found.Add(new StoredReading(mn, kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, known.Layouts)));
             }
         }
-        return found;
+        return HourBlock.Join(found, archived);
     }
 
     public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst)
@@ -191,13 +193,15 @@ internal sealed class SqliteReadingStore : IReadingStore
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until)
     {
-        var found = new List<StoredReading>();
+        List<StoredReading> found = [],
+            archived = [];
         foreach (var month in MonthsOf(from, until))
         {
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
             var known = NamesOf(month, lease.File);
+            archived.AddRange(Archived(lease.File, known, BlocksOf(kind, month, from, until), null, from, until));
             using var list = lease.File.Prepare("SELECT slot, second, rev, parts, station FROM reading WHERE kind = ?1 AND slot BETWEEN ?2 AND ?3");
             list.Bind(1, (int)kind).Bind(2, Slot.Of(kind, from)).Bind(3, Slot.Of(kind, until - 1));
             while (list.Step())
@@ -207,7 +211,7 @@ internal sealed class SqliteReadingStore : IReadingStore
                     found.Add(new StoredReading(known.Stations[list.Int32(4)], kind, time, list.Int32(2), PackedParts.Read(list.Blob(3), time, known.Layouts)));
             }
         }
-        return found;
+        return HourBlock.Join(found, archived);
     }
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns)
@@ -234,6 +238,12 @@ internal sealed class SqliteReadingStore : IReadingStore
             var known = NamesOf(month, lease.File);
             if (!known.Numbers.TryGetValue(mn, out var station))
                 continue;
+            var archived = BlocksOf(kind, month, from, until)
+                .Reverse()
+                .Select(start => Archived(lease.File, known, [start], station, from, until).LastOrDefault())
+                .FirstOrDefault(hour => hour is not null);
+            // Only a row of the same hour or a later one comes before it.
+            from = archived?.Time ?? from;
             var first = Math.Max(Slot.Of(kind, from), Slot.Of(kind, month.StartLocal / 1000));
             var last = Math.Min(Slot.Of(kind, until - 1), Slot.Of(kind, month.Next.StartLocal / 1000 - 1));
             using var list = lease.File.Prepare(
@@ -259,8 +269,34 @@ internal sealed class SqliteReadingStore : IReadingStore
                 if (latest is not null)
                     return latest;
             }
+            if (archived is not null)
+                return archived;
         }
         return null;
+    }
+
+    // The starts of a month's blocks that touch a stretch.
+    private static IEnumerable<long> BlocksOf(PeriodKind kind, Month month, long from, long until)
+    {
+        if (kind != PeriodKind.Hour)
+            yield break;
+        var end = Math.Min(until, month.Next.StartLocal / 1000);
+        for (var start = HourBlock.StartOf(Math.Max(from, month.StartLocal / 1000)); start < end; start = HourBlock.EndOf(start))
+            yield return start;
+    }
+
+    // Of one station, or of all.
+    private static List<StoredReading> Archived(SqliteFile file, Names known, IEnumerable<long> starts, int? station, long from, long until)
+    {
+        var found = new List<StoredReading>();
+        foreach (var start in starts)
+        {
+            using var list = file.Prepare("SELECT hours, station FROM block WHERE time = ?1 AND station BETWEEN ?2 AND ?3");
+            list.Bind(1, start).Bind(2, station ?? 0).Bind(3, station ?? int.MaxValue);
+            while (list.Step())
+                found.AddRange(HourBlock.Unpack(list.Blob(0), known.Stations[list.Int32(1)], from, until));
+        }
+        return found;
     }
 
     // The slots to look at, newest day first: those of days on which the station spoke, or all where the file does not know.
@@ -342,16 +378,6 @@ internal sealed class SqliteReadingStore : IReadingStore
         return [.. found.OrderBy(change => change.Position).Take(take)];
     }
 
-    public void Drop(PeriodKind kind, long before, long changesBefore)
-    {
-        lock (writing)
-        {
-            foreach (var month in files.List())
-                if (month.StartLocal / 1000 < before)
-                    Use(month).Drop(kind, before, changesBefore);
-        }
-    }
-
     public long BytesOnDisk() => files.BytesOnDisk();
 
     // A stretch of a few months knows its files by name; only for years the folder is read. A month without a file has no lease.
@@ -385,7 +411,7 @@ internal sealed class SqliteReadingStore : IReadingStore
 
     public void Dispose()
     {
-        lock (writing)
+        using (writing.Enter())
             Close();
         files.Dispose();
     }

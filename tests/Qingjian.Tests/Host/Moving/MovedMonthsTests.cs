@@ -34,6 +34,7 @@ public sealed class MovedMonthsTests : IDisposable
             Send(November, "C", November + 900 * 86_400_000L, "w01018");
             new Carrier(target, TextWriter.Null).CarryLine(folder.FullName);
 
+            readings.Archive(November / 1000, default).ShouldBe(2);
             Send(November, "B", November, "a21002");
             Send(November, "A", October, "a21026");
             raw.Repack(November + 1, default).ShouldBe(5);

@@ -103,6 +103,31 @@ public sealed class ManyWritersTests
     }
 
     [Fact]
+    public async Task One_worker_archives_the_hour_that_another_corrects_and_no_correction_is_lost()
+    {
+        using var house = House(PostgresServer.NewDatabase());
+        using PostgresReadingStore one = new(house.Postgres, house),
+            two = new(house.Postgres, house);
+        var correcting = Beside(() =>
+        {
+            var packer = new PartPacker();
+            for (var n = 0; n < 30; n++)
+            {
+                packer.Begin();
+                packer.Cell(new("a21026", 'N', true, default, [new("Avg", n, null)], default, false));
+                one.Write([new("A", PeriodKind.Hour, Nov22 / 1000, packer.End(new(new RawId(n), Nov22, n), false))], n + 1, Nov22);
+            }
+            return one.Revisions("A", PeriodKind.Hour, Nov22 / 1000);
+        });
+        while (!correcting.IsCompleted)
+            two.Archive((Nov22 + 40 * Day) / 1000, default);
+        (await correcting)
+            .Concat(two.Read("A", PeriodKind.Hour, 0, Nov22))
+            .Select(hour => (int)hour.Cells()[0].Values[0].Number!)
+            .ShouldBe(Enumerable.Range(0, 30));
+    }
+
+    [Fact]
     public void A_gateway_that_froze_in_its_turn_is_ended_and_a_line_that_broke_costs_no_packet()
     {
         using var house = House(PostgresServer.NewDatabase());

@@ -285,6 +285,99 @@ public abstract class ReadingStoreContract : IDisposable
     }
 
     [Fact]
+    public void Old_changes_go_from_a_month_whose_readings_stay_and_many_rows_go_to_the_last()
+    {
+        Store.Write([Reading("a21026:Avg=1", 1)], 1, Now + 5 * 86_400_000L);
+        Write([.. Enumerable.Range(0, 4500).Select(n => Reading("a21026:Avg=1", n, PeriodKind.Minute, Eight + n * 60))]);
+        Store.Drop(PeriodKind.Minute, Eight - 180 * 86_400, Now + 1);
+        Store.Changes(0, 9).ShouldHaveSingleItem().Kind.ShouldBe(PeriodKind.Hour);
+        Store.ReadAll(PeriodKind.Minute, 0, 2 * Eight).Count.ShouldBe(4500);
+        Store.Drop(PeriodKind.Minute, Eight + 62 * 86_400, 0);
+        Store.ReadAll(PeriodKind.Minute, 0, 2 * Eight).ShouldBeEmpty();
+    }
+
+    // Samples are never archived, and are otherwise kept as hours are: both get the same packets, and must give the same answers.
+    [Fact]
+    public void Archiving_changes_no_answer_whatever_is_repeated_corrected_or_sent_late()
+    {
+        var (random, raw, archived) = (new Random(18), 0, 0L);
+        for (var round = 0; round < 10; round++)
+        {
+            var batch = Enumerable
+                .Range(0, 60)
+                .Select(_ =>
+                    Reading($"a{random.Next(2)}:Avg={random.Next(3)}.10,Flag={"NND"[random.Next(3)]}", ++raw, time: Time(), mn: Logger(), qn: random.Next(99))
+                )
+                .ToList();
+            Write([.. batch, .. batch.Select(hour => hour with { Kind = PeriodKind.Sample })]);
+            Compare();
+            archived += Store.Archive(Time() + 16 * 86_400, default);
+            if (round == 5)
+                Restart();
+            Compare();
+        }
+        archived.ShouldBeGreaterThan(200);
+        var told = Store.Changes(0, 9999).ToLookup(change => change.Kind, change => $"{change.Mn} {change.Time} {string.Join(',', change.Revised)}");
+        told[PeriodKind.Hour].ShouldBe(told[PeriodKind.Sample]);
+
+        // The first and the last hours of days, and so of blocks and months.
+        long Time() => Eight - 8 * 3600 + (random.Next(-8, 8) * 2 + 1) * 86_400 - random.Next(2) * 3600;
+
+        string Logger() => $"MN{random.Next(random.Next(2) == 0 ? 2 : 12)}";
+
+        void Compare()
+        {
+            Same(kind => Sorted(Store.ReadAll(kind, 0, 2 * Eight)));
+            Same(kind => Store.RevisedIn(kind, 0, 2 * Eight));
+            for (var question = 0; question < 6; question++)
+            {
+                var (mn, one, other, most) = (Logger(), Time(), Time(), random.Next(1, 9));
+                var (first, end) = (Math.Min(one, other), Math.Max(one, other));
+                Same(kind => Store.Read(mn, kind, first, end));
+                Same(kind => [Store.Latest(mn, kind, first, end)]);
+                Same(kind => Store.Take(mn, kind, first, end, most, newestFirst: one < other));
+                Same(kind => Sorted(Store.ReadAll(kind, first, end, new HashSet<string> { mn, "MN0" })));
+            }
+        }
+
+        static IEnumerable<StoredReading> Sorted(IEnumerable<StoredReading> all) => all.OrderBy(each => (each.Mn, each.Time));
+
+        static void Same(Func<PeriodKind, IEnumerable<StoredReading?>> ask) =>
+            HourBlockTests
+                .Exactly(ask(PeriodKind.Hour))
+                .ShouldBe(HourBlockTests.Exactly(ask(PeriodKind.Sample)).Replace("Sample", "Hour", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Hours_that_are_corrected_and_read_while_they_are_archived_lose_nothing()
+    {
+        var correcting = Task.Run(() =>
+        {
+            for (var n = 0; n < 30; n++)
+            {
+                Write(Reading($"a21026:Avg={n}", n));
+                Store.Read(Mn, PeriodKind.Hour, Eight, Eight + 1).ShouldHaveSingleItem().Revision.ShouldBe(n);
+            }
+        });
+        while (!correcting.IsCompleted)
+            Store.Archive(2 * Eight, default);
+        await correcting;
+        Current().ShouldBe("a21026:Avg=29,N");
+    }
+
+    [Fact]
+    public void Hours_are_archived_once_when_their_block_has_ended_and_can_be_forgotten_there()
+    {
+        Write(Reading("a21026:Avg=35.10", 1));
+        var end = HourBlock.EndOf(HourBlock.StartOf(Eight));
+        (Store.Archive(end - 1, default), Store.Archive(end, default), Store.Archive(end, default)).ShouldBe((0, 1, 0));
+        Store.Drop(PeriodKind.Minute, 2 * Eight, 0);
+        Current().ShouldBe("a21026:Avg=35.10,N");
+        Store.Drop(PeriodKind.Hour, 2 * Eight, 0);
+        Current().ShouldBe("");
+    }
+
+    [Fact]
     public void Retention_forgets_one_kind_and_leaves_the_others()
     {
         Write(Reading("a21026:Rtd=1,Flag=N", 1, PeriodKind.Realtime), Reading("a21026:Avg=1,Flag=N", 2));

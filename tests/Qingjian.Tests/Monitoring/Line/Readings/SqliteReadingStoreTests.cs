@@ -71,7 +71,7 @@ public sealed class SqliteReadingStoreTests : ReadingStoreContract
         store.Write([Reading("a21026:Rtd=1,Flag=N", 1, PeriodKind.Realtime)], 1, Eight * 1000);
         store.Dispose();
         using (var file = SqliteFile.OpenForWriting(Path.Combine(folder.FullName, "readings-2026-11.db")))
-            file.Run("DROP TABLE heard");
+            file.Run("DROP TABLE heard; DROP TABLE block");
         store = new SqliteReadingStore(folder.FullName);
         store.Write([Reading("a21026:Rtd=2,Flag=N", 2, PeriodKind.Realtime, Eight + 86_400)], 2, Eight * 1000);
         store.Latest(Mn, PeriodKind.Realtime, Eight - 600, Eight + 600)!.Time.ShouldBe(Eight);
