@@ -14,7 +14,6 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
 
     public async Task<Series> Of(ReadSource.Source source, Query query, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
     {
-        var rows = await read.ReadWithPast(source, query.Period, from, until, stop);
         var duties = source.OutletId is { } outlet
             ? await sources.DutiesOf(outlet, DateOnly.FromDateTime(until.AddTicks(-1).ToOffset(Storage.Beijing.Offset).DateTime), stop)
             : null;
@@ -22,13 +21,25 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         var step = ReadSource.StepOf(query.Period, source.First);
         // The last period is due ten minutes after its end.
         var dueBefore = clock.GetUtcNow() - step - TimeSpan.FromMinutes(query.Period == PeriodKind.Realtime ? 1 : 10);
+        var lines = new OrderedDictionary<string, SeriesOf>(CodesOf(query, [], duties).Select(code => KeyValuePair.Create(code, NewLine())));
+        var rows = new List<(DateTimeOffset Time, bool Imported)>();
+        foreach (var (start, end) in Months(from, until))
+        foreach (var row in await read.ReadWithPast(source, query.Period, start, end, stop))
+        {
+            rows.Add((row.Time, row.Factors.All(factor => factor.Imported)));
+            foreach (var factor in row.Factors)
+            {
+                if (!lines.TryGetValue(factor.Code, out var line) && string.IsNullOrEmpty(query.Codes) && lines.Count < MostCodes)
+                    lines[factor.Code] = line = NewLine();
+                line?.Add(row, factor);
+            }
+        }
         var connected = ConnectedAt(source, rows, from, step);
         var bucket = 0;
         var factors = new List<FactorSeries>();
-        foreach (var code in CodesOf(query, rows, duties))
+        foreach (var (code, line) in lines)
         {
-            var own = rows.Select(row => (Reading: row, Factor: row.Find(code)!)).Where(pair => pair.Factor is not null);
-            var (points, gaps, seconds) = SeriesOf.Make(own, query.Shown, step, from, until, dueBefore, Math.Clamp(query.Points, 50, 5000), connected);
+            var (points, gaps, seconds) = line.End(connected, dueBefore);
             bucket = Math.Max(bucket, seconds);
             var known = duties?.Factors.FirstOrDefault(factor => factor.Code == code);
             factors.Add(
@@ -45,15 +56,29 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         }
         IReadOnlyList<SeriesMark> marks = [.. PastOf(rows, step), .. await MarksOf(source, from, until, stop)];
         return new Series(source.Title, query.Period, ReadSource.WordOf(query.Period), from, until, bucket, factors, marks);
+
+        SeriesOf NewLine() => new(query.Shown, step, from, until, Math.Clamp(query.Points, 50, 5000));
+    }
+
+    // A month at a time: holding a year of unpacked readings costs the collector of memory more than it costs to read them.
+    private static IEnumerable<(DateTimeOffset Start, DateTimeOffset End)> Months(DateTimeOffset start, DateTimeOffset until)
+    {
+        while (until - start > TimeSpan.FromDays(31))
+        {
+            var next = new DateTimeOffset(start.Date.AddDays(1 - start.Day).AddMonths(1), start.Offset);
+            yield return (start, next);
+            start = next;
+        }
+        yield return (start, until);
     }
 
     // Nobody should take a list of another system for what a logger sent.
-    private static IEnumerable<SeriesMark> PastOf(List<Reading> rows, TimeSpan step)
+    private static IEnumerable<SeriesMark> PastOf(List<(DateTimeOffset Time, bool Imported)> rows, TimeSpan step)
     {
         SeriesMark? stretch = null;
         foreach (var row in rows)
         {
-            if (row.Factors.All(factor => factor.Imported))
+            if (row.Imported)
                 stretch = (stretch ?? new(row.Time, row.Time, "导入的历史数据", "来自其他系统的清单，不是数采仪上传，不参与判定。", [], false, "", "")) with
                 {
                     Until = row.Time + step,
@@ -70,7 +95,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
 
     /// <summary>When the source began to be heard, as far as the stretch shows it: not before a logger was bound to it, nor before the first that one ever
     /// sent.</summary>
-    private DateTimeOffset ConnectedAt(ReadSource.Source source, List<Reading> rows, DateTimeOffset from, TimeSpan step)
+    private DateTimeOffset ConnectedAt(ReadSource.Source source, List<(DateTimeOffset Time, bool Imported)> rows, DateTimeOffset from, TimeSpan step)
     {
         if (rows.Count > 0 && rows[0].Time - from < step)
             return from;

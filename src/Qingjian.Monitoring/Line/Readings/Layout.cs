@@ -12,7 +12,7 @@ internal sealed class Layout
     {
         Text = text;
         Factors = factors;
-        ValueCount = factors.Sum(factor => factor.Fields.Count);
+        ValueCount = factors.Sum(factor => factor.Fields.Length);
         RepeatsCodes = factors.DistinctBy(factor => factor.Code).Count() < factors.Count;
     }
 
@@ -44,7 +44,7 @@ internal sealed class Layout
 /// <param name="Code">As sent by the logger.</param>
 /// <param name="Fields">Suffixes of its values, without <c>Flag</c>.</param>
 /// <param name="HasFlag">Whether the logger sent a flag; one that is missing is read as N.</param>
-internal sealed record LayoutFactor(string Code, IReadOnlyList<string> Fields, bool HasFlag);
+internal sealed record LayoutFactor(string Code, string[] Fields, bool HasFlag);
 
 /// <summary>All layouts seen, found by their bytes without allocation.</summary>
 internal sealed class Layouts

@@ -68,23 +68,11 @@ internal static class PackedParts
     {
         var body = part.Body.Span;
         var factors = part.Layout.Factors;
-        var flags = ReadOnlySpan<byte>.Empty;
-        var marks = ReadOnlySpan<byte>.Empty;
-        var at = 0;
-        if (part.Marks.HasFlag(PartMarks.Flags))
-        {
-            flags = body[..factors.Count];
-            at += factors.Count;
-        }
-        if (part.Marks.HasFlag(PartMarks.FactorMarks))
-        {
-            marks = body.Slice(at, factors.Count);
-            at += factors.Count;
-        }
+        var at = part.ValuesAt;
         for (var n = 0; n < factors.Count; n++)
         {
             var factor = factors[n];
-            var values = new CellValue[factor.Fields.Count];
+            var values = new CellValue[factor.Fields.Length];
             for (var f = 0; f < values.Length; f++)
             {
                 var (number, text) = PackedValue.Read(body, ref at);
@@ -93,15 +81,7 @@ internal static class PackedParts
             Add(
                 cells,
                 part.Layout,
-                new Cell(
-                    factor.Code,
-                    flags.IsEmpty ? 'N' : (char)flags[n],
-                    factor.HasFlag,
-                    marks.IsEmpty ? FactorMarks.None : (FactorMarks)marks[n],
-                    values,
-                    part.Origin,
-                    part.Marks.HasFlag(PartMarks.Late)
-                )
+                new Cell(factor.Code, part.FlagOf(n), factor.HasFlag, part.MarksOf(n), values, part.Origin, part.Marks.HasFlag(PartMarks.Late))
             );
         }
     }

@@ -48,7 +48,17 @@ internal readonly record struct Origin(RawId Raw, long ReceivedAt, long QnTime)
 /// <summary>The values of one packet that count for one reading, packed. Most readings have one part; a split packet or a correction
 /// of some factors makes it two.</summary>
 /// <param name="Body">Flags where they differ from N, marks where there are any, then the values in the order of the layout.</param>
-internal readonly record struct Part(Layout Layout, Origin Origin, PartMarks Marks, ReadOnlyMemory<byte> Body);
+internal readonly record struct Part(Layout Layout, Origin Origin, PartMarks Marks, ReadOnlyMemory<byte> Body)
+{
+    /// <summary>Where in the body the values begin.</summary>
+    public int ValuesAt => MarksAt + (Marks.HasFlag(PartMarks.FactorMarks) ? Layout.Factors.Count : 0);
+
+    private int MarksAt => Marks.HasFlag(PartMarks.Flags) ? Layout.Factors.Count : 0;
+
+    public char FlagOf(int factor) => Marks.HasFlag(PartMarks.Flags) ? (char)Body.Span[factor] : 'N';
+
+    public FactorMarks MarksOf(int factor) => Marks.HasFlag(PartMarks.FactorMarks) ? (FactorMarks)Body.Span[MarksAt + factor] : FactorMarks.None;
+}
 
 /// <summary>One factor, unpacked. A flag that was not sent is read as N (ruling M7).</summary>
 internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Marks, CellValue[] Values, Origin Origin, bool Late)

@@ -17,6 +17,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>Series for the chart, rows for the table, and both for Excel and CSV.</summary>
 internal static class QueryReadings
 {
+    internal const int MostCodes = 60;
     private const int MostTogether = 12;
 
     internal sealed record FactorSeries(
@@ -315,10 +316,10 @@ internal static class QueryReadings
     internal static List<string> CodesOf(Query query, List<Reading> rows, OutletDuties? duties)
     {
         if (query.Codes is { Length: > 0 } codes)
-            return [.. codes.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().Take(60)];
+            return [.. codes.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().Take(MostCodes)];
         var seen = rows.SelectMany(row => row.Factors).Select(factor => factor.Code).Distinct();
         // In the order of the outlet's page, then what else came.
-        return [.. (duties?.Factors.Select(factor => factor.Code) ?? []).Concat(seen).Distinct().Take(60)];
+        return [.. (duties?.Factors.Select(factor => factor.Code) ?? []).Concat(seen).Distinct().Take(MostCodes)];
     }
 
     internal static string UnitOf(string code) => Pollutants.Find(code)?.Unit is { } unit ? (unit == "degC" ? "℃" : unit) : "";

@@ -31,13 +31,11 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, G
     /// <summary>Oldest first, one for each time, factors of other outlets left out.</summary>
     public List<Reading> Read(Source source, PeriodKind kind, DateTimeOffset from, DateTimeOffset until)
     {
-        var all = new SortedDictionary<DateTimeOffset, Reading>();
+        var all = new Dictionary<DateTimeOffset, Reading>();
         foreach (var station in source.Stations)
-        foreach (var reading in readings.Of(station.Mn, kind, from, until))
-            all[reading.Time] = all.TryGetValue(reading.Time, out var before)
-                ? Join(before, Mine(reading, station, source.OutletId))
-                : Mine(reading, station, source.OutletId);
-        return [.. all.Values.Where(reading => reading.Factors.Count > 0)];
+        foreach (var reading in Mine(readings.Of(station.Mn, kind, from, until), station, source.OutletId))
+            all[reading.Time] = all.TryGetValue(reading.Time, out var before) ? Join(before, reading) : reading;
+        return [.. all.Values.Where(reading => reading.Factors.Count > 0).OrderBy(reading => reading.Time.UtcTicks)];
     }
 
     /// <summary>The same with what was imported for times and factors of which no logger spoke: for looking at, never for judging.</summary>
@@ -75,12 +73,19 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, G
         return [.. all.Values];
     }
 
-    private static Reading Mine(Reading reading, Station station, string? outlet)
+    // Most loggers speak for one outlet with all their factors: then no factor has to be asked for its outlet.
+    private static IEnumerable<Reading> Mine(IReadOnlyList<Reading> sent, Station station, string? outlet)
     {
-        if (outlet is null)
-            return reading;
-        var day = DateOnly.FromDateTime(reading.Time.DateTime);
-        return reading with { Factors = [.. reading.Factors.Where(factor => station.OutletOf(factor.Code, day)?.OutletId == outlet)] };
+        foreach (var reading in sent)
+        {
+            var day = DateOnly.FromDateTime(reading.Time.DateTime);
+            yield return outlet is null || (station.Bindings is [{ Codes.Count: 0 } only] && only.OutletId == outlet && only.Holds(day))
+                ? reading
+                : reading with
+                {
+                    Factors = [.. reading.Factors.Where(factor => station.OutletOf(factor.Code, day)?.OutletId == outlet)],
+                };
+        }
     }
 
     private static Reading Join(Reading first, Reading second) =>

@@ -59,39 +59,63 @@ internal enum SeriesValue
     Total,
 }
 
-/// <summary>Makes the points and gaps of one factor out of readings in order of time.</summary>
-internal static class SeriesOf
+/// <summary>Makes the points and gaps of one factor out of readings that pass in order of time; it keeps none of them.</summary>
+/// <param name="step">How often a value is due.</param>
+/// <param name="until">Exclusive.</param>
+/// <param name="most">Most points wanted; more are put together in equal buckets.</param>
+internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset from, DateTimeOffset until, int most)
 {
-    /// <param name="readings">One factor's readings, oldest first.</param>
-    /// <param name="step">How often a value is due.</param>
-    /// <param name="until">Exclusive; nothing is due after <paramref name="dueBefore"/>.</param>
-    /// <param name="points">Most points wanted; more are put together in equal buckets.</param>
-    /// <param name="connected">When the source began to be heard; null for always.</param>
-    public static (IReadOnlyList<SeriesPoint> Points, IReadOnlyList<SeriesGap> Gaps, int BucketSeconds) Make(
-        IEnumerable<(Reading Reading, FactorReading Factor)> readings,
-        SeriesValue which,
-        TimeSpan step,
-        DateTimeOffset from,
-        DateTimeOffset until,
-        DateTimeOffset dueBefore,
-        int points,
-        DateTimeOffset? connected = null
-    )
+    private readonly int seconds = (int)Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / most / step.TotalSeconds) * step.TotalSeconds);
+    private readonly TimeSpan half = step * 0.5;
+    private readonly List<SeriesPoint> single = [],
+        buckets = [];
+    private readonly List<SeriesGap> gaps = [];
+    private DateTimeOffset? begin,
+        expected;
+    private int count;
+
+    public void Add(Reading reading, FactorReading factor)
     {
-        var all = readings.Select(pair => Point(pair.Reading, pair.Factor, which)).ToList();
-        var gaps = Gaps(all, step, FirstDue(from, step), until < dueBefore ? until : dueBefore, connected ?? from);
-        if (all.Count <= points)
-            return (all, gaps, 0);
-        var seconds = (int)Math.Max(step.TotalSeconds, Math.Ceiling((until - from).TotalSeconds / points / step.TotalSeconds) * step.TotalSeconds);
-        List<SeriesPoint> buckets = [];
-        for (var (first, next) = (0, 1); first < all.Count; first = next++)
+        var point = Point(reading, factor, which);
+        begin ??= point.At;
+        NoteGaps(point);
+        if (++count > most && BucketOf(point) != BucketOf(single[^1]))
+            Fold();
+        single.Add(point);
+    }
+
+    /// <param name="connected">When the source began to be heard.</param>
+    /// <param name="dueBefore">Nothing is due after it.</param>
+    public (IReadOnlyList<SeriesPoint> Points, IReadOnlyList<SeriesGap> Gaps, int BucketSeconds) End(DateTimeOffset connected, DateTimeOffset dueBefore)
+    {
+        var (all, due, end) = (new List<SeriesGap>(), FirstDue(from, step), until < dueBefore ? until : dueBefore);
+        if (connected - due > half)
         {
-            var start = from.AddSeconds((all[first].At - from).Ticks / (seconds * TimeSpan.TicksPerSecond) * seconds);
-            for (var end = start.AddSeconds(seconds); next < all.Count && all[next].At < end; )
-                next++;
-            buckets.Add(Bucket(CollectionsMarshal.AsSpan(all)[first..next], start));
+            all.Add(new(due, connected < end ? connected : end, GapKind.Before, "接入前"));
+            due = all[0].Until;
         }
-        return (buckets, gaps, seconds);
+        Miss(all, due, begin ?? end);
+        foreach (var gap in gaps)
+            Add(all, gap.From, gap.Until, gap.Kind, gap.Word);
+        Miss(all, expected ?? end, end);
+        if (count <= most)
+            return (single, all, 0);
+        Fold();
+        return (buckets, all, seconds);
+    }
+
+    private long BucketOf(SeriesPoint point) => (point.At.UtcTicks - from.UtcTicks) / (seconds * TimeSpan.TicksPerSecond);
+
+    private void Fold()
+    {
+        for (var (first, next) = (0, 1); first < single.Count; first = next++)
+        {
+            var bucket = BucketOf(single[first]);
+            while (next < single.Count && BucketOf(single[next]) == bucket)
+                next++;
+            buckets.Add(Bucket(CollectionsMarshal.AsSpan(single)[first..next], from.AddSeconds(bucket * seconds)));
+        }
+        single.Clear();
     }
 
     /// <summary>N and T count for judgement (HJ 212-2017 table 8).</summary>
@@ -151,31 +175,23 @@ internal static class SeriesOf
         return midnight + step * Math.Ceiling(from.TimeOfDay / step);
     }
 
-    private static List<SeriesGap> Gaps(List<SeriesPoint> points, TimeSpan step, DateTimeOffset from, DateTimeOffset until, DateTimeOffset connected)
+    private void NoteGaps(SeriesPoint point)
     {
-        var gaps = new List<SeriesGap>();
-        var (expected, half) = (from, step * 0.5);
-        if (connected - from > half)
-        {
-            expected = connected < until ? connected : until;
-            Add(gaps, from, expected, GapKind.Before, "接入前");
-        }
-        foreach (var point in points)
-        {
-            // A beat that comes a little late is no gap.
-            if (point.At - expected > half && point.At > expected)
-                Add(gaps, expected, point.At, GapKind.Missing, "缺数");
-            if (point.Flag == 'F')
-                Add(gaps, point.At, point.At + step, GapKind.Stopped, "停运");
-            else if (!IsValid(point.Flag))
-                Add(gaps, point.At, point.At + step, GapKind.Invalid, DataFlags.NameOf(point.Flag) ?? $"未知标记 {point.Flag}");
-            else if (point.Value is null)
-                Add(gaps, point.At, point.At + step, GapKind.Missing, "缺数");
-            expected = point.At + step;
-        }
-        if (until - expected > half)
-            Add(gaps, expected, until, GapKind.Missing, "缺数");
-        return gaps;
+        Miss(gaps, expected ?? point.At, point.At);
+        if (point.Flag == 'F')
+            Add(gaps, point.At, point.At + step, GapKind.Stopped, "停运");
+        else if (!IsValid(point.Flag))
+            Add(gaps, point.At, point.At + step, GapKind.Invalid, DataFlags.NameOf(point.Flag) ?? $"未知标记 {point.Flag}");
+        else if (point.Value is null)
+            Add(gaps, point.At, point.At + step, GapKind.Missing, "缺数");
+        expected = point.At + step;
+    }
+
+    // A beat that comes a little late is no gap.
+    private void Miss(List<SeriesGap> into, DateTimeOffset due, DateTimeOffset came)
+    {
+        if (came - due > half)
+            Add(into, due, came, GapKind.Missing, "缺数");
     }
 
     private static void Add(List<SeriesGap> gaps, DateTimeOffset from, DateTimeOffset until, GapKind kind, string word)

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.Globalization;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Storage;
@@ -7,8 +8,6 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>Answers other rooms' questions from the store.</summary>
 internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arrivals) : IReadings
 {
-    private static readonly FactorReading Nothing = new("", 'N');
-
     public IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
         [.. store.Read(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(Packed)];
 
@@ -40,65 +39,73 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
 
     public static Reading Show(StoredReading stored)
     {
-        var cells = stored.Cells();
-        var factors = new List<FactorReading>(cells.Count);
-        foreach (var cell in cells)
+        var factors = new List<FactorReading>(stored.Parts[0].Layout.Factors.Count);
+        foreach (var part in stored.Parts)
         {
-            // The same code may have come in two parts of a split packet.
-            var at = factors.Count - 1;
-            while (at >= 0 && factors[at].Code != cell.Code)
-                at--;
-            var factor = Fill(at < 0 ? Nothing : factors[at], cell);
-            if (at < 0)
-                factors.Add(factor);
-            else
-                factors[at] = factor;
+            // The same code may have come in two parts of a split packet, or in two places of one.
+            var (repeats, next) = (factors.Count > 0 || part.Layout.RepeatsCodes, part.ValuesAt);
+            for (var n = 0; n < part.Layout.Factors.Count; n++)
+            {
+                var at = repeats ? factors.Count - 1 : -1;
+                while (at >= 0 && factors[at].Code != part.Layout.Factors[n].Code)
+                    at--;
+                if (at < 0)
+                    factors.Add(Fill(null, part, n, ref next));
+                else
+                    factors[at] = Fill(factors[at], part, n, ref next);
+            }
         }
         return new Reading(stored.Mn, stored.Kind, Beijing.FromLocalSeconds(stored.Time), stored.Revision, factors);
     }
 
     // One object for a factor, not one for each of its values: years of readings pass through here.
-    private static FactorReading Fill(FactorReading factor, Cell cell)
+    private static FactorReading Fill(FactorReading? earlier, in Part part, int place, ref int next)
     {
         var (value, min, max, converted, convertedMin, convertedMax, total) = (
-            factor.Value,
-            factor.Min,
-            factor.Max,
-            factor.Converted,
-            factor.ConvertedMin,
-            factor.ConvertedMax,
-            factor.Total
+            earlier?.Value,
+            earlier?.Min,
+            earlier?.Max,
+            earlier?.Converted,
+            earlier?.ConvertedMin,
+            earlier?.ConvertedMax,
+            earlier?.Total
         );
         Dictionary<string, string>? others = null;
-        foreach (ref readonly var each in cell.Values.AsSpan())
-            switch (each.Field)
+        var (code, fields, hasFlag) = part.Layout.Factors[place];
+        var body = part.Body.Span;
+        foreach (var field in fields)
+        {
+            var (number, text) = PackedValue.Read(body, ref next);
+            switch (field)
             {
                 case "Avg" or "Rtd":
-                    value = each.Number;
+                    value = number;
                     break;
                 case "Min":
-                    min = each.Number;
+                    min = number;
                     break;
                 case "Max":
-                    max = each.Number;
+                    max = number;
                     break;
                 case "ZsAvg" or "ZsRtd":
-                    converted = each.Number;
+                    converted = number;
                     break;
                 case "ZsMin":
-                    convertedMin = each.Number;
+                    convertedMin = number;
                     break;
                 case "ZsMax":
-                    convertedMax = each.Number;
+                    convertedMax = number;
                     break;
                 case "Cou":
-                    total = each.Number;
+                    total = number;
                     break;
                 default:
-                    Put(ref others, factor.Others, each);
+                    others ??= earlier?.Others.ToDictionary() ?? [];
+                    others[field] = text ?? number?.ToString(CultureInfo.InvariantCulture) ?? "";
                     break;
             }
-        return new FactorReading(cell.Code, cell.HasFlag || ReferenceEquals(factor, Nothing) ? cell.Flag : factor.Flag)
+        }
+        return new FactorReading(code, hasFlag || earlier is null ? part.FlagOf(place) : earlier.Flag)
         {
             Value = value,
             Min = min,
@@ -107,17 +114,11 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
             ConvertedMin = convertedMin,
             ConvertedMax = convertedMax,
             Total = total,
-            Others = others ?? factor.Others,
-            Suspect = factor.Suspect || cell.Marks.HasFlag(FactorMarks.Suspect),
-            Late = factor.Late || cell.Late,
-            RawPacketId = cell.Origin.Raw.Value,
-            ReceivedAt = DateTimeOffset.FromUnixTimeMilliseconds(cell.Origin.ReceivedAt),
+            Others = others ?? earlier?.Others ?? ReadOnlyDictionary<string, string>.Empty,
+            Suspect = earlier?.Suspect == true || part.MarksOf(place).HasFlag(FactorMarks.Suspect),
+            Late = earlier?.Late == true || part.Marks.HasFlag(PartMarks.Late),
+            RawPacketId = part.Origin.Raw.Value,
+            ReceivedAt = DateTimeOffset.FromUnixTimeMilliseconds(part.Origin.ReceivedAt),
         };
-    }
-
-    private static void Put(ref Dictionary<string, string>? others, IReadOnlyDictionary<string, string> before, CellValue value)
-    {
-        others ??= new Dictionary<string, string>(before);
-        others[value.Field] = value.Text ?? value.Number?.ToString(CultureInfo.InvariantCulture) ?? "";
     }
 }

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Judging.Marks;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
@@ -106,6 +107,34 @@ public abstract class SeriesTests(HostFixture host)
         csv.Split('\n').Length.ShouldBeGreaterThan(290);
         (await engineer.GetAsync($"/api/readings/series?kind=nothing&monitor={monitor}").Refused()).Status.ShouldBe(400);
         (await engineer.GetAsync($"/api/readings/series?kind=realtime&monitor={new string('0', 32)}").Refused()).Status.ShouldBe(404);
+    }
+
+    [Fact]
+    public async Task A_curve_runs_over_the_end_of_a_month_and_is_the_same_from_the_archive()
+    {
+        using var engineer = await host.Engineer();
+        var (_, _, monitor, mn) = await host.NewMonitor(engineer);
+        using var logger = host.Logger();
+        for (var hour = 0; hour < 60; hour++)
+        {
+            var at = new DateTime(2026, 10, 31).AddHours(hour);
+            var data =
+                $"DataTime={at:yyyyMMddHHmmss};a21026-Avg={hour}.10,a21026-Flag={(hour is 23 or 24 ? 'M' : 'N')}{(hour == 59 ? ";a21002-Avg=7.50" : "")}";
+            logger.Send(GatewayBench.Frame($"QN={at.AddHours(1):yyyyMMddHHmmss}000;ST=31;CN=2061;PW=123456;MN={mn};Flag=5;CP=&&{data}&&"));
+            logger.Answer(20_000).ShouldNotBeNull();
+        }
+        host.Settle();
+
+        // Fifty buckets of two days; the first with values is 31 October and 1 November.
+        var path = $"/api/readings/series?kind=hour&monitor={monitor}&points=50&from=2026-08-01T16:00:00Z&to=2026-11-09T16:00:00Z";
+        var factors = (await engineer.GetAsync(path).Done()).GetProperty("factors");
+        factors[0].GetProperty("points").EnumerateArray().Select(point => point.GetProperty("count").GetInt32()).ShouldBe([48, 12]);
+        factors[0].GetProperty("gaps").EnumerateArray().Select(gap => gap.Text("word")).ShouldBe(["接入前", "维护", "缺数"]);
+        factors[1].GetProperty("gaps").EnumerateArray().Select(gap => gap.Text("word")).ShouldBe(["接入前", "缺数", "缺数"]);
+        factors[1].GetProperty("points")[0].GetProperty("value").GetRawText().ShouldBe("7.50");
+
+        host.Services.GetRequiredService<IReadingStore>().Archive(PackPacket.SecondsOf(new DateTime(2026, 11, 9)), default).ShouldBe(60);
+        (await engineer.GetAsync(path).Done()).GetProperty("factors").GetRawText().ShouldBe(factors.GetRawText());
     }
 }
 
