@@ -121,6 +121,7 @@ public static class PlatformModule
         app.UseForwarded();
         app.UseSecurityHeaders();
         app.UseExceptionHandler();
+        app.Use(UnfitBody.Watch);
     }
 
     /// <summary>Files and live updates.</summary>

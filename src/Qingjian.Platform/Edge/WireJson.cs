@@ -6,14 +6,14 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
 
-/// <summary>JSON at the HTTP edge: what a request type cannot do without must be there, so that no act ever meets a null it does not expect.</summary>
+/// <summary>JSON at the HTTP edge: what a request type cannot do without must be there, and what has no meaning is never stored.</summary>
 internal static class WireJson
 {
     public static void Apply(JsonSerializerOptions options)
     {
         HouseJson.Apply(options);
         options.RespectNullableAnnotations = true;
-        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(RequireWhatCannotBeNull).WithAddedModifier(RefuseWhatHasNoMeaning);
+        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(RequireWhatCannotBeNull).WithAddedModifier(NoteWhatHasNoMeaning);
     }
 
     private static void RequireWhatCannotBeNull(JsonTypeInfo type)
@@ -27,7 +27,7 @@ internal static class WireJson
     }
 
     // The reader lets a null through within a list, and takes any number for one of a choice.
-    private static void RefuseWhatHasNoMeaning(JsonTypeInfo type)
+    private static void NoteWhatHasNoMeaning(JsonTypeInfo type)
     {
         if (type.Kind != JsonTypeInfoKind.Object)
             return;
@@ -42,7 +42,7 @@ internal static class WireJson
         {
             foreach (var (field, shape) in fields.Value)
                 if (field.Get!(read) is { } value && !Means(value, shape))
-                    throw new JsonException("A null or a number that stands for nothing.", $"$.{field.Name}", null, null);
+                    UnfitBody.Note(new("A null or a number that stands for nothing.", $"$.{field.Name}", null, null));
         };
     }
 

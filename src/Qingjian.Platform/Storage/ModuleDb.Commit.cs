@@ -22,6 +22,7 @@ public abstract partial class ModuleDb
     public async Task CommitAll(IReadOnlyList<Act> acts, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(acts);
+        UnfitBody.BarCommit();
         await Signed(acts[0], stop);
         ChangeTracker.DetectChanges();
         // From here on nothing changes but through its entry: each further look at all of them would cost as much as the commit.

@@ -1,4 +1,7 @@
+using System.Net.Http.Json;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using Qingjian.Tests.Registry;
 using Qingjian.Tests.Released;
 using Shouldly;
 using Xunit;
@@ -48,13 +51,40 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
     }
 
     [Theory]
-    [InlineData("""{"kind":99,"place":"河边","text":"有味","division":"611021"}""", "/api/public/complaints", "kind")]
-    [InlineData("""{"title":"课","kind":"skill","tier":"basic","hours":1,"fileIds":[null]}""", "/api/courses", "fileIds")]
-    public async Task A_number_that_is_none_of_a_choice_and_a_null_in_a_list_are_refused_by_their_field(string body, string path, string field)
+    [InlineData("""{"kind":99,"place":"河边","text":"有味","division":"611021"}""", "/api/public/complaints", "kind", 400)]
+    [InlineData("""{"title":"课","kind":"skill","tier":"basic","hours":1,"fileIds":[null]}""", "/api/courses", "fileIds", 422)]
+    public async Task A_number_that_is_none_of_a_choice_and_a_null_in_a_list_are_refused_by_their_field(string body, string path, string field, int status)
     {
         var answer = await callers.Ask(await callers.Holding(Qingjian.Platform.Access.Duty.RunTraining, "611000"), "POST", path, JsonNode.Parse(body));
-        answer.Status.ShouldBe(400);
+        answer.Status.ShouldBe(status, answer.Text);
         JsonNode.Parse(answer.Text)!["errors"]![field].ShouldNotBeNull();
+    }
+
+    [Theory]
+    [InlineData("/api/amounts/flow-basis", "state", "99", "basis-state")]
+    [InlineData("/api/meters", "kind", "99", "meter-kind")]
+    [InlineData("/api/meters/linkages", "relation", "99", "linkage-relation")]
+    [InlineData("/api/control-orders", "kind", "99", "control-kind")]
+    [InlineData("/api/quality-checks", "kind", "99", "check-factor")] // another fault comes first
+    [InlineData("/api/quarantine/release", "ids", "[null]", "not-found")]
+    public async Task A_released_refusal_of_such_a_value_keeps_its_code(string path, string field, string value, string code)
+    {
+        var (_, bodies, doors) = await Doors();
+        var (door, _, who) = doors.Single(each => each.Door.Method == "POST" && each.Door.Pattern.TrimEnd('/') == path);
+        var answer = await callers.Ask(who, "POST", path, Bodies.With(bodies.Plain(door, 0)!, (field, JsonNode.Parse(value))));
+        $"{JsonNode.Parse(answer.Text)!["code"]}".ShouldBe(code, answer.Text);
+    }
+
+    [Theory]
+    [InlineData("state", "99")]
+    [InlineData("tags", "[null]")]
+    public async Task Such_a_value_is_not_stored_where_no_act_looks_at_it(string field, string value)
+    {
+        using var engineer = await host.Engineer();
+        var body = Bodies.With(JsonSerializer.SerializeToNode(RegistryHosts.Enterprise("不该登记的厂"))!, (field, JsonNode.Parse(value)));
+        var (status, problem) = await engineer.PostAsJsonAsync("/api/sources", body).Refused();
+        (status, problem.GetProperty("errors").EnumerateObject().Single().Name).ShouldBe((400, field));
+        (await engineer.GetAsync("/api/sources?q=不该登记").Done()).GetProperty("items").GetArrayLength().ShouldBe(0);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Line.Gateway.Commands;
 /// <summary>下发命令: which there are, and sending one.</summary>
 internal static class SendCommand
 {
-    internal sealed record Request(int Command, IReadOnlyDictionary<string, string> Fields);
+    internal sealed record Request(int Command, IReadOnlyDictionary<string, string?> Fields);
 
     /// <param name="Group">What it is for, in Chinese.</param>
     internal sealed record CommandForm(int Command, string Name, string Group, string Kind, int Since, IReadOnlyList<CommandInput> Inputs);
@@ -80,7 +80,9 @@ internal static class SendCommand
     {
         if (stations.Find(id) is not { } station)
             return Problems.NotFound();
-        var outcome = await commands.Send(station.Mn, request.Command, request.Fields, caller.Current.Name, stop);
+        // A null is a field left blank: the command may go to another program, which expects none.
+        var fields = request.Fields.ToDictionary(field => field.Key, field => field.Value ?? "");
+        var outcome = await commands.Send(station.Mn, request.Command, fields, caller.Current.Name, stop);
         return outcome.ToAnswer();
     }
 }

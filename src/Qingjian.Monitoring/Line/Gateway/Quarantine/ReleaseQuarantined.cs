@@ -20,9 +20,9 @@ namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 internal static class ReleaseQuarantined
 {
     /// <param name="AllowTime">The device time was looked at and may stand though it lies outside the window.</param>
-    internal sealed record Release(IReadOnlyList<string> Ids, bool AllowTime, string Reason);
+    internal sealed record Release(IReadOnlyList<string?> Ids, bool AllowTime, string Reason);
 
-    internal sealed record Dismiss(IReadOnlyList<string> Ids, string Reason);
+    internal sealed record Dismiss(IReadOnlyList<string?> Ids, string Reason);
 
     internal sealed record KnowSuffix(string Suffix, string Note);
 
@@ -131,7 +131,8 @@ internal static class ReleaseQuarantined
     private static async Task<Ok<List<MakersSuffix>>> Suffixes(GatewayDb db, CancellationToken stop) =>
         TypedResults.Ok(await db.MakersSuffixes.AsNoTracking().OrderBy(row => row.Id).ToListAsync(stop));
 
-    private static List<QuarantineEntry> Find(IReadOnlyList<string> ids, IRawStore raw, IStations stations, VisibleStations visible) =>
+    // A null is passed over like any id that names nothing: a refusal at the commit would come after the packets have moved.
+    private static List<QuarantineEntry> Find(IReadOnlyList<string?> ids, IRawStore raw, IStations stations, VisibleStations visible) =>
         [
             .. ids.Take(1000)
                 .Select(id => long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? raw.FindQuarantined(number) : null)
