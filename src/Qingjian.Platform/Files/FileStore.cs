@@ -167,7 +167,7 @@ public sealed class FileStore
             where types.Contains(entry.ObjectType) && ids.Contains(entry.ObjectId) && entry.Salt == ""
             join file in db.Files on entry.Sha256 equals file.Sha256
             // The same bytes may have been uploaded by others too, under names of their own.
-            orderby entry.Position, file.By != entry.Actor, file.At
+            orderby entry.Position, file.Id != entry.FileId, file.By != entry.Actor, file.At
             select new { entry.ObjectId, file }
         )
             .IgnoreQueryFilters()
@@ -176,8 +176,8 @@ public sealed class FileStore
         return [.. found.DistinctBy(each => each.file.Sha256).Select(each => (each.ObjectId, each.file))];
     }
 
-    /// <summary>Ids of all uploads that were <see cref="Act.TakeIn">handed in</see> to some objects. The log knows them by digest: of equal files it is the
-    /// last that the same person had uploaded by then, else the last of anybody.</summary>
+    /// <summary>Ids of all uploads that were <see cref="Act.TakeIn">handed in</see> to some objects. An entry of an earlier version has the digest alone:
+    /// of equal files it means the last that the same person had uploaded by then, else the last of anybody.</summary>
     public async Task<IReadOnlyList<string>> HandedTo(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken stop)
     {
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
@@ -185,7 +185,7 @@ public sealed class FileStore
             from entry in db.Evidence
             where types.Contains(entry.ObjectType) && ids.Contains(entry.ObjectId) && entry.Salt == ""
             join file in db.Files on entry.Sha256 equals file.Sha256
-            where file.At <= entry.At
+            where file.Id == entry.FileId || (entry.FileId == null && file.At <= entry.At)
             orderby file.By != entry.Actor, file.At descending
             select new { Entry = entry.Id, File = file.Id }
         )

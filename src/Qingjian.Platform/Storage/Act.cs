@@ -64,7 +64,9 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
     public Act TakeIn(string fileId, string sha256, long size)
     {
         Files.Add((ObjectId, fileId));
-        return Enter(EntryTypes.EvidenceAdded, sha256, size);
+        Enter(EntryTypes.EvidenceAdded, sha256, size);
+        Evidence[^1] = Evidence[^1] with { FileId = fileId };
+        return this;
     }
 
     /// <summary>Enters a stored file with both its digests; <paramref name="sm3"/> is lower-case hexadecimal, or null where the file has none.</summary>
@@ -94,6 +96,7 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
 internal sealed record EvidenceItem(string Type, string Sha256, long Size, string Salt, string? Content, string? ObjectType, string? ObjectId)
 {
     public string? Sm3 { get; init; }
+    public string? FileId { get; init; }
 
     /// <summary>Where its object lies, if not where that of the act does.</summary>
     public (string Division, string? EnterpriseId)? Area { get; init; }

@@ -133,6 +133,7 @@ public abstract partial class ModuleDb
             At = now,
             Sha256 = item.Sha256,
             Sm3 = item.Sm3,
+            FileId = item.FileId,
             Size = item.Size,
             Salt = item.Salt,
             Content = item.Content,

@@ -105,6 +105,9 @@ public sealed class EvidenceRow
     /// <summary>SM3 of a file, hexadecimal; null for all else.</summary>
     public string? Sm3 { get; init; }
 
+    /// <summary>The upload that was handed in; no part of the log entry. Null for all else, and in rows of earlier versions.</summary>
+    public string? FileId { get; init; }
+
     /// <summary>Size of the content in bytes.</summary>
     public long Size { get; init; }
 

@@ -9,6 +9,7 @@ using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
+using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Transfers.TransferStory;
@@ -337,9 +338,28 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
         (await other.Reviewer.Said($"/api/tasks/{task}")).ShouldNotContain(story.Clue);
     }
 
-    private static async Task<string> Evidence(CaseStory story)
+    [Fact]
+    public async Task Of_equal_uploads_the_one_that_was_handed_in_is_sealed()
     {
-        var fileId = (await story.Officer.Scan())[0];
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        var handedIn = (await story.Officer.Scan())[0];
+        host.Clock.Advance(TimeSpan.FromMinutes(1));
+        using var same = new MultipartFormDataContent
+        {
+            { new ByteArrayContent(await story.Officer.GetByteArrayAsync($"/api/files/{handedIn}")), "file", "另案.png" },
+        };
+        var forAnother = (await story.Officer.PostAsync("/api/files/", same).Done()).Id();
+        await Evidence(story, handedIn);
+
+        await story.Begins("begin-special", Team, story.Leader);
+
+        (await story.Reviewer.Status($"/api/files/{handedIn}"), await story.Reviewer.Status($"/api/files/{forAnother}")).ShouldBe((404, 200));
+    }
+
+    private static async Task<string> Evidence(CaseStory story, string? fileId = null)
+    {
+        fileId ??= (await story.Officer.Scan())[0];
         await story.Does(
             story.Officer,
             "evidence",
