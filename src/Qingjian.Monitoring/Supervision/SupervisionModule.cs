@@ -32,6 +32,7 @@ public static class SupervisionModule
         services
             .AddLife<MonitoringDb, SupervisionOrder>(OrderLife.Table)
             .AddLife<MonitoringDb, Card>(CardLife.Table)
+            .AddSingleton(WithTheSource.Tables)
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Duty.ReadOrders);
         services.AddSingleton<ListeningSince>();
         services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();

@@ -3,7 +3,9 @@ using Qingjian.Platform.Access;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.Merging;
 using Qingjian.Tests.Cases.Ordinary;
+using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Registry.Imports;
 using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
@@ -78,6 +80,54 @@ public abstract class MergeTests(HostFixture host)
             .EnumerateArray()
             .Select(outlet => outlet.Text("code"))
             .ShouldContain("DW009");
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+    }
+
+    [Fact]
+    public async Task Across_counties_supervision_goes_along_and_the_enterprise_goes_on_answering()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        var kiln = await SupervisionScene.Kiln(host);
+        kiln.Dust(8, 90);
+        await kiln.Judge();
+        using var engineer = await host.Engineer();
+        using var enterprise = await kiln.Enterprise();
+        using var before = await kiln.Officer();
+        using var after = await kiln.Officer("611021");
+        await kiln.Answer(enterprise).Done();
+        var order = (await kiln.Orders(before)).Each("items", "id").Single();
+        var kept = await engineer.NewEnterprise("邻县的水泥厂", "611021");
+
+        await engineer.PostAsJsonAsync($"/api/sources/{kiln.EnterpriseId}/merge", new { intoId = kept, reason = "同一家" }).Done();
+
+        ((await before.Box("todo")).Contains(order), (await after.Box("todo")).Contains(order)).ShouldBe((false, true));
+        (await after.GetAsync($"/api/verdicts?outletId={kiln.OutletId}").Done()).Each("items", "id").ShouldNotBeEmpty();
+        await enterprise.GetAsync($"/api/sources/{kept}").Done();
+        await kiln.Check(after, "send-back").Done();
+        await kiln.Answer(enterprise).Done();
+    }
+
+    [Fact]
+    public async Task Across_counties_a_case_stays_with_its_bureau_and_the_party_reads_it_from_either_file()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        await story.ToNotified(9, 22);
+        using var engineer = await host.Engineer();
+        var (kept, stranger) = (await engineer.NewEnterprise("邻县的污水厂", "611021"), await engineer.NewEnterprise("不相干的厂"));
+        using var party = await host.As(Role.Enterprise, "611021", kept);
+        using var before = await host.As(Role.EnforcementLead, CaseStory.County);
+        using var after = await host.As(Role.EnforcementLead, "611021");
+
+        await engineer.PostAsJsonAsync($"/api/sources/{story.EnterpriseId}/merge", new { intoId = kept, reason = "同一家" }).Done();
+
+        await story.Read(before);
+        (await after.GetAsync($"/api/cases/{story.Case}").Refused()).Status.ShouldBe(404);
+        foreach (var who in new[] { story.Party, party })
+        {
+            await who.GetAsync($"/api/my/cases/{story.Case}/papers/{await story.Paper("DOC18")}").Done();
+            (await who.GetAsync($"/api/sources/{stranger}").Refused()).Status.ShouldBe(404);
+        }
         host.Clock.SetBeijing(2026, 11, 18, 10);
     }
 
