@@ -35,7 +35,7 @@ internal static class CloseSite
         site.Closed = request.Closed;
         var (kind, word) = site.Closed ? ("site.close", "停用") : ("site.reopen", "恢复使用");
         await db.Commit(new Act(kind, "site", id, $"{word}点位{site.Name}") { Reason = Typed.Text(request.Reason) }, stop);
-        await stations.Reload(stop);
+        await stations.Refresh(stop);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

@@ -46,7 +46,7 @@ internal static class SetLogger
             if (Fault(mn, password, request, site, law.Of(site.Kind)) is { } fault)
                 return fault.ToProblem();
             // Another program of the house may have registered it a moment ago.
-            await stations.Reload(stop);
+            await stations.Refresh(stop);
             if (stations.Find(mn) is { } other && other.MonitorId != id)
                 return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。").ToProblem();
             if (mn != site.Mn)
@@ -56,7 +56,7 @@ internal static class SetLogger
         }
         db.Expect(site, request.Version);
         await db.Commit(act, stop);
-        await stations.Reload(stop);
+        await stations.Refresh(stop);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

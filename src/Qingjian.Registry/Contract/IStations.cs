@@ -20,8 +20,11 @@ public interface IStations
     /// <summary>Counts snapshots from 1; a change means: look again.</summary>
     long Generation { get; }
 
-    /// <summary>Reads the registry again at once. Called after an act that changed it; harmless at any time.</summary>
+    /// <summary>Reads the whole registry again at once; harmless at any time.</summary>
     Task Reload(CancellationToken stop);
+
+    /// <summary>Reads at least what acts have changed since.</summary>
+    Task Refresh(CancellationToken stop) => Reload(stop);
 }
 
 /// <summary>One logger and how it is to be treated.</summary>

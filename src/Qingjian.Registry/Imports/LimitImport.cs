@@ -147,5 +147,5 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
             .Tell(new SourceChanged(outlet.EnterpriseId, outlet.Id, null));
     }
 
-    public Task Taken(CancellationToken stop) => stations.Reload(stop);
+    public Task Taken(CancellationToken stop) => stations.Refresh(stop);
 }

@@ -131,5 +131,5 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
         }
     }
 
-    public Task Taken(CancellationToken stop) => stations.Reload(stop);
+    public Task Taken(CancellationToken stop) => stations.Refresh(stop);
 }

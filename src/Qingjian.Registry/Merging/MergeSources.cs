@@ -7,6 +7,7 @@ using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Listings;
 using Qingjian.Registry.Sources;
+using Qingjian.Registry.Stations;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Merging;
@@ -23,7 +24,7 @@ internal static class MergeSources
         string id,
         Request request,
         RegistryDb db,
-        IStations stations,
+        StationSnapshot stations,
         JoinAreas areas,
         WatchListings lists,
         LiveSignals live,
@@ -62,7 +63,7 @@ internal static class MergeSources
         var act = new Act("source.merge", "source", kept.Id, $"并入“{doubled.Name}”的档案") { Reason = request.Reason.Trim() };
         await db.Commit(act.Tell(new SourceChanged(kept.Id, null, null)).Tell(new SourcesMerged(kept.Id)), stop);
         await lists.Look(db.Listings.Where(l => l.EnterpriseId == kept.Id), stop);
-        await stations.Reload(stop);
+        await stations.RefreshOf(kept.Id, stop);
         live.Raise("sources");
         return TypedResults.NoContent();
     }

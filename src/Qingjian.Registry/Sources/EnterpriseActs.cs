@@ -9,6 +9,7 @@ using Qingjian.Platform.Live;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources.Checks;
+using Qingjian.Registry.Stations;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
@@ -50,7 +51,7 @@ internal static class EnterpriseActs
         EnterpriseForm request,
         RegistryDb db,
         EnterpriseCheck checks,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -67,7 +68,7 @@ internal static class EnterpriseActs
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
         await Change(row, form, db, stop);
         await db.Commit(new Act("source.edit", "source", id, $"修改企业{row.Name}").Tell(new SourceChanged(id, null, null)), stop);
-        await stations.Reload(stop);
+        await stations.RefreshOf(id, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
     }

@@ -10,6 +10,7 @@ using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources.Checks;
+using Qingjian.Registry.Stations;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
@@ -38,7 +39,7 @@ internal static class MonitorActs
         NewMonitor request,
         RegistryDb db,
         SecretBox secrets,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -74,7 +75,7 @@ internal static class MonitorActs
                 .Tell(new SourceChanged(id, binding?.OutletId, made.Id)),
             stop
         );
-        await stations.Reload(stop);
+        await stations.RefreshOf(id, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, check.Notes));
     }
@@ -84,7 +85,7 @@ internal static class MonitorActs
         MonitorForm request,
         RegistryDb db,
         SecretBox secrets,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -111,7 +112,7 @@ internal static class MonitorActs
         if (registered)
             act.Tell(new MonitorRegistered(id, row.Mn));
         await db.Commit(act, stop);
-        await stations.Reload(stop);
+        await stations.RefreshOf(row.EnterpriseId!, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
     }
@@ -120,7 +121,7 @@ internal static class MonitorActs
         string id,
         BindingForm request,
         RegistryDb db,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -150,7 +151,7 @@ internal static class MonitorActs
             ),
             stop
         );
-        await stations.Reload(stop);
+        await stations.RefreshOf(monitor.EnterpriseId!, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(binding.Id, monitor.Version, check.Notes));
     }
@@ -160,7 +161,7 @@ internal static class MonitorActs
         string bindingId,
         Ending request,
         RegistryDb db,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -179,7 +180,7 @@ internal static class MonitorActs
             ),
             stop
         );
-        await stations.Reload(stop);
+        await stations.RefreshOf(monitor.EnterpriseId!, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(bindingId, monitor.Version, []));
     }

@@ -9,6 +9,7 @@ using Qingjian.Platform.Live;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources.Checks;
+using Qingjian.Registry.Stations;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
@@ -53,7 +54,7 @@ internal static class OutletActs
         OutletForm request,
         RegistryDb db,
         OutletCheck checks,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -71,7 +72,7 @@ internal static class OutletActs
         Put(form, row);
         db.Entry(row).State = EntityState.Modified;
         await db.Commit(new Act("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Tell(new SourceChanged(row.EnterpriseId!, id, null)), stop);
-        await stations.Reload(stop);
+        await stations.RefreshOf(row.EnterpriseId!, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
     }
@@ -81,7 +82,7 @@ internal static class OutletActs
         DutiesForm request,
         RegistryDb db,
         DutiesCheck checks,
-        IStations stations,
+        StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
     )
@@ -132,7 +133,7 @@ internal static class OutletActs
                 .Tell(new SourceChanged(row.EnterpriseId!, id, null)),
             stop
         );
-        await stations.Reload(stop);
+        await stations.RefreshOf(row.EnterpriseId!, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
     }

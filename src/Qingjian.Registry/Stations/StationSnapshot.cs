@@ -7,7 +7,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;
-using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Stations;
 
@@ -16,8 +15,9 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
 {
     private sealed record Table(
         IReadOnlyCollection<Station> OfEnterprises,
-        FrozenDictionary<string, Station>.AlternateLookup<ReadOnlySpan<char>> BySpan,
-        FrozenDictionary<string, Station[]> ByOutlet,
+        List<Station> Others,
+        Dictionary<string, Station>.AlternateLookup<ReadOnlySpan<char>> BySpan,
+        Dictionary<string, Station[]> ByOutlet,
         long Generation
     );
 
@@ -25,7 +25,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
     private const int LongestMn = 64;
     private readonly SemaphoreSlim turn = new(1, 1);
     private volatile Table table = Make([], [], 0);
-    private string? stamp;
+    private (HashSet<StationShares.Stamp> Own, string Others) stamps = ([], "");
 
     public IReadOnlyCollection<Station> All => table.OfEnterprises;
 
@@ -52,7 +52,34 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
         return Load(always: true, stop);
     }
 
-    /// <summary>Reads again only when some monitor, binding, outlet, enterprise or other logger was written since, by any node.</summary>
+    public Task Refresh(CancellationToken stop)
+    {
+        news.Tell(Topic);
+        return ReloadIfChanged(stop);
+    }
+
+    /// <summary>After an act on one source: reads its stations, and asks the store nothing about the others.</summary>
+    public async Task RefreshOf(string enterpriseId, CancellationToken stop)
+    {
+        await turn.WaitAsync(stop);
+        try
+        {
+            await using var scope = scopes.AsHouse();
+            var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
+            if (await Read(db, db.Monitors.Where(m => m.EnterpriseId == enterpriseId), stop) is not { Count: > 0 } read)
+                return;
+            table = Make(Replace([], read), table.Others, table.Generation + 1);
+            // Its share is read once more at the next look: an undone import may bring the old sums back.
+            stamps.Own.Add(new(StationShares.Of(enterpriseId), "", 0, 0));
+        }
+        finally
+        {
+            turn.Release();
+        }
+        news.Tell(Topic);
+    }
+
+    /// <summary>Reads again only where some monitor, binding, outlet, enterprise or other logger was written since, by any node.</summary>
     public Task ReloadIfChanged(CancellationToken stop) => Load(always: false, stop);
 
     private async Task Load(bool always, CancellationToken stop)
@@ -63,16 +90,17 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
             await using var scope = scopes.AsHouse();
             var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
             var keepers = scope.ServiceProvider.GetServices<IOtherLoggers>().ToList();
-            var now = await Stamp(db, stop);
+            var now = (Own: await StationShares.Stamps(db, stop), Others: "");
             foreach (var keeper in keepers)
-                now += $"/{await keeper.Stamp(stop)}";
-            if (!always && now == stamp)
+                now.Others += $"/{await keeper.Stamp(stop)}";
+            var changed = now.Own.Except(stamps.Own).Concat(stamps.Own.Except(now.Own)).Select(stamp => stamp.Share).ToHashSet();
+            if (!always && changed.Count == 0 && now.Others == stamps.Others)
                 return;
             var others = new List<Station>();
             foreach (var keeper in keepers)
                 others.AddRange(await keeper.Read(stop));
-            table = Make(await Read(db, stop), others, table.Generation + 1);
-            stamp = now;
+            var own = always ? await Read(db, db.Monitors, stop) : Replace(changed, await Read(db, db.Monitors.In([.. changed]), stop));
+            (table, stamps) = (Make(own, others, table.Generation + 1), now);
         }
         finally
         {
@@ -80,28 +108,25 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
         }
     }
 
-    // Versions only grow and rows of bindings carry no version of their own: every act that touches one also writes its monitor.
-    private static async Task<string> Stamp(RegistryDb db, CancellationToken stop) =>
-        string.Join(
-            '/',
-            await db.Monitors.CountAsync(stop),
-            await db.Monitors.SumAsync(m => m.Version, stop),
-            await Outlets(db).CountAsync(stop),
-            await Outlets(db).SumAsync(o => o.Version, stop),
-            await Enterprises(db).CountAsync(stop),
-            await Enterprises(db).SumAsync(e => e.Version, stop)
-        );
-
-    // Few sources have a logger.
-    private static IQueryable<Outlet> Outlets(RegistryDb db) => db.Outlets.Where(o => db.Bindings.Select(b => b.OutletId).Contains(o.Id));
-
-    private static IQueryable<Enterprise> Enterprises(RegistryDb db) => db.Enterprises.Where(e => db.Monitors.Select(m => m.EnterpriseId).Contains(e.Id));
-
-    private async Task<List<Station>> Read(RegistryDb db, CancellationToken stop)
+    // Each keeps its place in the list. Of the shares that were read whole, one that did not come is gone.
+    private List<Station> Replace(HashSet<string> shares, List<Station> read)
     {
-        var monitors = await db.Monitors.AsNoTracking().ToListAsync(stop);
-        var bindings = (await db.Bindings.AsNoTracking().ToListAsync(stop)).ToLookup(b => b.MonitorId);
-        var outlets = await Outlets(db)
+        var (fresh, all) = (read.ToDictionary(station => station.MonitorId), new List<Station>(All.Count + read.Count));
+        foreach (var station in All)
+            if (fresh.Remove(station.MonitorId, out var newer) || !shares.Contains(StationShares.Of(station.EnterpriseId)))
+                all.Add(newer ?? station);
+        all.AddRange(fresh.Values);
+        return all;
+    }
+
+    private async Task<List<Station>> Read(RegistryDb db, IQueryable<Sources.Monitor> wanted, CancellationToken stop)
+    {
+        var monitors = await wanted.AsNoTracking().ToListAsync(stop);
+        var (ids, enterprises) = (monitors.ConvertAll(m => m.Id), monitors.ConvertAll(m => m.EnterpriseId!));
+        var bound = await db.Bindings.AsNoTracking().Where(b => EF.Parameter(ids).Contains(b.MonitorId)).ToListAsync(stop);
+        var (bindings, outletIds) = (bound.ToLookup(b => b.MonitorId), bound.ConvertAll(b => b.OutletId));
+        var outlets = await db
+            .Outlets.Where(o => EF.Parameter(outletIds).Contains(o.Id))
             .Select(o => new
             {
                 o.Id,
@@ -109,7 +134,10 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
                 o.Code,
             })
             .ToDictionaryAsync(o => o.Id, stop);
-        var names = await Enterprises(db).Select(e => new { e.Id, e.Name }).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
+        var names = await db
+            .Enterprises.Where(e => EF.Parameter(enterprises).Contains(e.Id))
+            .Select(e => new { e.Id, e.Name })
+            .ToDictionaryAsync(e => e.Id, e => e.Name, stop);
 
         var stations = new List<Station>(monitors.Count);
         foreach (var m in monitors)
@@ -175,13 +203,15 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, SecretBox sec
 
     private static Table Make(List<Station> stations, List<Station> others, long generation)
     {
+        var byMn = new Dictionary<string, Station>(stations.Count + others.Count, StringComparer.OrdinalIgnoreCase);
+        var byOutlet = new Dictionary<string, Station[]>(stations.Count);
         // Two nodes may give away one MN in the same moment: the enterprise keeps it.
-        var byMn = stations.UnionBy(others, s => s.Mn, StringComparer.OrdinalIgnoreCase).ToFrozenDictionary(s => s.Mn, StringComparer.OrdinalIgnoreCase);
-        var byOutlet = byMn
-            .Values.OrderBy(station => station.Mn, StringComparer.Ordinal)
-            .SelectMany(station => station.Bindings.Select(binding => binding.OutletId).Distinct().Select(outlet => (Outlet: outlet, Station: station)))
-            .GroupBy(each => each.Outlet)
-            .ToFrozenDictionary(group => group.Key, group => group.Select(each => each.Station).ToArray(), StringComparer.Ordinal);
-        return new(stations, byMn.GetAlternateLookup<ReadOnlySpan<char>>(), byOutlet, generation);
+        foreach (var station in stations.Concat(others))
+            if (byMn.TryAdd(station.Mn, station))
+                foreach (var binding in station.Bindings)
+                    byOutlet[binding.OutletId] = byOutlet.TryGetValue(binding.OutletId, out var beside)
+                        ? [.. beside.UnionBy([station], each => each.Mn).OrderBy(each => each.Mn, StringComparer.Ordinal)]
+                        : [station];
+        return new(stations, others, byMn.GetAlternateLookup<ReadOnlySpan<char>>(), byOutlet, generation);
     }
 }

@@ -9,6 +9,7 @@ using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
+using Qingjian.Registry.Stations;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -250,6 +251,28 @@ public abstract class SourceTests(HostFixture host)
             .Done();
         var station = host.Services.GetRequiredService<IStations>().Find(Encoding.ASCII.GetBytes(mn)).ShouldNotBeNull();
         Encoding.ASCII.GetString(station.Password.Span).ShouldBe(password);
+    }
+
+    [Fact]
+    public async Task An_act_reads_again_only_the_stations_of_its_share()
+    {
+        using var engineer = await host.Engineer();
+        var stations = host.Services.GetRequiredService<IStations>();
+        var (one, other) = (await engineer.NewEnterprise("改名的厂"), await engineer.NewEnterprise("不动的厂"));
+        while (StationShares.Of(one) == StationShares.Of(other))
+            other = await engineer.NewEnterprise($"不动的厂{other}");
+        foreach (var id in new[] { one, other })
+            await engineer.PostAsJsonAsync($"/api/sources/{id}/monitors", new { monitor = RegistryHosts.Monitor(id[..24]) }).Done();
+        await stations.Refresh(default);
+        var (untouched, count) = (stations.Find(other.AsSpan(0, 24)).ShouldNotBeNull(), stations.All.Count);
+
+        await engineer.PutAsJsonAsync($"/api/sources/{one}", RegistryHosts.Enterprise("改了名的厂", version: 1)).Done();
+
+        stations.Find(one.AsSpan(0, 24))!.EnterpriseName.ShouldBe("改了名的厂");
+        await stations.Refresh(default);
+        stations.Find(untouched.Mn).ShouldBeSameAs(untouched);
+        await engineer.PostAsJsonAsync($"/api/sources/{one}/merge", new { intoId = other, reason = "同一家" }).Done();
+        (stations.Find(one.AsSpan(0, 24))!.EnterpriseId, stations.All.Count).ShouldBe((other, count));
     }
 
     [Theory]

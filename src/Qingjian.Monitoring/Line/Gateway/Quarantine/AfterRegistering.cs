@@ -39,7 +39,7 @@ internal static class AfterRegistering
     {
         // It may have been registered through another program of the house.
         if (visible.Find(monitor) is null)
-            await stations.Reload(stop);
+            await stations.Refresh(stop);
         if (visible.Find(monitor) is not { } station)
             return Problems.NotFound();
         var result = await replay.RunFor(station.Mn, stop);

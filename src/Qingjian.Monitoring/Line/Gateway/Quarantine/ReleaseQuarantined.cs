@@ -147,7 +147,7 @@ internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stat
 {
     public async Task Hear(MonitorRegistered fact, CancellationToken stop)
     {
-        await stations.Reload(stop);
+        await stations.Refresh(stop);
         var result = await replay.RunFor(fact.Mn, stop);
         // The receipt of the fact is written with this record.
         await db.Commit(new Act("quarantine.release", "monitor", fact.MonitorId, AfterRegistering.TextOf(fact.Mn, result)), stop);
