@@ -7,13 +7,14 @@ import { base64, fromBase64, keyOf, textOf, unseal } from '../vault/seal'
 import { keep, kept } from '../vault/shelf'
 import { store, type FileRow, type NotebookRow } from '../vault/store'
 import { stranded } from '../vault/stranded'
-import { phone, setUp, stage, unlock, vault } from '../vault/vault'
+import { tries } from '../vault/tries'
+import { barred, phone, setUp, stage, unlock, vault } from '../vault/vault'
 import { besides } from './besides'
 import { letters, send, write } from './letters'
 import { sendNow } from './outbox'
 import './recover'
 
-vi.mock('../vault/locks', () => ({ byPin: () => keyOf(new Uint8Array(32)) }))
+vi.mock('../vault/locks', () => ({ byPin: (pin: string) => keyOf(new Uint8Array(32).fill(pin === 'wrong' ? 1 : 0)) }))
 
 type Body = Record<string, string>
 const point = { longitude: 110, latitude: 33, accuracy: 5, at: Date.now(), resumed: true }
@@ -73,6 +74,36 @@ it('sends the points, messages and handovers that waited under a lost key, also 
   await soon(async () => { await send(); expect([stranded.value, letters.now.value]).toEqual([[], []]) })
   expect([bodies('/messages'), bodies('/handovers'), bodies('/track')])
     .toMatchObject([[{ text: '已到厂门口' }], [{ bottle: 'B1', to: '司机' }], [{ id: 'stretch', points: [{ longitude: 110 }] }]])
+})
+
+async function mistype(times: number) {
+  stage.value = 'locked'
+  for (let time = 0; time < times; time++) await expect(unlock('wrong')).rejects.toThrow('解锁口令')
+}
+
+it('takes no PIN after eight wrong ones in a row, also after a restart, and still sends what waited', async () => {
+  await write('task', { kind: 'text', text: '已到厂门口' })
+  await mistype(7)
+  await unlock('another')
+  await mistype(6)
+  await expect(unlock('wrong')).rejects.toThrow('还可以试 1 次')
+  await mistype(1)
+  expect(barred.value).toBe(true)
+  tries.value = 0
+  await expect(unlock('another')).rejects.toThrow('已经停用')
+
+  await loseKey()
+  await unlock('another')
+  online.value = true
+  await soon(async () => { await send(); expect(bodies('/messages')).toMatchObject([{ text: '已到厂门口' }]) })
+  await soon(() => expect([stranded.value, letters.now.value]).toEqual([[], []]))
+})
+
+it('never bars a vault that the house could not open', async () => {
+  vault.value = { ...vault.value!, forHouse: undefined }
+  await mistype(9)
+  await unlock('another')
+  expect(stage.value).toBe('open')
 })
 
 it('keeps and names what nobody can open', async () => {

@@ -1,4 +1,4 @@
-import { ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { call, get } from '@/api/client'
 import { Problem } from '@/api/problem'
 import type { Answer, Schemas } from '@/api/served'
@@ -8,6 +8,7 @@ import { byPasskey, byPin, newPasskey, type Lock } from './locks'
 import { base64, fromBase64, keyOf, newId, random, seal, unseal, utf8, type Bytes } from './seal'
 import { store } from './store'
 import { strand } from './stranded'
+import { countTry, forgetTries, mostTries, recallTries, tries } from './tries'
 
 /** `leading` is for those who do not inspect: they keep nothing on the phone. */
 export type Stage = 'waking' | 'unfit' | 'sign-in' | 'set-up' | 'locked' | 'open' | 'leading'
@@ -24,6 +25,13 @@ interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for th
 export const vault = shallowRef<Vault>()
 let opened: CryptoKey | undefined
 
+// The phone limits the tries of a passkey itself. A vault that the house cannot open is never barred: what waits in it would be lost.
+const counted = () => vault.value?.lock.way === 'pin' && !!vault.value.forHouse
+
+/** Too many wrong PINs: only a new key leads on. Nothing is wiped. */
+export const barred = computed(() => counted() && tries.value >= mostTries)
+export const barredWords = `解锁口令连续输错 ${mostTries} 次，已经停用。请换一把新钥匙。`
+
 /** The key of everything on the phone, in memory only. */
 export function vaultKey() {
   if (!opened) throw new Hindrance('应用已经锁定，请先解锁。')
@@ -34,6 +42,7 @@ export function vaultKey() {
 export async function wake() {
   if (!isSecureContext) { stage.value = 'unfit'; return }
   [phone.value, vault.value] = await store.plain.bulkGet(['phone', 'vault']) as [Phone?, Vault?]
+  await recallTries()
   if (vault.value) { stage.value = opened ? 'open' : 'locked'; return }
   try {
     session.value = await get('/api/session')
@@ -94,6 +103,7 @@ export async function setUp(pin?: string) {
     await strand(vault.value?.forHouse)
     await store.plain.put(made, 'vault')
   })
+  await forgetTries()
   opened = await keyOf(secret)
   vault.value = made
   stage.value = 'open'
@@ -102,7 +112,12 @@ export async function setUp(pin?: string) {
 
 export async function unlock(pin?: string) {
   const { id, lock, key } = vault.value!
-  const secret = await unseal(await opener(lock, pin), key, id).catch(() => { throw new Hindrance('解锁口令不对，请重新输入。') })
+  if (counted()) await countTry()
+  if (barred.value && tries.value > mostTries) throw new Hindrance(barredWords)
+  const secret = await unseal(await opener(lock, pin), key, id).catch(() => {
+    throw new Hindrance(barred.value ? barredWords : `解锁口令不对，请重新输入。${counted() ? `还可以试 ${mostTries - tries.value} 次。` : ''}`)
+  })
+  await forgetTries()
   if (!vault.value!.forHouse) {
     vault.value = { id, lock, key, forHouse: await forHouse(secret) }
     // A full phone still unlocks; the next time tries again.
