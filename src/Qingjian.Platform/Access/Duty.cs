@@ -53,6 +53,7 @@ public enum Duty
     ReadPeople,
     ManagePeople,
     ManageSettings,
+    ReadApiKeys,
 
     /// <summary>To read by what the house works: law files, dictionaries, time limits, the table of roles.</summary>
     ReadSettings,
@@ -224,8 +225,8 @@ public static class Duties
             Duty.MendReturns,
         ]),
         [Role.SuperiorReader] = Set(Reading),
-        [Role.SystemAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ManageSettings),
-        [Role.SecurityAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ReadPeople, Duty.ManagePeople),
+        [Role.SystemAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ManageSettings, Duty.ReadApiKeys),
+        [Role.SecurityAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ReadPeople, Duty.ManagePeople, Duty.ReadApiKeys),
         [Role.AuditAdministrator] = Set(Duty.SignedIn, Duty.ReadSettings, Duty.ReadAudit, Duty.ReadEvidence),
         [Role.GridWorker] = Set(Duty.SignedIn, Duty.ReadSources, Duty.ReadClues, Duty.RegisterClues),
         [Role.Enterprise] = Set([.. OfEnterprise, Duty.SignStatements]),

@@ -167,7 +167,9 @@ internal sealed class Planted(HostFixture host)
             division = "611000",
             lastDay = "2027-06-01",
         };
-        await Use((await security.PostAsJsonAsync("/api/api-keys", key).Done()).Text("secret"));
+        var issued = await security.PostAsJsonAsync("/api/api-keys", key).Done();
+        using var drawer = await host.As(Role.SystemAdministrator);
+        await Use((await drawer.Take($"/api/api-keys/{issued.Id()}", "draw", new { receiver = "对方" }).Done()).Text("secret"));
     }
 
     private async Task Use(string bearer)

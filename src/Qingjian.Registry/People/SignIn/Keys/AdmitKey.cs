@@ -23,7 +23,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
             .AsNoTracking()
             .FirstOrDefaultAsync(each => each.Hash == hash || each.FormerHash == hash, http.RequestAborted);
         var ended = Refusal
-            .Of("key-ended", "这个接口密钥不存在，或者已经到期、轮换、吊销。请向安全管理员索取现行的密钥。")
+            .Of("key-ended", "这个接口密钥不存在，或者已经到期、轮换、吊销。请向系统管理员索取现行的密钥。")
             .ToProblem(StatusCodes.Status401Unauthorized);
         if (key is null)
             return ended;

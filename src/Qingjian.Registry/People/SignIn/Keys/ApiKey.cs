@@ -38,7 +38,7 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
     public int PerDay { get; set; }
     public string Hash { get; set; } = "";
 
-    /// <summary>The last signs of the secret, by which people tell which one a system has.</summary>
+    /// <summary>The last signs of the secret, by which people tell which one a system has; empty until it is drawn.</summary>
     public string Ending { get; set; } = "";
 
     /// <summary>The secret before this one, which works until the other system has changed over.</summary>
@@ -52,6 +52,12 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
     /// <summary>Known only to the request that made it.</summary>
     [NotMapped]
     public string? Secret { get; private set; }
+
+    /// <summary>Rights were granted, and the secret for them has not been drawn.</summary>
+    public bool AwaitsDrawing => string.IsNullOrEmpty(Ending);
+
+    // No secret has this hash, and no other key.
+    public void AwaitDrawing() => (Hash, Ending) = (Id, "");
 
     public void MakeSecret()
     {
@@ -68,7 +74,9 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
             ShowsFrom = soon,
             Due = BeijingTime.EndOf(LastDay),
         };
-        return new("api-key", "接口密钥", Name, "", State.InChinese(), $"/api-keys/{Id}", State == ApiKeyState.InUse ? [renew] : []);
+        var draw = new Turn("领取密钥", IssuedAt) { Of = Duty.ManageSettings, Due = FormerUntil };
+        Turn[] turns = AwaitsDrawing ? [renew, draw] : [renew];
+        return new("api-key", "接口密钥", Name, "", State.InChinese(), $"/api-keys/{Id}", State == ApiKeyState.InUse ? turns : []);
     }
 }
 

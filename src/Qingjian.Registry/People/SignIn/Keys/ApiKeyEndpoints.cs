@@ -10,7 +10,7 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>The security administrator's desk of keys.</summary>
+/// <summary>The administrators' desk of keys.</summary>
 internal static class ApiKeyEndpoints
 {
     private const int DaysShown = 30;
@@ -45,13 +45,14 @@ internal static class ApiKeyEndpoints
 
     private static readonly Register<ApiKey, Row> Register = new(
         "接口密钥",
-        Duty.ManagePeople,
+        Duty.ReadApiKeys,
         k => k.IssuedAt,
         k => new Row(k.Id, k.Division, k.Name, k.Contact, k.Duties, k.Networks, k.PerMinute, k.PerDay, k.Ending, k.FormerUntil, k.IssuedAt, k.LastDay, k.State)
     )
     {
         ["name"] = new("对方系统", row => row.Name, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 10),
+        ["ending"] = new("尾号", row => row.Ending.Length > 0 ? row.Ending : "未领取"),
         ["duties"] = new("权限", row => string.Join('；', row.Duties.Select(KeyRights.WordsOf)), 50),
         ["division"] = new("数据范围", row => row.Division),
         ["networks"] = new("来源地址", row => row.Networks.Length > 0 ? row.Networks : "不限", 24),
@@ -65,8 +66,8 @@ internal static class ApiKeyEndpoints
     {
         var keys = app.MapGroup("/api/api-keys").WithTags("accounts").WithMetadata(AskAgain.ByPolicy);
         keys.MapPost("/", IssueApiKey.Handle).Requires(Duty.ManagePeople);
-        keys.MapGet("/rights", Rights).Requires(Duty.ManagePeople);
-        keys.MapGet("/{id}/use", ShowUse).Requires(Duty.ManagePeople);
+        keys.MapGet("/rights", Rights).Requires(Duty.ReadApiKeys);
+        keys.MapGet("/{id}/use", ShowUse).Requires(Duty.ReadApiKeys);
         keys.MapLife(ApiKeyLife.Table, Register);
     }
 

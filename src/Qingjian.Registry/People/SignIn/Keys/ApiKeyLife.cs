@@ -10,8 +10,9 @@ internal static class ApiKeyLife
     public static readonly Life<ApiKey, ApiKeyState> Table = new Life<ApiKey, ApiKeyState>("api-key", "接口密钥")
         .Act<LimitApiKey, LimitApiKey.Request>("limit", "调整限额", Duty.ManagePeople, InUse)
         .Act<RenewApiKey, RenewApiKey.Request>("renew", "续期", Duty.ManagePeople, InUse)
-        .Act<RotateApiKey, RotateApiKey.Request, IssueApiKey.Issued>("rotate", "轮换", Duty.ManagePeople, InUse, (key, _) =>
-            Task.FromResult(new IssueApiKey.Issued(key.Id, key.Secret!))
+        .Act<RotateApiKey, RotateApiKey.Request>("rotate", "轮换", Duty.ManagePeople, InUse)
+        .Act<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Duty.ManageSettings, InUse, (key, _) =>
+            Task.FromResult(new DrawApiKey.Drawn(key.Id, key.Secret!))
         )
         .Act<Reasoned>("revoke", "吊销", Duty.ManagePeople, InUse.To(ApiKeyState.Revoked))
         .House<Moves<ApiKey, Plain>, Plain>("expire", "到期", InUse.To(ApiKeyState.Expired));

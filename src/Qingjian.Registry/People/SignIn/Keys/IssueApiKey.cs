@@ -25,8 +25,7 @@ internal static class IssueApiKey
         int PerDay = 100_000
     );
 
-    /// <param name="Secret">Shown this once.</param>
-    internal sealed record Issued(string Id, string Secret);
+    internal sealed record Issued(string Id);
 
     public static async Task<Results<Ok<Issued>, ProblemHttpResult>> Handle(
         Request request,
@@ -57,9 +56,9 @@ internal static class IssueApiKey
             { } why
         )
             return why.ToProblem();
-        key.MakeSecret();
-        var work = desk.Begin(key, "issue", $"签发，尾号{key.Ending}", stop);
+        key.AwaitDrawing();
+        var work = desk.Begin(key, "issue", "签发，待系统管理员领取", stop);
         await desk.Keep(key, work.Because($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
-        return TypedResults.Ok(new Issued(key.Id, key.Secret!));
+        return TypedResults.Ok(new Issued(key.Id));
     }
 }

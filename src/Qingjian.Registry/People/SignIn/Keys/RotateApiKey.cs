@@ -4,20 +4,26 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>轮换: a new secret. The old one works on for some hours, so that the other system changes over without a gap.</summary>
+/// <summary>轮换: a new secret may be drawn. The old one works on for some hours, so that the other system changes over without a gap.</summary>
 internal sealed class RotateApiKey : ActOn<ApiKey, RotateApiKey.Request>
 {
     private const int MostHours = 168;
 
-    internal sealed record Request(long Version, [Asks("旧密钥再用几小时", Hint = "留给对方更换的时间，最多168；已经泄露的填0")] int Hours) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("旧密钥再用几小时", Hint = "从现在算起，留给系统管理员领取、对方更换，最多168；已经泄露的填0")] int Hours
+    ) : IAsk;
 
     public override Task<Refusal?> Do(ApiKey thing, Request ask, Work work)
     {
         if (ask.Hours is < 0 or > MostHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));
-        (thing.FormerHash, thing.FormerUntil) = (thing.Hash, work.Now.AddHours(ask.Hours));
-        thing.MakeSecret();
-        work.Say($"轮换，新尾号{thing.Ending}，旧密钥{(ask.Hours == 0 ? "立即" : $"{ask.Hours}小时后")}失效");
+        // Before the drawing this only gives the old secret another end; one that has ended stays so.
+        if (thing.AwaitsDrawing && !(thing.FormerUntil > work.Now))
+            return Task.FromResult<Refusal?>(Refusal.Of("key-undrawn", "现在没有在用的密钥可以轮换，请系统管理员先领取。"));
+        (thing.FormerHash, thing.FormerUntil) = (thing.AwaitsDrawing ? thing.FormerHash : thing.Hash, work.Now.AddHours(ask.Hours));
+        thing.AwaitDrawing();
+        work.Say($"轮换，新密钥待系统管理员领取，旧密钥{(ask.Hours == 0 ? "立即" : $"{ask.Hours}小时后")}失效");
         return Task.FromResult<Refusal?>(null);
     }
 }

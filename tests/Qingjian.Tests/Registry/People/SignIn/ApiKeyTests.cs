@@ -16,7 +16,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 
-[Drives(typeof(IssueApiKey), typeof(LimitApiKey), typeof(RenewApiKey), typeof(RotateApiKey))]
+[Drives(typeof(IssueApiKey), typeof(DrawApiKey), typeof(LimitApiKey), typeof(RenewApiKey), typeof(RotateApiKey))]
 public abstract class ApiKeyTests(HostFixture host)
 {
     private DateOnly Today => BeijingTime.DayOf(host.Clock.GetUtcNow());
@@ -34,12 +34,37 @@ public abstract class ApiKeyTests(HostFixture host)
             }
         );
 
+    private async Task<JsonElement> Draw(JsonElement issued)
+    {
+        using var admin = await host.As(Role.SystemAdministrator);
+        return await admin.Take($"/api/api-keys/{issued.Id()}", "draw", new { receiver = "刘工" }).Done();
+    }
+
     private HttpClient Holding(JsonElement issued, string address = Visitors.Office)
     {
         var system = new HttpClient { BaseAddress = host.Address };
         system.DefaultRequestHeaders.Authorization = new("Bearer", issued.Text("secret"));
         system.DefaultRequestHeaders.Add("X-Forwarded-For", address);
         return system;
+    }
+
+    [Fact]
+    public async Task Neither_administrator_gets_a_secret_by_himself()
+    {
+        using var security = await host.As(Role.SecurityAdministrator);
+        using var admin = await host.As(Role.SystemAdministrator);
+        var issued = await Issue(security, ["readCases"]).Done();
+        var (key, to, atOnce) = ($"/api/api-keys/{issued.Id()}", new { receiver = "刘工" }, new { hours = 0 });
+        (await Issue(admin, ["readCases"]).Outcome(), await security.Take(key, "draw", to).Outcome()).ShouldBe(("no-duty", "no-duty"));
+        (await admin.Box("todo")).ShouldContain(issued.Id());
+
+        using var system = Holding(await Draw(issued));
+
+        (await admin.Box("todo")).ShouldNotContain(issued.Id());
+        (await admin.Take(key, "draw", to).Outcome(), await admin.Take(key, "rotate", atOnce).Outcome()).ShouldBe(("key-drawn", "no-duty"));
+        $"{issued}{await security.Take(key, "rotate", atOnce).Done()}".ShouldNotContain(ApiKey.Prefix);
+        (await security.Take(key, "rotate", new { hours = 2 }).Outcome()).ShouldBe("key-undrawn");
+        (await system.GetAsync("/api/cases").Outcome()).ShouldBe("key-ended");
     }
 
     [Fact]
@@ -51,7 +76,10 @@ public abstract class ApiKeyTests(HostFixture host)
         (await Issue(security, ["readSources", "decideCases"]).Outcome()).ShouldBe("key-duty");
         (await Issue(security, ["readSources"], division: "610100").Outcome()).ShouldBe("key-area");
         (await Issue(security, ["readSources"], days: 800).Outcome()).ShouldBe("key-days");
-        var (reading, writing) = (await Issue(security, ["readSources"]).Done(), await Issue(security, ["editSources", "registerClues"]).Done());
+        var (reading, writing) = (
+            await Draw(await Issue(security, ["readSources"]).Done()),
+            await Draw(await Issue(security, ["editSources", "registerClues"]).Done())
+        );
 
         using var reader = Holding(reading);
         (await reader.GetAsync("/api/sources").Done()).Each("items", "id").ShouldBe([near]);
@@ -109,7 +137,7 @@ public abstract class ApiKeyTests(HostFixture host)
     {
         host.Clock.Advance(TimeSpan.FromSeconds(75 - host.Clock.GetUtcNow().Second));
         using var security = await host.As(Role.SecurityAdministrator);
-        var first = await Issue(security, ["readSources"], days: 10).Done();
+        var first = await Draw(await Issue(security, ["readSources"], days: 10).Done());
         var key = $"/api/api-keys/{first.Id()}";
         await security
             .Take(
@@ -135,7 +163,9 @@ public abstract class ApiKeyTests(HostFixture host)
         (await host.Trail(first.Id())).Count(row => row.Result == "refused").ShouldBe(3);
         await security.Take(key, "limit", new { perMinute = 100, perDay = 1000 }).Done();
 
-        using var changed = Holding(await security.Take(key, "rotate", new { hours = 2 }).Done());
+        foreach (var hours in new[] { 24, 2 })
+            await security.Take(key, "rotate", new { hours }).Done();
+        using var changed = Holding(await Draw(first));
         (await Call(system), await Call(changed)).ShouldBe(("", ""));
         host.Clock.Advance(TimeSpan.FromHours(2));
         (await Call(system), await Call(changed)).ShouldBe(("key-ended", ""));
@@ -143,7 +173,7 @@ public abstract class ApiKeyTests(HostFixture host)
         (await security.Box("todo")).ShouldContain(first.Id());
         await security.Take(key, "renew", new { lastDay = Today.AddDays(30) }).Done();
         (await security.Box("todo")).ShouldNotContain(first.Id());
-        var other = await Issue(security, ["readSources"]).Done();
+        var other = await Draw(await Issue(security, ["readSources"]).Done());
         using var revoked = Holding(other);
         await security.Take($"/api/api-keys/{other.Id()}", "revoke", new { reason = "合作结束" }).Done();
         host.Clock.Advance(TimeSpan.FromDays(31));

@@ -8,7 +8,6 @@ import ActDialog from '@/ui/ActDialog.vue'
 import FormField from '@/ui/FormField.vue'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
-import SecretOnce from './SecretOnce.vue'
 
 const emit = defineEmits<{ done: [] }>()
 const divisions = useDivisions()
@@ -19,7 +18,7 @@ const blank = () => ({
   networks: '', perMinute: 600, perDay: 100_000,
 })
 const model = ref(blank())
-const [open, writes, secret] = [ref(false), ref(false), ref('')]
+const [open, writes] = [ref(false), ref(false)]
 const offered = computed(() => rights.data.value?.filter(right => writes.value || !right.writes) ?? [])
 const chosen = computed(() => offered.value.map(right => right.duty).filter(duty => model.value.duties.includes(duty)))
 
@@ -31,14 +30,13 @@ const check = (now: typeof model.value) => ({
   contact: now.contact.trim() ? undefined : ['请填写联系人'],
   duties: chosen.value.length ? undefined : ['请至少选一项'],
 })
-async function save() {
-  secret.value = (await call('POST', '/api/api-keys', { ...model.value, duties: chosen.value })).secret
-}
+const save = () => call('POST', '/api/api-keys', { ...model.value, duties: chosen.value })
 </script>
 
 <template>
   <el-button type="primary" @click="begin">签发密钥</el-button>
-  <ActDialog v-model="model" v-model:open="open" title="签发接口密钥" verb="签发" next="权限和数据范围签发后不能再改。" wide :save="save" :check="check" @done="emit('done')">
+  <ActDialog v-model="model" v-model:open="open" title="签发接口密钥" verb="签发" next="权限和数据范围签发后不能再改。密钥由系统管理员领取后交给对方。"
+    wide :save="save" :check="check" @done="emit('done')">
     <div class="pairs">
       <FormField v-slot="{ id }" field="name" label="对方系统" required hint="它的操作以这个名称记入审计">
         <el-input :id="id" v-model="model.name" maxlength="50" placeholder="例如：市大数据平台" />
@@ -74,7 +72,6 @@ async function save() {
       <el-input :id="id" v-model="model.networks" placeholder="例如：10.20.0.15, 10.30.0.0/24" />
     </FormField>
   </ActDialog>
-  <SecretOnce v-model="secret" />
 </template>
 
 <style scoped>

@@ -1,0 +1,24 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.People.SignIn;
+
+/// <summary>领取密钥, once for each issue or rotation. One administrator grants the rights and another draws the secret: neither gets a key by himself.</summary>
+internal sealed class DrawApiKey : ActOn<ApiKey, DrawApiKey.Request>
+{
+    internal sealed record Request(long Version, [Asks("交给谁", Most = 100, Hint = "密钥只显示一次，请准备好再领取")] string Receiver) : IAsk;
+
+    /// <param name="Secret">Shown this once.</param>
+    internal sealed record Drawn(string Id, string Secret);
+
+    public override Task<Refusal?> Not(ApiKey thing, Work work) =>
+        Task.FromResult(thing.AwaitsDrawing ? null : Refusal.Of("key-drawn", "密钥已经领取。需要新的，请安全管理员先轮换。"));
+
+    public override Task<Refusal?> Do(ApiKey thing, Request ask, Work work)
+    {
+        thing.MakeSecret();
+        work.Say($"领取密钥，尾号{thing.Ending}").Because($"交给{Typed.Line(ask.Receiver)}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}
