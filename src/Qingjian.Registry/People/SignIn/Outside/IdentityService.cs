@@ -24,6 +24,8 @@ internal static class IdentityService
         Ticket = "outside",
         Address = "/api/session/outside";
 
+    private const string Then = "then";
+
     public static readonly TimeSpan TicketLasts = TimeSpan.FromMinutes(10);
 
     /// <param name="Id">Of the ticket.</param>
@@ -56,9 +58,13 @@ internal static class IdentityService
             ? new(person.FindFirstValue("id")!, person.FindFirstValue("sub")!, person.FindFirstValue("name")!)
             : null;
 
+    /// <summary>What travels to the service and back: the page that was asked for.</summary>
+    public static AuthenticationProperties Towards(string? then) =>
+        new() { RedirectUri = "/sign-in", Items = { [Then] = then is ['/', ..] and { Length: < 500 } ? then : "" } };
+
     /// <summary>The sign-in page, told how the way ended.</summary>
-    public static string Back(string how, string? then = null) =>
-        $"/sign-in?outside={how}{(then is ['/', ..] and { Length: < 500 } ? $"&then={Uri.EscapeDataString(then)}" : "")}";
+    public static string Back(string how, AuthenticationProperties? way) =>
+        $"/sign-in?outside={how}{(way?.GetString(Then) is { Length: > 0 } then ? $"&then={Uri.EscapeDataString(then)}" : "")}";
 
     private static void Configure(OpenIdConnectOptions oidc, IdentityServiceOptions own)
     {
@@ -71,26 +77,29 @@ internal static class IdentityService
         foreach (var cookie in (CookieBuilder[])[oidc.CorrelationCookie, oidc.NonceCookie])
             (cookie.SameSite, cookie.SecurePolicy) = (SameSiteMode.Lax, CookieSecurePolicy.SameAsRequest);
         oidc.TokenValidationParameters.ClockSkew = TimeSpan.FromMinutes(5);
-        oidc.Backchannel = new(new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) })
-        {
-            Timeout = TimeSpan.FromSeconds(own.Seconds),
-            MaxResponseContentBufferSize = 1 << 20,
-        };
+        var line = new ClientSecretLine();
+        oidc.Backchannel = new(line) { Timeout = TimeSpan.FromSeconds(own.Seconds), MaxResponseContentBufferSize = 1 << 20 };
         var documents = new HttpDocumentRetriever(oidc.Backchannel) { RequireHttps = new Uri(own.Authority).Scheme == Uri.UriSchemeHttps };
-        oidc.ConfigurationManager = new Discovery(own.Provider, documents);
+        oidc.ConfigurationManager = new IdentityDiscovery(own.Provider, documents, line);
         oidc.Events = new()
         {
-            OnTokenValidated = WantSignature,
+            OnTokenValidated = CheckToken,
             OnTicketReceived = KeepLittle,
             OnRemoteFailure = Fail,
         };
     }
 
-    // The handler takes an unsigned token on the word of TLS alone. Thrown, the failure keeps the page that was asked for.
-    private static Task WantSignature(TokenValidatedContext context) =>
-        string.IsNullOrEmpty(context.SecurityToken.RawSignature)
-            ? throw new AuthenticationFailureException("The ID token bears no signature.")
-            : Task.CompletedTask;
+    // The handler takes an unsigned token on the word of TLS alone, and one that was made out to others too (Core 3.1.3.7).
+    // Thrown, the failure keeps the page that was asked for.
+    private static Task CheckToken(TokenValidatedContext context)
+    {
+        var (token, client) = (context.SecurityToken, context.Options.ClientId);
+        if (string.IsNullOrEmpty(token.RawSignature))
+            throw new AuthenticationFailureException("The ID token bears no signature.");
+        if (token.Audiences.Any(audience => audience != client) && token.Payload.Azp != client)
+            throw new AuthenticationFailureException("The ID token has further audiences, and does not name this client as its party.");
+        return Task.CompletedTask;
+    }
 
     // Roles and whatever else the service says are dropped here.
     private static Task KeepLittle(TicketReceivedContext context)
@@ -100,6 +109,7 @@ internal static class IdentityService
         context.Principal = new(
             new ClaimsIdentity([new("id", NewId.Make()), new("sub", subject), new("name", string.Concat(name.EnumerateRunes().Take(50)))], Scheme)
         );
+        context.ReturnUri = Back("back", context.Properties);
         return Task.CompletedTask;
     }
 
@@ -107,27 +117,11 @@ internal static class IdentityService
     {
         var (http, services) = (context.HttpContext, context.HttpContext.RequestServices);
         services
-            .GetRequiredService<ILogger<Discovery>>()
+            .GetRequiredService<ILogger<IdentityDiscovery>>()
             .LogWarning("An answer of the identity service was not taken: {Why}", context.Failure?.Message.ReplaceLineEndings(" "));
         services.GetRequiredService<CallerContext>().Current = Caller.Nobody with { Address = http.Connection.RemoteIpAddress?.ToString() };
         await services.GetRequiredService<FailedSignIns>().Record(null, "统一身份认证", "认证服务拒绝了登录，或者它的应答不能采信");
-        http.Response.Redirect(context.Properties?.RedirectUri?.Replace(Back("back"), Back("failed"), StringComparison.Ordinal) ?? Back("failed"));
+        http.Response.Redirect(Back("failed", context.Properties));
         context.HandleResponse();
-    }
-
-    /// <summary>Asks anew at each sign-in. The library's own keeps what it read for hours and renews it in the background: it would send people to a service
-    /// that is down, and refuse the first sign-ins after a change of keys.</summary>
-    private sealed class Discovery(string provider, IDocumentRetriever documents) : IConfigurationManager<OpenIdConnectConfiguration>
-    {
-        // OpenID Connect Discovery 4.3. Tokens are held against the issuer that is named here, bindings are kept under the one of the settings.
-        public async Task<OpenIdConnectConfiguration> GetConfigurationAsync(CancellationToken cancel)
-        {
-            var found = await OpenIdConnectConfigurationRetriever.GetAsync($"{provider}/.well-known/openid-configuration", documents, cancel);
-            return found.Issuer?.TrimEnd('/') == provider
-                ? found
-                : throw new InvalidOperationException($"SignIn:Oidc:Authority is {provider}, but the service calls itself {found.Issuer}.");
-        }
-
-        public void RequestRefresh() { }
     }
 }

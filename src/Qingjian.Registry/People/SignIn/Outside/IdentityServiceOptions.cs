@@ -21,12 +21,10 @@ public sealed class IdentityServiceOptions
     /// <summary>Under this name its subjects are bound: those of another service mean other people.</summary>
     internal string Provider => Authority.TrimEnd('/');
 
-    internal bool IsFit =>
-        Authority.Length == 0
-        || (
-            Uri.TryCreate(Authority, UriKind.Absolute, out var address)
-            && (address.Scheme == Uri.UriSchemeHttps || (address.Scheme == Uri.UriSchemeHttp && address.IsLoopback))
-            && ClientId.Length > 0
-            && Seconds is >= 1 and <= 60
-        );
+    internal bool IsFit => Authority.Length == 0 || (IsGuarded(Authority) && ClientId.Length > 0 && Seconds is >= 1 and <= 60);
+
+    /// <summary>Whether nobody on the way reads what is sent to an address.</summary>
+    internal static bool IsGuarded(string url) =>
+        Uri.TryCreate(url, UriKind.Absolute, out var address)
+        && (address.Scheme == Uri.UriSchemeHttps || (address.Scheme == Uri.UriSchemeHttp && address.IsLoopback));
 }

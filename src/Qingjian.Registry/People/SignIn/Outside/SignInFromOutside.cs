@@ -42,16 +42,17 @@ internal static class SignInFromOutside
     {
         if (options.Value.Authority.Length == 0)
             return Problems.NotFound();
+        var way = IdentityService.Towards(then);
         try
         {
-            await http.ChallengeAsync(IdentityService.Scheme, new() { RedirectUri = IdentityService.Back("back", then) });
+            await http.ChallengeAsync(IdentityService.Scheme, way);
             return TypedResults.Empty;
         }
         // Absent, slow, or answering something else than its description: the library has an exception of its own for each.
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)
         {
             log.LogWarning(fault, "The identity service does not answer as it should.");
-            return TypedResults.Redirect(IdentityService.Back("away", then));
+            return TypedResults.Redirect(IdentityService.Back("away", way));
         }
     }
 

@@ -6,6 +6,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
@@ -14,9 +15,10 @@ namespace Qingjian.Tests.Registry.People.SignIn;
 internal sealed class CityIdentity : IDisposable
 {
     public const string Client = "qingjian",
-        Secret = "secret-of-the-test";
+        Secret = "secret+of:the test";
 
     private readonly ConcurrentDictionary<string, (string Challenge, string Nonce)> codes = new();
+    private readonly ConcurrentDictionary<string, Dictionary<string, StringValues>> pushed = new();
     private readonly WebApplication app;
     private ECDsa key = NewKey();
     private string keyId = NewId.Make();
@@ -32,8 +34,14 @@ internal sealed class CityIdentity : IDisposable
     public string Issuer => app.Urls.Single();
     public string Subject { get; set; } = "";
 
-    /// <summary>away, slow, denied, unsigned or forged; null for none.</summary>
+    /// <summary>away, slow, renamed, unknown-client, denied, unsigned or forged; null for none.</summary>
     public string? Fault { get; set; }
+
+    /// <summary>It takes only requests that were pushed to it before (RFC 9126).</summary>
+    public bool WantsPush { get; set; }
+
+    /// <summary>It takes the secret in the form alone, and says so; else in the header alone.</summary>
+    public bool SecretInForm { get; set; }
 
     /// <summary>Claims in the place of the right ones.</summary>
     public Dictionary<string, object> Claims { get; } = [];
@@ -51,20 +59,22 @@ internal sealed class CityIdentity : IDisposable
     private async Task Answer(HttpContext http)
     {
         var (query, answer, point) = (http.Request.Query, http.Response, key.ExportParameters(false).Q);
+        if (WantsPush)
+            query = new QueryCollection(pushed.GetValueOrDefault(query["request_uri"].ToString()) ?? []);
         if (Fault == "slow")
             await Task.Delay(Timeout.Infinite, http.RequestAborted);
         else if (Fault == "away")
             http.Abort();
         else if (http.Request.Path == "/.well-known/openid-configuration")
-            await answer.WriteAsJsonAsync(
-                new
-                {
-                    issuer = Issuer,
-                    authorization_endpoint = $"{Issuer}/authorize",
-                    token_endpoint = $"{Issuer}/token",
-                    jwks_uri = $"{Issuer}/keys",
-                }
-            );
+            await answer.WriteAsJsonAsync(Description());
+        else if (http.Request.Method == "POST" && !await IsClient(http.Request))
+            answer.StatusCode = StatusCodes.Status401Unauthorized;
+        else if (http.Request.Path == "/push")
+        {
+            var name = $"urn:ietf:params:oauth:request_uri:{NewId.Make()}";
+            (pushed[name], answer.StatusCode) = (http.Request.Form.ToDictionary(), StatusCodes.Status201Created);
+            await answer.WriteAsJsonAsync(new { request_uri = name, expires_in = 60 });
+        }
         else if (http.Request.Path == "/keys")
             await answer.WriteAsJsonAsync(
                 new
@@ -93,7 +103,7 @@ internal sealed class CityIdentity : IDisposable
         {
             var form = await http.Request.ReadFormAsync();
             var proof = Base64Url.EncodeToString(SHA256.HashData(Encoding.ASCII.GetBytes(form["code_verifier"].ToString())));
-            if (codes.TryRemove(form["code"].ToString(), out var asked) && asked.Challenge == proof && form["client_secret"] == Secret)
+            if (codes.TryRemove(form["code"].ToString(), out var asked) && asked.Challenge == proof)
                 await answer.WriteAsJsonAsync(
                     new
                     {
@@ -106,6 +116,27 @@ internal sealed class CityIdentity : IDisposable
                 answer.StatusCode = StatusCodes.Status400BadRequest;
         }
     }
+
+    private Dictionary<string, object> Description()
+    {
+        Dictionary<string, object> said = new()
+        {
+            ["issuer"] = Fault == "renamed" ? $"{Issuer}/other" : Issuer,
+            ["authorization_endpoint"] = $"{Issuer}/authorize",
+            ["token_endpoint"] = $"{Issuer}/token",
+            ["jwks_uri"] = $"{Issuer}/keys",
+        };
+        if (WantsPush)
+            said["pushed_authorization_request_endpoint"] = $"{Issuer}/push";
+        if (SecretInForm)
+            said["token_endpoint_auth_methods_supported"] = new List<string> { "client_secret_post" };
+        return said;
+    }
+
+    private async Task<bool> IsClient(HttpRequest request) =>
+        Fault != "unknown-client"
+        && ($"{(await request.ReadFormAsync())["client_secret"]}", $"{request.Headers.Authorization}")
+            == (SecretInForm ? (Secret, "") : ("", $"Basic {Convert.ToBase64String("qingjian:secret%2Bof%3Athe%20test"u8)}"));
 
     private string Token(string nonce)
     {

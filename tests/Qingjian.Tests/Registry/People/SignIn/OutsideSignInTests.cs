@@ -99,6 +99,33 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
             };
     }
 
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public async Task Request_and_secret_go_the_way_that_the_service_describes(bool pushed, bool inForm)
+    {
+        var city = host.City;
+        using var browser = host.Browser();
+        try
+        {
+            (city.Subject, city.WantsPush, city.SecretInForm) = (NewId.Make(), pushed, inForm);
+            (await Visit(browser)).ShouldBe("?outside=back&then=%2Ftasks");
+            city.Fault = "unknown-client";
+            (await Visit(browser)).ShouldBe($"?outside={(pushed ? "away" : "failed")}&then=%2Ftasks");
+        }
+        finally
+        {
+            (city.Fault, city.WantsPush, city.SecretInForm) = (null, false, false);
+        }
+    }
+
+    [Theory]
+    [InlineData("https://id.example.test/token", true)]
+    [InlineData("http://id.example.test/token", false)]
+    public void No_secret_goes_to_an_address_without_TLS(string token, bool taken) =>
+        (IdentityDiscovery.Fault("https://id.example.test", new() { Issuer = "https://id.example.test/", TokenEndpoint = token }) is null).ShouldBe(taken);
+
     [Fact]
     public async Task A_service_that_is_down_or_answers_wrongly_lets_nobody_in_and_passwords_go_on_working()
     {
@@ -112,6 +139,8 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
                 {
                     ("iss", $"{city.Issuer}/other"),
                     ("aud", "other"),
+                    ("aud", new List<string> { CityIdentity.Client, "other" }),
+                    ("azp", "other"),
                     ("nonce", "other"),
                     ("exp", now - 400),
                     ("sub", ""),
@@ -134,6 +163,11 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
             }
             (await Finish(browser)).ShouldBe("outside-lapsed");
 
+            (city.Fault, city.Claims["iss"]) = ("renamed", $"{city.Issuer}/other");
+            (await Visit(browser)).ShouldBe("?outside=away&then=%2Ftasks", "it calls itself otherwise than the settings do");
+            city.Claims.Clear();
+
+            (city.Claims["aud"], city.Claims["azp"]) = (new List<string> { CityIdentity.Client, "other" }, CityIdentity.Client);
             (city.Fault, city.Claims["nbf"]) = (null, now + 240);
             (await Visit(browser)).ShouldStartWith("?outside=back", customMessage: "its clock is four minutes ahead");
             city.Fault = Long ? "slow" : "away";

@@ -1,0 +1,27 @@
+using System.Text;
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Qingjian.Registry.People.SignIn;
+
+/// <summary>The line to the identity service. The library puts the client's secret into the form; a service that does not say it takes it there wants
+/// <c>client_secret_basic</c> (OpenID Connect Discovery 3).</summary>
+internal sealed class ClientSecretLine()
+    : DelegatingHandler(new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) })
+{
+    public bool InHeader { get; set; }
+
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        if (InHeader && request.Content is FormUrlEncodedContent content)
+        {
+            var form = QueryHelpers.ParseQuery(await content.ReadAsStringAsync(cancellationToken)).ToDictionary(each => each.Key, each => $"{each.Value}");
+            if (form.Remove("client_secret", out var secret))
+            {
+                var pair = $"{Uri.EscapeDataString(form["client_id"])}:{Uri.EscapeDataString(secret)}";
+                request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.ASCII.GetBytes(pair)));
+                request.Content = new FormUrlEncodedContent(form);
+            }
+        }
+        return await base.SendAsync(request, cancellationToken);
+    }
+}

@@ -1,0 +1,33 @@
+using Microsoft.IdentityModel.Protocols;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+
+namespace Qingjian.Registry.People.SignIn;
+
+/// <summary>Asks the identity service for its description at each sign-in. The library's own keeps what it read for hours and renews it in the background: it
+/// would send people to a service that is down, and refuse the first sign-ins after a change of keys.</summary>
+internal sealed class IdentityDiscovery(string provider, IDocumentRetriever documents, ClientSecretLine line)
+    : IConfigurationManager<OpenIdConnectConfiguration>
+{
+    public async Task<OpenIdConnectConfiguration> GetConfigurationAsync(CancellationToken cancel)
+    {
+        var found = await OpenIdConnectConfigurationRetriever.GetAsync($"{provider}/.well-known/openid-configuration", documents, cancel);
+        if (Fault(provider, found) is { } fault)
+            throw new InvalidOperationException(fault);
+        line.InHeader = !found.TokenEndpointAuthMethodsSupported.Contains("client_secret_post");
+        return found;
+    }
+
+    public void RequestRefresh() { }
+
+    internal static string? Fault(string provider, OpenIdConnectConfiguration found)
+    {
+        // Discovery 4.3. Tokens are held against the issuer that is named here, bindings are kept under the one of the settings.
+        if (found.Issuer?.TrimEnd('/') != provider)
+            return $"SignIn:Oidc:Authority is {provider}, but the service calls itself {found.Issuer}.";
+        // Core 3.1.3. A service behind a proxy easily names itself by http.
+        string?[] used = [found.AuthorizationEndpoint, found.TokenEndpoint, found.PushedAuthorizationRequestEndpoint];
+        return Array.Find(used, address => !string.IsNullOrEmpty(address) && !IdentityServiceOptions.IsGuarded(address)) is { } open
+            ? $"The service names {open}, where secrets would travel without TLS."
+            : null;
+    }
+}
