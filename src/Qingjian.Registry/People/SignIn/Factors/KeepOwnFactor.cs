@@ -59,7 +59,8 @@ internal static class KeepOwnFactor
     private static async Task<Ok<Offer>> MakeOffer(Sessions sessions, Policies policies, IDataProtectionProvider protection, CancellationToken stop)
     {
         var (account, hash) = (await sessions.Owner(stop), (await policies.InForce(stop)).CodeHash);
-        var secret = Base32Encoding.ToString(RandomNumberGenerator.GetBytes(20));
+        // As long as the output of the hash (RFC 6238, 5.1).
+        var secret = Base32Encoding.ToString(RandomNumberGenerator.GetBytes(hash == CodeHash.Sha1 ? 20 : 32)).TrimEnd('=');
         var (issuer, name) = (Uri.EscapeDataString(Issuer), Uri.EscapeDataString(account.UserName!));
         using var data = QRCodeGenerator.GenerateQrCode(
             $"otpauth://totp/{issuer}:{name}?secret={secret}&issuer={issuer}&algorithm={hash.ToString().ToUpperInvariant()}",

@@ -122,7 +122,7 @@ public abstract class SecondFactorTests(HostFixture host)
         (await browser.GetAsync("/api/session").Done()).GetProperty("factorDue").GetBoolean().ShouldBeTrue();
         (await browser.PostAsJsonAsync("/api/tokens", new { name = "脚本", days = 3 }).Outcome()).ShouldBe("factor-due");
         var phone = await host.SetUpFactor(browser);
-        phone.Hash.ShouldBe(CodeHash.Sm3);
+        (phone.Hash, phone.Secret.Length).ShouldBe((CodeHash.Sm3, 32));
         (await browser.GetAsync("/api/inbox/counts").Outcome()).ShouldBe("");
 
         // T6: whoever has the password gets five codes to try, from however many addresses.
