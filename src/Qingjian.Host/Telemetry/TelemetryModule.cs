@@ -41,6 +41,8 @@ internal static class TelemetryModule
         });
         if (collector is null)
             return services;
+        // OTLP asks for another try after 429, 502, 503 and 504. The exporter has no other switch for it.
+        configuration["OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY"] ??= "in_memory";
         telemetry.WithTracing(traces =>
             traces
                 // Not by the wish in a request's header: anybody can send one.

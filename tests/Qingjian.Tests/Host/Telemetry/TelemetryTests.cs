@@ -118,6 +118,18 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
         string Sent(string signal) => string.Concat(host.Collector.Calls.Where(call => call.Url == $"/otlp/v1/{signal}").Select(call => call.Body));
     }
 
+    [Fact]
+    public async Task What_a_busy_collector_turned_away_is_sent_again()
+    {
+        host.Collector.Answer = (429, "busy");
+        host.Services.GetRequiredService<ILogger<TelemetryTests>>().LogError("{Job} broke.", "JobTurnedAway");
+        await Task.Run(() => SpinWait.SpinUntil(() => Times() > 1, TimeSpan.FromMinutes(1)));
+        host.Collector.Answer = (200, "");
+        Times().ShouldBeGreaterThan(1);
+
+        int Times() => host.Collector.Calls.Count(call => call.Body.Contains("JobTurnedAway", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("X-Forwarded-For", "192.0.2.7")]
     [InlineData("X-Forwarded-For", "127.0.0.1")]
