@@ -1,14 +1,26 @@
 <script setup lang="ts">
+import { inject, ref, watch } from 'vue'
 import type { FileAct } from './next'
 import { confirmAct } from './say'
+import { renewing } from './useLoad'
 
 /** The next lawful acts as buttons. A refused one stays visible, and says why when pointed at; where none can be
  *  done, the reason stands below. */
-defineProps<{ acts: readonly FileAct[], size?: 'small' }>()
+const props = defineProps<{ acts: readonly FileAct[], size?: 'small' }>()
 const emit = defineEmits<{ act: [key: string] }>()
 
+// After an act the page still shows the old version for a moment. A press waits for the new one, and holds if that offers the act too.
+const stale = inject(renewing, () => false)
+const waiting = ref<string>()
+watch(stale, () => {
+  const act = props.acts.find(one => one.key === waiting.value && !one.refused)
+  waiting.value = undefined
+  if (act) void press(act)
+}, { flush: 'post' })
+
 async function press(act: FileAct) {
-  if (!act.confirm || await confirmAct(act.confirm, act.word)) emit('act', act.key)
+  if (stale()) waiting.value = act.key
+  else if (!act.confirm || await confirmAct(act.confirm, act.word)) emit('act', act.key)
 }
 </script>
 
@@ -17,7 +29,7 @@ async function press(act: FileAct) {
     <el-tooltip v-for="act in acts" :key="act.key" :content="act.refused" :disabled="!act.refused">
       <span>
         <el-button :type="act.danger ? 'danger' : act.primary ? 'primary' : 'default'" :plain="act.danger" :size="size" :disabled="Boolean(act.refused)"
-          @click="press(act)">
+          :loading="waiting === act.key" @click="press(act)">
           {{ act.word }}
         </el-button>
       </span>

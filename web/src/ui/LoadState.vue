@@ -1,13 +1,14 @@
 <script setup lang="ts" generic="T">
-import { computed } from 'vue'
+import { computed, provide } from 'vue'
 import StateBox from './StateBox.vue'
-import type { Load } from './useLoad'
+import { renewing, type Load } from './useLoad'
 
 /** Shows a load: bones while it comes, what went wrong, or the content with the answer. */
 const props = defineProps<{ load: Load<T>, rows?: number }>()
 
 const data = computed(() => props.load.data.value)
 const problem = computed(() => props.load.problem.value)
+provide(renewing, () => props.load.loading.value)
 defineSlots<{
   default(props: { data: T }): unknown
   /** Another way out beside 重试. */

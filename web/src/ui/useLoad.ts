@@ -1,4 +1,4 @@
-import { onActivated, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
+import { onActivated, ref, shallowRef, type InjectionKey, type Ref, type ShallowRef } from 'vue'
 import { asProblem, type Problem } from '@/api/problem'
 
 /** Something asked of the server: its answer, whether it is on the way, and what went wrong. */
@@ -9,6 +9,9 @@ export interface Load<T> {
   /** Asks again. The old answer stays on screen until the new one is there; a late older answer is dropped. */
   reload: () => Promise<void>
 }
+
+/** Tells what stands within a `LoadState` whether a newer answer is on the way. */
+export const renewing: InjectionKey<() => boolean> = Symbol('renewing')
 
 /** Asks at once, and again when the tab is opened again after more than a minute. */
 export function useLoad<T>(question: () => Promise<T>, atOnce = true): Load<T> {
