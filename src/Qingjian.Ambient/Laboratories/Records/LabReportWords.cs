@@ -6,6 +6,9 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>The text of 样品检测报告.</summary>
 internal static class LabReportWords
 {
+    // So many notes go with the seal, and take the last result along. More of them fill a page by themselves.
+    private const int NotesOfEnding = 10;
+
     public static IReadOnlyList<Block> Of(LabSample sample, string certificate, LabHand signature, LabReport? before, PaperHead head)
     {
         var analyses = sample.Counting();
@@ -31,7 +34,8 @@ internal static class LabReportWords
                     4
                 )
             );
-        blocks.AddRange(Notes(sample, analyses, before).Select(note => new Paragraph(note, ParagraphKind.Note)));
+        var notes = Notes(sample, analyses, before).ToList();
+        blocks.AddRange(notes.Select((note, at) => new Paragraph(note, ParagraphKind.Note) { Ends = at >= notes.Count - NotesOfEnding }));
         var analysts = analyses.Count > 0 ? string.Join("、", analyses.Select(each => each.Analyst.Name).Distinct()) : "无";
         return [.. blocks, new Paragraph($"分析：{analysts}　　审核：{sample.Review?.Name}　　签发：{signature.Name}", ParagraphKind.Note), head.Sign];
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using DocumentFormat.OpenXml.Packaging;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient;
@@ -18,6 +19,7 @@ using Qingjian.Tests.Registry.Imports;
 using Qingjian.Tests.Staff.Equipment;
 using Shouldly;
 using Xunit;
+using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Qingjian.Tests.Ambient.Laboratories;
 
@@ -173,6 +175,14 @@ public abstract partial class LaboratoryTests(HostFixture host)
         paper.ShouldMatch(@"分析日期：\d{4}年\d+月\d+日（");
         paper.ShouldContain("待测项目中的砷没有列出结果：余样不足。");
         paper.ShouldContain("分析：何分析　　审核：施审核　　签发：沈签发");
+        using var docx = WordprocessingDocument.Open(new MemoryStream(await head.GetByteArrayAsync($"/api/papers/{reports[1].Text("paperId")}/docx")), false);
+        var results = docx.MainDocumentPart!.Document!.Descendants<W.Table>().Last();
+        results
+            .ElementsAfter()
+            .Where(line => line.InnerText.Length > 0)
+            .SkipLast(2)
+            .Prepend(results.LastChild!)
+            .ShouldAllBe(line => line.Descendants<W.KeepNext>().Any(), "the last result and the notes stand on the page of the seal");
         (await neighbour.GetAsync(sample)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await head.Read("/api/lab-samples?q=断面L1")).Lines("items", "results").ShouldBe(["氨氮 1.00 mg/L"]);
         (await head.Read("/api/datasets/lab-analyses/table?measures=count,passed-rate&from=2026-11-01&to=2026-11-30"))
