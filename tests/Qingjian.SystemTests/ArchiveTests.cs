@@ -1,13 +1,15 @@
 using System.Globalization;
 using Npgsql;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Storage;
 using Qingjian.SystemTests.Running;
 using Shouldly;
 using Xunit;
 
 namespace Qingjian.SystemTests;
 
-/// <summary>R23 for a cluster: all three database servers are lost, and come back from the encrypted archive, across a promotion.</summary>
+/// <summary>R23 for a cluster: all three database servers are lost, and come back from the encrypted archive, across a promotion that was
+/// broken off and one that was not.</summary>
 public sealed class ArchiveTests : IDisposable
 {
     private static readonly bool Long = Environment.GetEnvironmentVariable("QINGJIAN_LONG") == "1";
@@ -24,7 +26,7 @@ public sealed class ArchiveTests : IDisposable
         MasterKey.Make(Key);
         await using var three = await ThreeServers.Start($"ARCHIVE={folder}\nARCHIVE_KEY={Key}\nARCHIVE_SECONDS=1\n");
         await Says(three, 0, "已存入", "base");
-        await Ask(three, "CREATE TABLE kept AS SELECT generate_series(1, 1000) AS n");
+        await AfterABrokenPromotion(three, "CREATE TABLE kept AS SELECT generate_series(1, 1000) AS n");
         await three.Kill(0);
         await Says(three, 0, "可以写入", "promote");
         await Ask(three, "INSERT INTO kept SELECT generate_series(1001, 2000)");
@@ -47,6 +49,43 @@ public sealed class ArchiveTests : IDisposable
             return;
         (await RowsAfter(three, "restore", between.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2000);
         (await RowsAfter(three, "restore", later.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2001, "the first try went too far back");
+    }
+
+    // The promoted server dies before the other follows it, and the old primary comes back.
+    private async Task AfterABrokenPromotion(ThreeServers three, string change)
+    {
+        await using var house = new PostgresServers(three.ConnectionString);
+        await Follows(0);
+        await three.Kill(0);
+        await three.Ask(2, "ALTER SYSTEM SET primary_conninfo = ''");
+        await three.Ask(2, "SELECT pg_reload_conf()");
+        await three.Ask(1, "SELECT pg_promote()");
+        await three.Ask(1, "SELECT pg_switch_wal()");
+        await Follows(1);
+        const string tried = "SELECT '00000002' IN (left(last_failed_wal, 8), left(last_archived_wal, 8)) FROM pg_stat_archiver";
+        await Patience.Until(async () => await three.Ask(1, $"SELECT ({tried}) FROM pg_sleep(0.5)") is true, "it has tried to archive");
+        Directory.GetFiles($"{folder}/wal", "00000002*").ShouldBeEmpty();
+        await three.Kill(1);
+
+        three.Boot(0);
+        await PromoteSays($"主库是 {three.Addresses[0]}");
+        await Follows(0);
+        await using (var command = house.CreateCommand(change))
+            await command.ExecuteNonQueryAsync();
+
+        // The dead branch has the higher time line, and lacks that change.
+        await three.Kill(0);
+        three.Boot(1);
+        await PromoteSays("缺少备库已有的数据");
+        three.Boot(0);
+        await PromoteSays($"主库是 {three.Addresses[0]}");
+        (await three.Whole()).ShouldBe(0);
+        await Follows(0);
+
+        Task Follows(int machine) =>
+            Patience.Until(() => house.ConnectionString.Contains(three.Addresses[machine], StringComparison.Ordinal), $"machine {machine} is followed");
+
+        Task PromoteSays(string words) => Patience.Until(async () => (await three.Run("promote")).Said.Contains(words, StringComparison.Ordinal), words);
     }
 
     private async Task DamageAndAnotherKeyAreSaid(ThreeServers three, string segment, byte[] whole)

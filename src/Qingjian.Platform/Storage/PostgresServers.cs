@@ -9,15 +9,19 @@ namespace Qingjian.Platform.Storage;
 public sealed class PostgresServers : DbDataSource
 {
     // The time line counts promotions: a primary that was replaced and does not know it yet has a lower one.
-    private const string TimeLine =
-        "SELECT CASE WHEN NOT pg_is_in_recovery() THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint END";
+    // A synchronous standby counts for more, because a promotion that none has followed may be given up.
+    private const long Followed = 1L << 32;
+    private const string Rank = """
+        SELECT CASE WHEN NOT pg_is_in_recovery() THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint
+            + ((EXISTS (SELECT FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')))::int::bigint << 32) END
+        """;
 
     private readonly Server[] servers;
     private readonly CancellationTokenSource ending = new();
     private readonly TaskCompletionSource looked = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock choosing = new();
     private volatile Server? primary;
-    private long highest;
+    private long primaryRank;
 
     /// <summary>Reads the settings; with several servers it begins to ask them.</summary>
     /// <param name="address">A connection string of Npgsql.</param>
@@ -103,7 +107,7 @@ public sealed class PostgresServers : DbDataSource
         {
             try
             {
-                await using var ask = asking.CreateCommand(TimeLine);
+                await using var ask = asking.CreateCommand(Rank);
                 Hear(server, await ask.ExecuteScalarAsync(CancellationToken.None) as long?, null);
             }
             // Whatever went wrong, the next look must come; whoever wants a connection is told the fault.
@@ -116,21 +120,23 @@ public sealed class PostgresServers : DbDataSource
     }
 
     // A primary that does not answer stays the primary until another is: it may only be busy.
-    private void Hear(Server server, long? timeLine, Exception? fault)
+    private void Hear(Server server, long? rank, Exception? fault)
     {
         lock (choosing)
         {
             (server.Asked, server.Fault) = (true, fault);
-            if (timeLine > highest || (timeLine == highest && primary is null or { Fault: not null }))
+            if (primary == server && rank % Followed == primaryRank % Followed)
+                primaryRank = rank!.Value;
+            else if (rank > primaryRank || (rank >= primaryRank % Followed && primary is null or { Fault: not null }))
             {
                 var former = primary;
-                (primary, highest) = (server, timeLine.Value);
+                (primary, primaryRank) = (server, rank.Value);
                 if (former != server)
                     former?.Lines.Cut();
                 if (!ending.IsCancellationRequested)
                     Clear();
             }
-            else if (primary == server && timeLine is null && fault is null)
+            else if (primary == server && rank is null && fault is null)
                 primary = null;
             if (primary is not null || servers.All(each => each.Asked))
                 looked.TrySetResult();

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Npgsql;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.SystemTests.Running;
@@ -106,6 +107,17 @@ internal sealed class ThreeServers : IAsyncDisposable
         var said = await command.StandardOutput.ReadToEndAsync();
         await command.WaitForExitAsync();
         return (command.ExitCode, said);
+    }
+
+    /// <summary>Asks one server as its administrator.</summary>
+    public async Task<object?> Ask(int machine, string sql)
+    {
+        var password = Regex.Match(await File.ReadAllTextAsync(Settings(machine)), "ADMIN_PASSWORD=(.+)").Groups[1].Value;
+        await using var server = NpgsqlDataSource.Create(
+            $"Host={Addresses[machine]};Database=postgres;Username=qingjian_admin;Password={password};Command Timeout=0"
+        );
+        await using var command = server.CreateCommand(sql);
+        return await command.ExecuteScalarAsync();
     }
 
     private string Settings(int machine) => $"{folder}/{machine}.conf";
