@@ -13,7 +13,8 @@ internal static class CanUndo
         var (can, sentence) = Judge(
             ProgramVersions.Current,
             ProgramVersions.Read(house.Folder),
-            await app.Services.GetRequiredService<Migrations>().Look(CancellationToken.None)
+            await app.Services.GetRequiredService<Migrations>().Look(CancellationToken.None),
+            house.Shared
         );
         Console.WriteLine(sentence);
         return can ? 0 : 1;
@@ -22,7 +23,8 @@ internal static class CanUndo
     /// <param name="program">The version that is asked.</param>
     /// <param name="versions">Those that worked on the data.</param>
     /// <param name="state">Of the data, as the version that is asked sees them.</param>
-    internal static (bool Can, string Sentence) Judge(string program, IReadOnlyList<ProgramVersions.Line> versions, MigrationState state)
+    /// <param name="shared">Other machines work on the data too.</param>
+    internal static (bool Can, string Sentence) Judge(string program, IReadOnlyList<ProgramVersions.Line> versions, MigrationState state, bool shared)
     {
         if (state.RanAt.Count == 0)
             return (true, "这里还没有数据，没有可以撤销的升级。");
@@ -45,6 +47,8 @@ internal static class CanUndo
         var changes = state.RanAt.Count - earlier?.Migrations ?? state.RanAt.Count(at => at >= last.Since);
         if (changes == state.RanAt.Count)
             return (true, $"这些数据由 {program} 建立，没有可以撤销的升级。");
+        if (shared && earlier is null && changes == 0)
+            return (false, $"无法判断：这个数据目录只运行过 {program}，不知道集群此前的版本。请在升级之前就在运行的机器上再问；从未升级过的，不需要退回。");
         var day = BeijingTime.DayOf(last.Since);
         return changes <= 0
             ? (true, $"能：{day:yyyy-MM-dd} 升级到 {program} 没有改变数据格式，可以直接装回 {before}。")

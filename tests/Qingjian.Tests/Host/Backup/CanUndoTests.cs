@@ -49,9 +49,13 @@ public sealed class CanUndoTests
         Says(true, "没有可以撤销的升级", "1.0", [], new(Pass, [], []));
     }
 
-    private static void Says(bool can, string words, string program, ProgramVersions.Line[] versions, MigrationState state)
+    [Fact]
+    public void A_machine_that_joined_a_cluster_after_the_migration_promises_no_way_back() =>
+        Says(false, "无法判断", Two.Version, [Two], new([], [], [Monday]), shared: true);
+
+    private static void Says(bool can, string words, string program, ProgramVersions.Line[] versions, MigrationState state, bool shared = false)
     {
-        var (answer, sentence) = CanUndo.Judge(program, versions, state);
+        var (answer, sentence) = CanUndo.Judge(program, versions, state, shared);
         answer.ShouldBe(can, sentence);
         sentence.ShouldContain(words);
     }
