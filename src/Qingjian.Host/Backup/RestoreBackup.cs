@@ -20,15 +20,20 @@ internal static class RestoreBackup
         if (key is { Length: > 0 } && !backup.Encrypted)
             Console.WriteLine("这份备份没有加密，密钥不能证明它的来历。");
         var report = await Into(app, backup, Console.Out, CancellationToken.None);
-        var to = app.Services.GetRequiredService<HouseStore>().Folder;
+        var house = app.Services.GetRequiredService<HouseStore>();
         if (report.Verdict != Verdict.Intact)
         {
-            Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {to} 查看详情；查明之前不要启动。");
+            Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {house.Folder} 查看详情；查明之前不要启动。");
             return Damaged;
         }
         Console.WriteLine(
-            $"已恢复到 {to}，用时 {Stopwatch.GetElapsedTime(began).TotalSeconds:0} 秒：数据截至 {BeijingTime.ClockOf(backup.At):yyyy-MM-dd HH:mm:ss}。"
-                + $"存证日志完好：{report.Entries} 条，{report.Files} 个文件。现在可以启动。"
+            $"已恢复到 {house.Folder}，用时 {Stopwatch.GetElapsedTime(began).TotalSeconds:0} 秒：数据截至 {BeijingTime.ClockOf(backup.At):yyyy-MM-dd HH:mm:ss}。"
+                + $"存证日志完好：{report.Entries} 条，{report.Files} 个文件。"
+                + (
+                    house.Shared
+                        ? "请把其余各台 Evidence:SecondPlace（默认是数据目录里的 evidence-second）里的检查点移到别处保存，然后启动。"
+                        : "现在可以启动。"
+                )
         );
         return 0;
     }
