@@ -214,10 +214,13 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     private Dictionary<int, MergeResult> MergeRest(IReadOnlyList<IncomingReading> readings)
     {
         var rest = new List<(int N, int Revision, byte[] Parts)>();
+        // LIMIT makes it one step into the index for each: for a plain join of a large batch the planner reads every month through.
         using (
             var find = writer!.Command(
                 """
-                SELECT s.n, r.rev, r.parts FROM staged s JOIN monitoring.reading r USING (station, kind, time) WHERE r.parts <> s.parts ORDER BY s.n
+                SELECT s.n, r.rev, r.parts FROM staged s,
+                LATERAL (SELECT rev, parts FROM monitoring.reading WHERE station = s.station AND kind = s.kind AND time = s.time LIMIT 1) r
+                WHERE r.parts <> s.parts ORDER BY s.n
                 """
             )
         )
@@ -226,14 +229,14 @@ internal sealed partial class PostgresReadingStore : IReadingStore
                 rest.Add((rows.GetInt32(0), rows.GetInt32(1), rows.GetFieldValue<byte[]>(2)));
 
         var results = new Dictionary<int, MergeResult>();
-        var current = new Dictionary<(PeriodKind, long, string), (int Revision, IReadOnlyList<Part> Parts)>();
+        var changed = new Dictionary<(int Station, PeriodKind Kind, long Time), (int Revision, IReadOnlyList<Part> Parts)>();
         foreach (var (n, revision, bytes) in rest)
         {
             var incoming = readings[n];
-            var key = (incoming.Kind, incoming.Time, incoming.Mn);
-            if (!current.TryGetValue(key, out var now))
-                now = (revision, PackedParts.Read(bytes, incoming.Time, layouts));
             var station = stations.Known(incoming.Mn)!.Value;
+            var key = (station, incoming.Kind, incoming.Time);
+            if (!changed.TryGetValue(key, out var now))
+                now = (revision, PackedParts.Read(bytes, incoming.Time, layouts));
             var result = MergeReading.Merge(now.Parts, incoming.Part, () => RevisionParts(incoming.Kind, incoming.Time, station));
             if (result.Earlier.Count > 0)
             {
@@ -248,20 +251,22 @@ internal sealed partial class PostgresReadingStore : IReadingStore
                 );
             }
             if (result.Current is not null || result.Earlier.Count > 0)
-            {
-                now.Parts = result.Current ?? now.Parts;
-                writer.Run(
-                    "UPDATE monitoring.reading SET rev = $4, parts = $5 WHERE time = $1 AND station = $2 AND kind = $3",
-                    incoming.Time,
-                    station,
-                    (short)incoming.Kind,
-                    now.Revision,
-                    Pack(now.Parts, incoming.Time)
-                );
-            }
-            current[key] = now;
+                changed[key] = (now.Revision, result.Current ?? now.Parts);
             results[n] = result;
         }
+        // In one statement: a logger with many factors splits every period, so this is no rare path.
+        if (changed.Count > 0)
+            writer.Run(
+                """
+                INSERT INTO monitoring.reading (station, kind, time, rev, parts) SELECT * FROM unnest($1, $2, $3, $4, $5)
+                ON CONFLICT (station, kind, time) DO UPDATE SET rev = excluded.rev, parts = excluded.parts
+                """,
+                changed.Select(row => row.Key.Station).ToArray(),
+                changed.Select(row => (short)row.Key.Kind).ToArray(),
+                changed.Select(row => row.Key.Time).ToArray(),
+                changed.Select(row => row.Value.Revision).ToArray(),
+                changed.Select(row => Pack(row.Value.Parts, row.Key.Time)).ToArray()
+            );
         return results;
     }
 
