@@ -38,12 +38,12 @@ internal abstract partial class FollowArrivals(
     ILogger log
 ) : BackgroundService
 {
-    private const int ChangesAtOnce = 4_000;
-
     /// <summary>Looks again after this long although nothing was told to have come.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
 
+    /// <summary>Length of a stretch.</summary>
+    protected virtual int ChangesAtOnce => 4_000;
     protected IStations Stations => stations;
     protected TimeProvider Clock => clock;
 
