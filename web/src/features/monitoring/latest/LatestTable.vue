@@ -66,7 +66,10 @@ defineExpose({
           </th>
           <td :title="`${row.code} ${plainText(row.name)}`">{{ plainText(row.name) }}</td>
           <td><StateTag v-bind="words.LatestState[row.state]" /></td>
-          <td v-if="row.values.length === 0" :colspan="columns.length + beside.length" class="why"><b>{{ since(row) }}</b> · {{ row.note ?? '原因待查' }}</td>
+          <td v-if="row.note" :colspan="columns.length + beside.length" class="why"><b>{{ since(row) }}</b> · {{ row.note }}</td>
+          <td v-else-if="row.values.length === 0" :colspan="columns.length + beside.length" class="why">
+            <b>有数据，没有限值</b> · 请在企业档案中登记这个排放口的因子和排放标准
+          </td>
           <template v-else>
             <td v-for="column in columns" :key="column.key" class="cell">
               <template v-for="value in [column.of(row)]" :key="value?.code">
