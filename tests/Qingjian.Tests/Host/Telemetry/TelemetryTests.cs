@@ -102,7 +102,7 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
         host.Services.GetRequiredService<ILogger<TelemetryTests>>().LogError(fault, "{Job} broke on {Account}.", "JobOfTheTest", Marker);
 
         // A span ends after its answer has left.
-        SpinWait.SpinUntil(() => Flush() && Sent("traces").Contains("/api/outages/{id}", StringComparison.Ordinal), TimeSpan.FromMinutes(1));
+        SpinWait.SpinUntil(Flushed, TimeSpan.FromMinutes(1)).ShouldBeTrue();
         Sent("traces").ShouldSatisfyAllConditions(sent => sent.ShouldContain("GET /api/outages/{id}"), sent => sent.ShouldContain(nameof(MeasureHouse)));
         foreach (var said in new[] { "{Job} broke on {Account}.", "JobOfTheTest", "System.FormatException" })
             Sent("logs").ShouldContain(said);
@@ -111,10 +111,16 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
             host.Collector.Calls.Where(call => call.Body.Contains(secret, StringComparison.Ordinal)).Select(call => call.Url).ShouldBeEmpty(secret);
         host.Collector.Heads.ShouldAllBe(head => head["X-Key"] == "of-the-collector");
 
-        bool Flush() =>
-            host.Services.GetRequiredService<TracerProvider>().ForceFlush()
-            & host.Services.GetRequiredService<LoggerProvider>().ForceFlush()
-            & host.Services.GetRequiredService<MeterProvider>().ForceFlush();
+        // What a flush answers says nothing: the page for Prometheus refuses every one.
+        bool Flushed()
+        {
+            host.Services.GetRequiredService<TracerProvider>().ForceFlush();
+            host.Services.GetRequiredService<LoggerProvider>().ForceFlush();
+            host.Services.GetRequiredService<MeterProvider>().ForceFlush();
+            return Sent("traces").Contains("/api/outages/{id}", StringComparison.Ordinal)
+                && Sent("logs").Contains("JobOfTheTest", StringComparison.Ordinal)
+                && Sent("metrics").Length > 0;
+        }
         string Sent(string signal) => string.Concat(host.Collector.Calls.Where(call => call.Url == $"/otlp/v1/{signal}").Select(call => call.Body));
     }
 

@@ -124,7 +124,9 @@ internal sealed class WebReceiver : IDisposable
                 foreach (var (name, value) in Headers)
                     call.Response.Headers[name] = value;
                 await Until;
-                await call.Response.OutputStream.WriteAsync(Encoding.GetBytes(By(call.Request.RawUrl!) ?? Answer.Body));
+                // The listener would send an empty piece as the end of the answer, and then a second end, which breaks the connection.
+                if (Encoding.GetBytes(By(call.Request.RawUrl!) ?? Answer.Body) is { Length: > 0 } body)
+                    await call.Response.OutputStream.WriteAsync(body);
                 call.Response.Close();
             }
         }
