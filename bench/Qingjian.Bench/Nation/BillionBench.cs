@@ -8,13 +8,15 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Nation;
 
-/// <summary>A year of hours of as many outfalls as make a number of readings: their size, the product's own questions to them, and letting half of them go
+/// <summary>A year of hours of as many outfalls as make a number of readings: their size, the product's own questions to them, and archiving and retention
 /// while packets come. A reading is one factor of one hour, with its least, mean, greatest and converted values.</summary>
 internal static class BillionBench
 {
     private const int Hours = 365 * 24,
         Times = 25,
-        Rate = 5000;
+        Rate = 5000,
+        MostByRows = 1000,
+        MostMinutes = 1_000_000;
 
     /// <param name="args">Store, readings.</param>
     public static async Task<int> Run(string[] args)
@@ -24,16 +26,35 @@ internal static class BillionBench
         var first = now.Date.AddHours(now.Hour - Hours);
         using var ground = new Ground(args[1]);
         var (before, watch, rows) = (ground.Processor.Now, Stopwatch.StartNew(), (double)outfalls * Hours);
-        Archive.Write(ground, outfalls, first, Hours);
+        var closed = HourBlock.StartOf(PackPacket.SecondsOf(now - KeepStores.ArchiveAfter));
+        // Of a large SQLite store only the last blocks go the whole way, by rows.
+        var (start, last) = (PackPacket.SecondsOf(first), HourBlock.StartOf(closed - 1));
+        var direct = ground.Database is null && outfalls > MostByRows ? (int)(last - start) / 3600 : 0;
+        Archive.WriteBlocks(ground, outfalls, start, start + direct * 3600L);
+        Archive.Write(ground, outfalls, first.AddHours(direct), Hours - direct);
         var (seconds, cost) = (watch.Elapsed.TotalSeconds, ground.Processor.Now - before);
-        long bytes;
-        using (var store = ground.OpenReadings())
-            bytes = store.BytesOnDisk();
         Say($"billion {ground.Store}: {rows * Archive.Factors:N0} readings of {outfalls:N0} outfalls loaded in {seconds:0} s, {cost.Sum:0} s of processor");
-        Say($"  {bytes / 1e6:N0} MB: {bytes / rows / Archive.Factors:0.0} bytes a reading (goal 12), {bytes / rows / Archive.Numbers:0.0} a number");
+        Weigh("as loaded");
+        using (var store = ground.OpenReadings())
+        {
+            (before, watch) = (ground.Processor.Now, Stopwatch.StartNew());
+            var archived = store.Archive(closed, default);
+            Say($"  {archived:N0} rows archived in {watch.Elapsed.TotalSeconds:0.0} s, {(ground.Processor.Now - before).Sum:0.0} s of processor");
+            // What autovacuum and the run of the next hour do.
+            ground.OnPostgres("VACUUM");
+            store.Archive(closed, default);
+        }
+        Weigh($"with the last {(start + Hours * 3600L - closed) / 86_400} days as rows (goal 12)");
         await Ask(ground, outfalls, first);
-        await Retain(ground, first.AddMonths(6));
+        await Tidy(ground, outfalls, first, HourBlock.EndOf(closed));
         return 0;
+
+        void Weigh(string when)
+        {
+            using var store = ground.OpenReadings();
+            var bytes = store.BytesOnDisk();
+            Say($"  {bytes / 1e6:N0} MB {when}: {bytes / rows / Archive.Factors:0.0} bytes a reading, {bytes / rows / Archive.Numbers:0.0} a number");
+        }
     }
 
     private static async Task Ask(Ground ground, int outfalls, DateTime first)
@@ -74,21 +95,54 @@ internal static class BillionBench
         }
     }
 
-    private static async Task Retain(Ground ground, DateTime before)
+    private static async Task Tidy(Ground ground, int outfalls, DateTime first, long archiveBefore)
     {
+        var minutes = Math.Min(MostMinutes / outfalls, Hours);
+        Archive.Write(ground, outfalls, first, minutes, PeriodKind.Minute);
         using var raw = ground.OpenRaw();
         using var readings = ground.OpenReadings();
-        var dropping = Task.Run(async () =>
-        {
-            await Task.Delay(TimeSpan.FromSeconds(IngestLoad.WarmSeconds + 2));
-            var watch = Stopwatch.StartNew();
-            readings.Drop(PeriodKind.Hour, PackPacket.SecondsOf(before), 0);
-            return watch.Elapsed.TotalSeconds;
-        });
-        var (load, _, backlog, _, _) = IngestBench.Measure(raw, readings, 1000, 6, Rate, ground.Processor);
+        // The worst for blocks: the last of their days, of everybody.
+        var end = HourBlock.EndOf(HourBlock.StartOf(PackPacket.SecondsOf(first.AddMonths(2).AddDays(1 - first.Day))));
+        var (before, watch) = (ground.Processor.Now, Stopwatch.StartNew());
+        var day = readings.ReadAll(PeriodKind.Hour, end - 86_400, end).Count;
         Say(
-            $"  half a year let go in {await dropping:0.0} s beside {load.Answers / load.Seconds:N0}/s: p99 {load.P99:0} ms, readings {backlog} commits behind"
+            $"  an archived day of all outfalls, {day:N0} hours: {watch.Elapsed.TotalSeconds:0.00} s, {(ground.Processor.Now - before).Sum:0.00} s of processor"
         );
+        await Beside("nothing", _ => { });
+        await Beside($"letting {minutes * outfalls} rows go", _ => readings.Drop(PeriodKind.Minute, PackPacket.SecondsOf(first.AddMonths(2)), 0));
+        await Beside("archiving", stop => readings.Archive(archiveBefore, stop));
+
+        async Task Beside(string what, Action<CancellationToken> work)
+        {
+            using var measured = new CancellationTokenSource();
+            var working = Task.Run(async () =>
+            {
+                await Task.Delay(TimeSpan.FromSeconds(IngestLoad.WarmSeconds + 2));
+                var since = Stopwatch.StartNew();
+                work(measured.Token);
+                return since.Elapsed.TotalSeconds;
+            });
+            var lagging = Task.Run(() => LongestLag(measured.Token));
+            var (load, _, _, _, _) = IngestBench.Measure(raw, readings, 1000, 6, Rate, ground.Processor);
+            await measured.CancelAsync();
+            var (seconds, lag) = (await working, await lagging);
+            Say($"  {load.Answers / load.Seconds:N0}/s beside {what} ({seconds:0.0} s): p99 {load.P99:0} ms, among the readings within {lag:0} ms");
+        }
+
+        // Answers never wait for the store of readings; how far it falls behind them shows whether it was held up.
+        async Task<double> LongestLag(CancellationToken stop)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(IngestLoad.WarmSeconds + 2), CancellationToken.None);
+            var longest = 0.0;
+            while (!stop.IsCancellationRequested)
+            {
+                var (answered, since) = (raw.LastChunk, Stopwatch.StartNew());
+                do await Task.Delay(5, CancellationToken.None);
+                while (readings.Cursor < answered && !stop.IsCancellationRequested);
+                longest = Math.Max(longest, since.Elapsed.TotalMilliseconds);
+            }
+            return longest;
+        }
     }
 
     private static void Say(FormattableString line) => Console.WriteLine(FormattableString.Invariant(line));
