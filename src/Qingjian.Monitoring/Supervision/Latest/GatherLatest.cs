@@ -57,11 +57,9 @@ internal sealed class GatherLatest(
         var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
         var span = LatestSpan.Of(kind == PeriodKind.Day, BeijingTime.ClockOf(now));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
-        var duties = (await sources.MonitoredDuties(today, stop))
-            .Values.Where(duty =>
-                duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal) && (enterpriseId ?? duty.Outlet.EnterpriseId) == duty.Outlet.EnterpriseId
-            )
-            .ToList();
+        var outlets = enterpriseId is null ? await sources.MonitoredOutlets(stop) : await sources.OutletsOf(enterpriseId, stop);
+        var wanted = outlets.Where(outlet => !outlet.Closed && outlet.Division.StartsWith(area, StringComparison.Ordinal)).Select(outlet => outlet.Id);
+        var duties = (await sources.DutiesOf([.. wanted], today, stop)).Values.ToList();
         var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var enterprises = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), stop);
         var known = await Learn(kind, span, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, stop);
