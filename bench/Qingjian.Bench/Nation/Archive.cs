@@ -160,7 +160,7 @@ internal static class Archive
             var sent = (time + 3600) * 1000 + (long)(Chance() * (marks.HasFlag(PartMarks.Late) ? 86_400_000 : 60_000));
             var received = sent - Month.BeijingOffset + (long)(Chance() * 3000);
             // A commit of raw packets every 30 ms since 2023.
-            return new(Layout, new(new RawId((received - 1_700_000_000_000) / 30, (int)(Chance() * 400)), received, sent), marks, body[..at]);
+            return new(Layout, new(new RawId((received - 1_700_000_000_000) / 30, (int)(Chance() * 400)), received, sent), marks, body.AsSpan(0, at).ToArray());
         }
 
         // As PackedValue writes it. By way of text, a billion would mostly measure the printing.

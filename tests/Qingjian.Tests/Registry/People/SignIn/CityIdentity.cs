@@ -58,9 +58,8 @@ internal sealed class CityIdentity : IDisposable
 
     private async Task Answer(HttpContext http)
     {
-        var (query, answer, point) = (http.Request.Query, http.Response, key.ExportParameters(false).Q);
-        if (WantsPush)
-            query = new QueryCollection(pushed.GetValueOrDefault(query["request_uri"].ToString()) ?? []);
+        var (given, answer, point) = (http.Request.Query, http.Response, key.ExportParameters(false).Q);
+        var query = new QueryCollection(WantsPush ? pushed.GetValueOrDefault(given["request_uri"].ToString()) ?? [] : given.ToDictionary());
         if (Fault == "slow")
             await Task.Delay(Timeout.Infinite, http.RequestAborted);
         else if (Fault == "away")
