@@ -61,6 +61,8 @@ const keys = new Map()
 export async function signIn(page, name) {
   keys.set(name, keys.get(name) ?? byForm(page, name))
   await page.context().addCookies(await keys.get(name))
+  // On a slow machine the session may have lain idle until it ended.
+  if ((await page.request.get(`${base}/api/session`)).status() === 401) await keys.set(name, byForm(page, name)).get(name)
   if (new URL(page.url()).origin !== new URL(base).origin) await page.goto(base)
   await page.waitForSelector('header.top')
 }
