@@ -23,11 +23,14 @@ internal static class PostgresRepack
             long first = 0,
                 last = 0,
                 until = 0;
+            // The server sends every row of an answer, read or not: so it is asked only for those that fill a block.
             using (
                 var next = new NpgsqlCommand(
-                    """
-                    SELECT first, last, bytes, received_until FROM monitoring.raw_chunk
-                    WHERE first > $1 AND NOT packed AND received_until < $2 ORDER BY first LIMIT 2000
+                    $"""
+                    SELECT first, last, bytes, received_until FROM (
+                        SELECT *, sum(plain_length) OVER (ORDER BY first) - plain_length AS ahead FROM monitoring.raw_chunk
+                        WHERE first > $1 AND NOT packed AND received_until < $2 ORDER BY first LIMIT 2000) waiting
+                    WHERE ahead < {BlockBytes} ORDER BY first
                     """,
                     connection
                 )
@@ -40,7 +43,7 @@ internal static class PostgresRepack
                 }
             )
             using (var rows = next.ExecuteReader())
-                while (block.WrittenCount < BlockBytes && rows.Read())
+                while (rows.Read())
                 {
                     // A block must not span a stretch that is packed already.
                     if (first != 0 && rows.GetInt64(0) != last + 1)

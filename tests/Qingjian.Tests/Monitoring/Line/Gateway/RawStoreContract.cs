@@ -170,6 +170,17 @@ public abstract class RawStoreContract : IDisposable
         again.Entries[0].Outcome.ShouldBe(RawOutcome.Repeat);
     }
 
+    [Fact]
+    public void Large_commits_are_packed_into_blocks_of_about_two_megabytes()
+    {
+        var packets = Enumerable.Range(0, 5600).Select(n => new RawEntryText($"{n}".PadRight(1000), n)).ToList();
+        foreach (var commit in packets.Chunk(800))
+            Store.Commit(BatchOf(commit));
+        Store.Repack(Nov22 + 1, CancellationToken.None).ShouldBe(7);
+        (Store.Next(0)!.Last, Store.Next(3)!.Last, Store.Next(6)!.Last).ShouldBe((3L, 6L, 7L));
+        Walk(0).ShouldBe(packets.Select(packet => packet.Frame));
+    }
+
     private List<string> Walk(long after)
     {
         var found = new List<string>();
