@@ -62,9 +62,7 @@ public sealed partial class MeasureTests
             "“对象”一项不符合要求（《行政强制法》第二十三条）"
         );
         await seizure.Refused(story.Leader, "approve", With(items => items.Add(items[0]!.DeepClone())), "review-unknown", "重新打开");
-        var holed = With(items => items.Add(null));
-        holed["version"] = (await seizure.Read())["version"]!.GetValue<long>();
-        (await story.Leader.PostAsJsonAsync($"/api/seizures/{seizure.Id}/approve", holed)).StatusCode.ShouldBe(HttpStatusCode.BadRequest);
+        await seizure.Refused(story.Leader, "approve", With(items => items.Add(null)), "review-unknown", "重新打开");
         await seizure.Refused(story.Leader, "approve", With(items => items[0]!["note"] = new string('长', 201)), "review-note", "200");
         var noted = With(items => items[2]!["note"] = "已核对铭牌");
         noted["version"] = 0;
