@@ -27,9 +27,9 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
         await using var host = HostProcess.Start(folder.Path, Ports.Free(), Sooner);
         await host.Ready();
         using var stop = new CancellationTokenSource();
-        var normal = new ResendingLogger(Checkout.Plants[0], host.GatewayPort, 0, 1, window: 1, pause: TimeSpan.FromMilliseconds(50));
-        var running = Task.Run(() => normal.Run(stop.Token));
-        await Patience.Until(() => normal.Answered >= 20, "the normal logger is answered", () => host.Said);
+        var normal = new WatchedLogger(Checkout.Plants[0], host.GatewayPort);
+        var running = normal.Run(stop.Token);
+        await Patience.Until(() => normal.Waits.Count >= 20, "the normal logger is answered", () => host.Said);
         var (sockets, memory, most) = (host.Sockets(), host.ResidentBytes(), 0);
 
         var kinds = Enum.GetValues<HostileClient.Kind>();
@@ -41,28 +41,27 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
         var peak = memory;
         try
         {
-            var before = normal.Answered;
+            var before = normal.Waits.Count;
             await Patience.Until(
                 () =>
                 {
+                    running.Exception.ShouldBeNull();
                     (most, peak) = (Math.Max(most, host.Sockets()), Math.Max(peak, host.ResidentBytes()));
-                    return normal.Answered >= before + 100 && hostile.TrueForAll(each => each.Client.Cut || !HostileClient.WithoutPacket.Contains(each.Kind));
+                    return normal.Waits.Count >= before + 100
+                        && hostile.TrueForAll(each => each.Client.Cut || !HostileClient.WithoutPacket.Contains(each.Kind));
                 },
                 "the gateway closes every connection that brings no packet",
                 () =>
                     string.Join(
                         ", ",
                         hostile.Where(each => !each.Client.Cut).GroupBy(each => each.Kind).Select(left => $"{left.Count()} {left.Key} still open")
-                    ) + $"; normal answered {normal.Answered}"
+                    ) + $"; normal answered {normal.Waits.Count}"
             );
+            var waits = normal.Waits.Skip(before).Select(wait => wait.TotalMilliseconds).Order().ToList();
             output.WriteLine(
-                $"{normal.Answered} answers to the normal logger, {normal.Unanswered} never answered, {normal.Resent} re-sends after five seconds, "
+                $"{waits.Count} answers to the normal logger, p99 {waits[waits.Count * 99 / 100]:0} ms, longest {waits[^1]:0} ms; "
                     + $"{most - sockets} hostile connections at once, {(peak - memory) >> 20} MB more memory"
             );
-            normal.Unanswered.ShouldBe(0, "packets of the normal logger without an answer after the last re-send");
-            normal.Cuts.ShouldBe(0, "connections of the normal logger that were cut");
-            normal.Strange.ShouldBe(0, "answers nobody asked for");
-
             most.ShouldBeGreaterThan(sockets + 200, "hostile connections that were open at once");
             hostile.ForEach(each => each.Client.Dispose());
             await Patience.Until(() => host.Sockets() <= sockets, $"open sockets back to {sockets}", () => $"{host.Sockets()} are open.");

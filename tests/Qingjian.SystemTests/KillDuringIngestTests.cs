@@ -38,7 +38,7 @@ public sealed class KillDuringIngestTests(ITestOutputHelper output)
         using var folder = await DemoFolder.Make();
         var port = Ports.Free();
         using var stop = new CancellationTokenSource();
-        var hits = 0;
+        var (hits, starts) = (0, new List<double>());
         var loggers = Checkout.Plants.Take(Loggers).Select((plant, place) => new ResendingLogger(plant, port, place, Loggers, window: 4)).ToList();
         var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(stop.Token)));
         try
@@ -47,12 +47,13 @@ public sealed class KillDuringIngestTests(ITestOutputHelper output)
             for (var kill = 1; kill <= times; kill++)
             {
                 await using var host = HostProcess.Start(folder.Path, port);
-                var before = loggers.ConvertAll(logger => logger.Answered);
+                var (before, begun) = (loggers.ConvertAll(logger => logger.Answered), Stopwatch.GetTimestamp());
                 await Patience.Until(
                     () => !loggers.Where((logger, n) => logger.Answered < before[n] + 5).Any(),
                     $"answers before kill {kill}",
                     () => host.Said
                 );
+                starts.Add(Stopwatch.GetElapsedTime(begun).TotalSeconds);
                 await Task.Delay(random.Next(400));
                 var (cuts, unanswered) = (loggers.ConvertAll(logger => logger.Cuts), loggers.Sum(logger => logger.CutUnanswered));
                 await end(host);
@@ -74,6 +75,7 @@ public sealed class KillDuringIngestTests(ITestOutputHelper output)
         }
         loggers.Sum(logger => logger.Strange).ShouldBe(0, "answers to packets never sent");
         output.WriteLine($"{times} ends, {hits} with an unanswered packet, {loggers.Sum(logger => logger.Answered)} answers");
+        output.WriteLine($"from the start until all were answered: {starts.Min():0.0} to {starts.Max():0.0} s");
         loggers.Sum(logger => logger.Answered).ShouldBeGreaterThan(times * Loggers * 5);
         loggers.ShouldBeStoredOnceIn(folder.Path);
         return hits;

@@ -37,6 +37,9 @@ internal sealed class HostileClient : IDisposable
         Kind.EndlessLine,
     ];
 
+    // One for all: a thousand of them would stall this process, and the normal logger in it.
+    private static readonly byte[] LongLine = Encoding.ASCII.GetBytes("##0400".PadRight(10 * 1024 * 1024, 'A'));
+
     private readonly Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
     private readonly Kind kind;
     private readonly Plant plant;
@@ -98,7 +101,7 @@ internal sealed class HostileClient : IDisposable
                 }
                 break;
             case Kind.HalfOpen:
-                if (number % 2 == 0)
+                if (number / 10 % 2 == 0)
                     await socket.SendAsync(sound.AsMemory(0, sound.Length / 2), stop);
                 break;
             case Kind.NeverReading:
@@ -119,10 +122,7 @@ internal sealed class HostileClient : IDisposable
                 await Repeat(new byte[2048], 60, stop);
                 break;
             default:
-                var line = new byte[10 * 1024 * 1024];
-                Array.Fill(line, (byte)'A');
-                "##0400"u8.CopyTo(line);
-                await Repeat(line, 1, stop);
+                await Repeat(LongLine, 1, stop);
                 break;
         }
     }

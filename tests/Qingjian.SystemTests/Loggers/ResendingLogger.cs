@@ -17,9 +17,8 @@ namespace Qingjian.SystemTests.Loggers;
 /// <param name="pause">Wait before the next packet; none by default.</param>
 internal sealed class ResendingLogger(Plant plant, int port, int first, int step, int window, TimeSpan pause = default)
 {
-    // HJ 212 default time-out on a wired link: 5 s, then 3 re-sends.
+    // HJ 212 default time-out on a wired link.
     private static readonly TimeSpan ResendAfter = TimeSpan.FromSeconds(5);
-    private const int Resends = 3;
     private readonly Lock guard = new();
     private readonly Dictionary<string, byte[]> waiting = [],
         answered = [];
@@ -74,12 +73,6 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
     /// <summary>Packets that lay sent and unanswered when a connection was cut, over all cuts.</summary>
     public int CutUnanswered { get; private set; }
 
-    /// <summary>Packets still without an answer after the last re-send on a standing connection: a real logger would have called the link unusable.</summary>
-    public int Unanswered { get; private set; }
-
-    /// <summary>How often five seconds brought no answer on a standing connection.</summary>
-    public int Resent { get; private set; }
-
     /// <summary>Answers to packets that were never sent.</summary>
     public int Strange { get; private set; }
 
@@ -115,7 +108,7 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
         using var frames = new FrameReader();
         var packets = new PacketReader();
         await SendAgain(socket, stop);
-        var (held, silent) = (0, 0);
+        var held = 0;
         while (true)
         {
             await SendNew(socket, stop);
@@ -132,15 +125,11 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
                 if (read == 0)
                     return;
                 held = Hear(held + read, frames, packets);
-                silent = 0;
                 if (Waiting == 0)
                     Waited?.Invoke(Stopwatch.GetElapsedTime(sentAt));
             }
             catch (OperationCanceledException) when (!stop.IsCancellationRequested)
             {
-                if (++silent > Resends)
-                    (Unanswered, silent) = (Unanswered + Waiting, 0);
-                Resent++;
                 await SendAgain(socket, stop);
             }
             if (pause > TimeSpan.Zero)
