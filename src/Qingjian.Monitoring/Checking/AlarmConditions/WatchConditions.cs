@@ -23,9 +23,6 @@ internal sealed class WatchConditions(
     ILogger<WatchConditions> log
 ) : FollowArrivals("alarm-cursor", TimeSpan.FromMilliseconds(500), turn, scopes, readings, stations, own, clock, log)
 {
-    // One look at an outlet takes in all that has come, so after a cut line a long stretch saves most of them.
-    protected override int ChangesAtOnce => 200_000;
-
     protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken stop)
     {
         var periods = arrivals.Changes.Select(change => change.Kind).ToHashSet();

@@ -42,10 +42,14 @@ internal abstract partial class FollowArrivals(
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
 
-    /// <summary>Length of a stretch.</summary>
-    protected virtual int ChangesAtOnce => 4_000;
+    // One look at an outlet takes in all that has come, so after a cut line a long view saves most of them.
+    private const int ChangesInView = 200_000;
+
     protected IStations Stations => stations;
     protected TimeProvider Clock => clock;
+
+    /// <summary>Which of the waiting changes are worked off next, in order. Those left out before the last of them are passed over for good.</summary>
+    internal virtual IReadOnlyList<ReadingChange> Stretch(IReadOnlyList<ReadingChange> waiting) => waiting;
 
     /// <param name="arrivals">What came.</param>
     /// <param name="services">Of a scope whose context has the turn.</param>
@@ -62,7 +66,7 @@ internal abstract partial class FollowArrivals(
         await using var mine = await turn.Take(db, lanes, stop);
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
         var places = new LanePlaces(lanes, lane => Math.Max(states.GetValueOrDefault(cursor), states.GetValueOrDefault($"{cursor}-{lane}")));
-        if (readings.Changes(places.Least, ChangesAtOnce) is not [.., var last] changes)
+        if (Stretch(readings.Changes(places.Least, ChangesInView)) is not [.., var last] changes)
             return false;
         // The worker who filled them may have known a logger sooner.
         if (own.Shared && changes.Any(change => stations.Find(change.Mn) is null))

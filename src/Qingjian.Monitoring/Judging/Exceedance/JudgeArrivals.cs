@@ -21,6 +21,19 @@ internal sealed class JudgeArrivals(
     ILogger<JudgeArrivals> log
 ) : FollowArrivals(JudgementState.Cursor, TimeSpan.FromMilliseconds(200), turn, scopes, readings, stations, own, clock, log)
 {
+    private const int ChangesAtOnce = 4_000;
+
+    /// <summary>A minute value is left to a later value of its logger and hour, so an hour that flows back is judged once and not seven times.</summary>
+    internal override IReadOnlyList<ReadingChange> Stretch(IReadOnlyList<ReadingChange> waiting)
+    {
+        var last = new Dictionary<(string, long), long>();
+        foreach (var change in waiting.Where(change => change.Kind is PeriodKind.Hour or PeriodKind.Minute))
+            last[HourOf(change)] = change.Position;
+        return [.. waiting.Where(change => change.Kind != PeriodKind.Minute || last[HourOf(change)] == change.Position).Take(ChangesAtOnce)];
+
+        static (string, long) HourOf(ReadingChange change) => (change.Mn, change.Time.UtcTicks / TimeSpan.TicksPerHour);
+    }
+
     protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken stop)
     {
         var changes = arrivals.Changes;

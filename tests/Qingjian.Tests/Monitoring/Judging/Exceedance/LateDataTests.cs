@@ -7,6 +7,7 @@ using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;
 using Xunit;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
+using ReadingChange = Qingjian.Monitoring.Contract.ReadingChange;
 
 namespace Qingjian.Tests.Monitoring.Judging.Exceedance;
 
@@ -52,6 +53,26 @@ public abstract class LateDataTests(HostFixture host, int rounds)
         );
 
         rows.Keys.ShouldHaveSingleItem().ShouldBe((scene.OutletId, slot));
+    }
+
+    [Fact]
+    public void A_waiting_minute_is_left_to_a_later_value_of_the_same_logger_and_hour()
+    {
+        ReadingChange[] waiting =
+        [
+            Change(1, "A", PeriodKind.Minute, 40),
+            Change(2, "B", PeriodKind.Hour, 0),
+            Change(3, "B", PeriodKind.Minute, 0),
+            Change(4, "B", PeriodKind.Minute, 50),
+            Change(5, "A", PeriodKind.Hour, 0),
+            Change(6, "B", PeriodKind.Minute, 60),
+            Change(7, "B", PeriodKind.FiveMinute, 65),
+        ];
+
+        host.Services.GetRequiredService<JudgeArrivals>().Stretch(waiting).Select(change => change.Position).ShouldBe([2, 4, 5, 6, 7]);
+
+        static ReadingChange Change(long position, string mn, PeriodKind kind, int minute) =>
+            new(position, mn, kind, new DateTimeOffset(2026, 11, 18, 10, 0, 0, TimeSpan.FromHours(8)).AddMinutes(minute), [], Late: true);
     }
 
     private async Task Same(int seed)
