@@ -44,7 +44,7 @@ public static class BundleVerification
         if (refusal != NoteRefusal.None)
             report.Add(new Fault(FaultCode.CheckpointRefused, null, BundleManifest.CheckpointName, null, null, refusal.ToString()));
         report.Checkpoint = checkpoint;
-        KeyRing.CheckNames(keysInside, BundleManifest.KeysName, checkpoint, report);
+        KeyRing.CheckNames(keysInside, BundleManifest.KeysName, checkpoint?.Origin ?? ClaimedOrigin(note), report);
 
         var listed = new HashSet<string>(StringComparer.Ordinal)
         {
@@ -70,6 +70,14 @@ public static class BundleVerification
         var vouched = BundleItems.Check(members, manifest.Object, entries, report);
         if (!vouched && members.Small(VerificationPage.FileName) is { } page && !page.AsSpan().SequenceEqual(Encoding.UTF8.GetBytes(VerificationPage.Html)))
             report.Skip(VerificationPage.FileName);
+    }
+
+    // A renamed key opens no checkpoint. That names its log twice, so it still shows which of the two was changed.
+    private static string? ClaimedOrigin(byte[]? note)
+    {
+        var text = Encoding.UTF8.GetString(note ?? []);
+        var origin = text.Split('\n', 2)[0];
+        return origin.Length > 0 && text.Contains($"\n— {origin} ", StringComparison.Ordinal) ? origin : null;
     }
 
     private static CheckedEntry CheckEntry(

@@ -35,16 +35,12 @@ public static class KeyRing
     }
 
     // The id of an ECDSA key does not cover its name: a key found inside must be named by the log, or by one of its further trees.
-    internal static void CheckNames(byte[]? inside, string file, Checkpoint? checkpoint, VerificationReport report)
+    internal static void CheckNames(byte[]? inside, string file, string? origin, VerificationReport report)
     {
-        if (inside is null || checkpoint is null)
+        if (inside is null || origin is null)
             return;
         foreach (var line in Encoding.UTF8.GetString(inside).Split('\n', StringSplitOptions.RemoveEmptyEntries))
-            if (
-                line[..Math.Max(0, line.IndexOf('+'))] is var name
-                && name != checkpoint.Origin
-                && !name.StartsWith(checkpoint.Origin + "/", StringComparison.Ordinal)
-            )
-                report.Add(new Fault(FaultCode.KeyWrong, null, file, null, checkpoint.Origin, name));
+            if (line[..Math.Max(0, line.IndexOf('+'))] is var name && name != origin && !name.StartsWith(origin + "/", StringComparison.Ordinal))
+                report.Add(new Fault(FaultCode.KeyWrong, null, file, null, origin, name));
     }
 }

@@ -66,7 +66,7 @@ public static class LogVerification
                     report.Add(new Fault(FaultCode.LogForked, null, keptName, null, older.Origin, signed.Origin));
                 checks.Add(new TreeCheck(folder, hash, signed, older, report));
             }
-            KeyRing.CheckNames(keysInside, LogLayout.Keys, report.Checkpoint, report);
+            KeyRing.CheckNames(keysInside, LogLayout.Keys, report.Checkpoint?.Origin, report);
             Visit(scan, checks, report, visit);
             foreach (var check in checks)
             {

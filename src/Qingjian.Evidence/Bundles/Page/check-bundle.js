@@ -55,9 +55,12 @@ async function check(blob, trusted, report) {
   const refusal = note ? await openCheckpoint(note, known, report) : 'NoSignatures'
   if (refusal) report.faults.push({ code: 'CheckpointRefused', file: 'checkpoint', found: refusal })
 
+  // A renamed key opens no checkpoint. That names its log twice, so it still shows which of the two was changed.
+  const said = note ? new TextDecoder().decode(note) : ''
+  const [claimed] = said.split('\n', 1)
+  const origin = report.checkpoint?.origin ?? (said.includes(`\n— ${claimed} `) ? claimed : null)
   for (const line of inside) {
     const name = line.slice(0, Math.max(0, line.indexOf('+')))
-    const origin = report.checkpoint?.origin
     if (origin && name !== origin && !name.startsWith(origin + '/')) report.faults.push({ code: 'KeyWrong', file: 'keys', expected: origin, found: name })
   }
 

@@ -25,7 +25,7 @@ using Xunit;
 namespace Qingjian.Tests.Host.Tampering;
 
 /// <summary>One house with a sealed and amended record. A hundred bits are changed one by one, in files, rows, log, bundle and backup: each is found,
-/// and its place is named.</summary>
+/// and its place is named. The long form changes a thousand on each store.</summary>
 [Drives(typeof(AskHouseCheck))]
 public abstract class TamperTests(HostFixture host)
 {
@@ -47,6 +47,8 @@ public abstract class TamperTests(HostFixture host)
         ("matters_inspection_amendment", "id", "matters_inspection_amendment", ["text", "sha256"]),
     ];
 
+    private static readonly int Times = Campaign.Size(1, 10);
+
     private readonly Flips flips = new(seed: 13);
 
     [Fact]
@@ -56,7 +58,7 @@ public abstract class TamperTests(HostFixture host)
         var store = host.Services.GetRequiredService<HouseStore>();
         Kept.Sum(kept => kept.Columns.Length).ShouldBe(45);
         foreach (var (table, key, named, columns) in Kept)
-        foreach (var column in columns)
+        foreach (var column in Round([.. columns], columns.Length))
         {
             var (row, places) = await flips.InRow(store, table, key, column, Places);
             places.ShouldContain($"{named}/{row}", $"{table}.{column}");
@@ -121,9 +123,13 @@ public abstract class TamperTests(HostFixture host)
         var bundle = (await Set()).Bundle;
         var members = SomeBundle.Members(bundle).OrderBy(member => member.Name, StringComparer.Ordinal).ToList();
         var chosen = members.FindAll(member => !member.Name.Contains('/', StringComparison.Ordinal));
-        while (chosen.Count < 20)
+        while (chosen.Count < 20 * Times)
             chosen.Add(flips.Any(members));
         var changed = chosen.ConvertAll(member => flips.In(bundle, member.Start, member.Length));
+        // The id of a key does not cover its name, with which the member begins.
+        chosen.Add(members.Single(member => member.Name == "keys"));
+        changed.Add([.. bundle]);
+        changed[^1][chosen[^1].Start] ^= 1;
         var pages = await PageScript.Check([.. changed.Select(each => (each, Array.Empty<string>()))]);
         foreach (var (member, each, page) in chosen.Zip(changed, pages))
         foreach (var places in new[] { Verify(each).Faults.Select(fault => fault.File).ToList(), page.Each("faults", "file") })
@@ -240,7 +246,7 @@ public abstract class TamperTests(HostFixture host)
     private static List<string> FilesBelow(string folder) =>
         [.. Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Where(path => new FileInfo(path).Length > 0).Order(StringComparer.Ordinal)];
 
-    private static IEnumerable<string> Round(List<string> files, int times) => Enumerable.Range(0, times).Select(turn => files[turn % files.Count]);
+    private static IEnumerable<string> Round(List<string> places, int turns) => Enumerable.Range(0, turns * Times).Select(turn => places[turn % places.Count]);
 
     private static VerificationReport Verify(byte[] bundle)
     {
