@@ -48,11 +48,13 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                     .Select(row => new PublicOutlet(
                         $"{row.Code} {row.Name}",
                         row.At,
-                        row.Values.Count == 0
-                            ? row.State == LatestState.Stopped
-                                ? "停产"
-                                : "这段时间没有数据"
-                            : null,
+                        row switch
+                        {
+                            { State: LatestState.NoLimit } => "还没有登记排放限值",
+                            { Values.Count: > 0 } => null,
+                            { State: LatestState.Stopped } => "停产",
+                            _ => "这段时间没有数据",
+                        },
                         [
                             .. row
                                 .Values.Where(value => value.Limit is not null)

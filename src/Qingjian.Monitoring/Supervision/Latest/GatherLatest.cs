@@ -201,6 +201,8 @@ internal sealed class GatherLatest(
             return LatestState.Stopped;
         if (missing)
             return LatestState.Missing;
+        if (held.Count == 0)
+            return LatestState.NoLimit;
         return held.Max(value => value.Share) switch
         {
             > 1m => LatestState.Over,

@@ -25,6 +25,10 @@ internal enum LatestState
     [Says("正常", Tone.Good)]
     Normal,
 
+    /// <summary>Values came, and no limit is registered that they could be held against.</summary>
+    [Says("无限值")]
+    NoLimit,
+
     [Says("停产")]
     Stopped,
 }

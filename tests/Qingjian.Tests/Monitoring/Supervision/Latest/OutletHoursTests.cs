@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Qingjian.Monitoring.Supervision.Latest;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
@@ -29,6 +30,10 @@ public abstract class OutletHoursTests(HostFixture host)
         using var neighbour = await host.As(Role.SupervisionOfficer, "611026");
         (await neighbour.GetStringAsync("/api/readings/latest/hours")).ShouldNotContain(scene.OutletId);
     }
+
+    [Fact]
+    public void Values_that_no_limit_binds_are_not_called_normal() =>
+        GatherLatest.StateOf(stands: false, [new("a19001", 10, null, null, null, null)], null, missing: false).ShouldBe(LatestState.NoLimit);
 
     private static async Task<JsonElement> Row(HttpClient client, SupervisionScene scene, string day) =>
         (await client.GetFromJsonAsync<JsonElement>($"/api/readings/latest/hours?day={day}"))

@@ -14,5 +14,6 @@ defineProps<{ state: LatestState }>()
 .missing { background: linear-gradient(135deg, #fff 0 42%, #7d8681 42% 58%, #fff 58%); box-shadow: inset 0 0 0 1px #7d8681; }
 .marked { background: #9dbce0; }
 .stopped { background: #dfe3e1; }
+.noLimit { box-shadow: inset 0 0 0 1px #b4bcb8; }
 .normal { background: #cfe2db; }
 </style>
