@@ -7,7 +7,7 @@ namespace Qingjian.Host;
 /// <c>/metrics</c>, which has a door of its own before this.</summary>
 internal static class RoleDoors
 {
-    private static readonly PathString[] PublicSite = ["/public", "/assets", "/qingjian.svg", "/api/public", "/api/log", "/api/places/regions"];
+    private static readonly PathString[] PublicSite = ["/public", "/assets", "/qingjian.svg", "/api/public", "/api/log", "/api/regions"];
 
     public static void UseRoleDoors(this WebApplication app)
     {

@@ -131,7 +131,10 @@ internal static class Startup
         await using var turn = await app.Services.TakeTurnToStart(Console.WriteLine, CancellationToken.None);
         await app.Services.WaitForStores(Console.WriteLine, CancellationToken.None);
         var migrations = app.Services.GetRequiredService<Migrations>();
-        ProgramVersions.Note(house.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), await migrations.Look(CancellationToken.None));
+        var state = await migrations.Look(CancellationToken.None);
+        if (state.Waiting.Count > 0)
+            app.Services.DemandOthersStopped();
+        ProgramVersions.Note(house.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
         await migrations.Run(CancellationToken.None);
         await app.Services.JoinHouse(Console.WriteLine, CancellationToken.None);
         await KeyRotation.Begin(app.Services, Console.WriteLine, CancellationToken.None);

@@ -40,6 +40,23 @@ public static class JoinCluster
         }
     }
 
+    /// <summary>Within the turn, when migrations wait: programs that still serve the house would go on writing by the old tables.</summary>
+    /// <exception cref="UnfitStoreException">Names those that have to be stopped.</exception>
+    public static void DemandOthersStopped(this IServiceProvider services)
+    {
+        if (!services.GetRequiredService<Node>().Clustered)
+            return;
+        // Each holds its name in the session of its leases.
+        const string running = """
+            SELECT regexp_replace(application_name, '^qingjian | leases$', '', 'g') FROM pg_stat_activity
+            WHERE datname = current_database() AND application_name LIKE 'qingjian % leases' ORDER BY 1
+            """;
+        if (services.GetRequiredService<HouseStore>().Postgres.Sql(running).Rows(row => row.GetString(0)) is [_, ..] names)
+            throw new UnfitStoreException(
+                $"这个版本要升级数据，而集群里还有旧版本的程序在运行（{string.Join("、", names)}）。请先全部停止，都装好新版本再启动。"
+            );
+    }
+
     /// <summary>After the migrations, within the turn. The first program of a cluster makes the house a cluster's.</summary>
     public static async Task JoinHouse(this IServiceProvider services, Action<string> say, CancellationToken stop)
     {

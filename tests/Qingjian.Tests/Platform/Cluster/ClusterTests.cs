@@ -89,6 +89,13 @@ public sealed class ClusterTests : IAsyncLifetime
         await ACalendarReachesAll(one, all);
         await ABackupAtOneProgramShowsAtTheOther(one, two);
         await BackupRestoreAndCheck(SHA256.HashData(film));
+        await NothingIsMigratedBesideOlderPrograms(one);
+    }
+
+    private async Task NothingIsMigratedBesideOlderPrograms(Whole running)
+    {
+        await running.Services.GetRequiredService<HouseStore>().Postgres.Sql("DELETE FROM platform_migration WHERE number = 200").Run(default);
+        (await Should.ThrowAsync<UnfitStoreException>(() => Start("newer", "web"))).Message.ShouldContain("（one、site、two、worker）");
     }
 
     private static async Task EachRoleAnswersItsOwn(HttpClient officer, Whole worker, Whole site)
@@ -97,7 +104,7 @@ public sealed class ClusterTests : IAsyncLifetime
             atSite = At(site, officer);
         foreach (var path in new[] { "/api/session", "/api/demo/accounts", "/sign-in", "/openapi/v1.json", "/api/publications" })
             (await Task.WhenAll(atWorker.GetAsync(path), atSite.GetAsync(path))).ShouldAllBe(answer => answer.StatusCode == HttpStatusCode.NotFound, path);
-        foreach (var path in new[] { "/api/public/decisions", "/api/log/checkpoint", "/api/log/entry/0" })
+        foreach (var path in new[] { "/api/public/decisions", "/api/log/checkpoint", "/api/log/entry/0", "/api/regions/611000" })
             ((await atWorker.GetAsync(path)).StatusCode, (await atSite.GetAsync(path)).StatusCode).ShouldBe((HttpStatusCode.NotFound, HttpStatusCode.OK), path);
         (await Task.WhenAll(atWorker.GetAsync("/health/ready"), atSite.GetAsync("/health/ready"))).ShouldAllBe(answer => answer.IsSuccessStatusCode);
     }
