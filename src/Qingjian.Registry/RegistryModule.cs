@@ -54,7 +54,7 @@ public static class RegistryModule
         services.AddOptions<MapOptions>().Bind(configuration.GetSection("Map")).ValidateDataAnnotations().ValidateOnStart();
         services.AddModuleDb<RegistryDb>("registry");
         services.AddSingleton<Divisions>().AddSingleton<IDivisions>(all => all.GetRequiredService<Divisions>());
-        services.AddScoped<JoinAreas>();
+        services.AddScoped<MoveSource>();
         services.AddSingleton<StationSnapshot>().AddSingleton<IStations>(all => all.GetRequiredService<StationSnapshot>());
         if (Background.Wanted)
             services.AddHostedService<StationWatch>();

@@ -14,7 +14,7 @@ public abstract partial class ModuleDb
     public async Task HandOver(string from, string to, IReadOnlyCollection<string> except, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(except);
-        numbering ??= await Database.BeginTransactionAsync(stop);
+        await BeginAct(stop);
         foreach (var table in (await TablesWith("enterprise_id", stop)).Except(except))
 #pragma warning disable EF1002 // Names out of the database's own catalogue.
             await Database.ExecuteSqlRawAsync($"UPDATE {table} SET enterprise_id = {{0}} WHERE enterprise_id = {{1}}", [to, from], stop);

@@ -52,7 +52,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <param name="stop">Cancels.</param>
     public async Task<int> NextNumber(string series, string division, int year, CancellationToken stop)
     {
-        numbering ??= await Database.BeginTransactionAsync(stop);
+        await BeginAct(stop);
         return (
             await Database
                 .SqlQuery<int>(
@@ -77,6 +77,9 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         numbering = null;
         await open.DisposeAsync();
     }
+
+    /// <summary>From here on, statements that change rows directly count only with the next commit.</summary>
+    public async Task BeginAct(CancellationToken stop) => numbering ??= await Database.BeginTransactionAsync(stop);
 
     /// <inheritdoc />
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) => HouseConventions.Apply(configurationBuilder);

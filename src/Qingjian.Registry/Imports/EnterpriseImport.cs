@@ -13,7 +13,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.Imports;
 
 /// <summary>企业.</summary>
-internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Divisions divisions, EntryLaw law) : IImportKind
+internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, MoveSource move, Divisions divisions, EntryLaw law) : IImportKind
 {
     private const string KindTitle = "源的种类";
 
@@ -160,7 +160,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Di
     private async Task<Act?> Change(string id, EnterpriseForm form, CancellationToken stop)
     {
         var row = await db.Enterprises.SingleAsync(e => e.Id == id, stop);
-        await EnterpriseActs.Change(row, form, db, stop);
+        await EnterpriseActs.Change(row, form, db, move, stop);
         return new Act("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Tell(new SourceChanged(id, null, null));
     }
 

@@ -38,6 +38,7 @@ internal static class UndoImport
         string id,
         Request request,
         RegistryDb db,
+        MoveSource move,
         IStations stations,
         LiveSignals live,
         CancellationToken stop
@@ -57,7 +58,7 @@ internal static class UndoImport
         foreach (var trace in traces)
         {
             db.ChangeTracker.Clear();
-            sum = await Undo(trace, sum, db, stop);
+            sum = await Undo(trace, sum, db, move, stop);
             db.Remove(trace);
             await db.Commit(new Act("import.undo", "import", id, $"撤销导入“{batch.FileName}”") { Reason = request.Reason.Trim() }, stop);
         }
@@ -68,7 +69,7 @@ internal static class UndoImport
         return TypedResults.Ok(sum);
     }
 
-    private static async Task<Undone> Undo(ImportTrace trace, Undone sum, RegistryDb db, CancellationToken stop)
+    private static async Task<Undone> Undo(ImportTrace trace, Undone sum, RegistryDb db, MoveSource move, CancellationToken stop)
     {
         // Whatever the import wrote, it wrote at the moment of its part.
         var (from, until) = (trace.At, trace.At.AddMinutes(1));
@@ -99,6 +100,8 @@ internal static class UndoImport
                 entry.CurrentValues.SetValues(before);
                 if (row is IVersioned now)
                     now.Version = version;
+                if (row is Enterprise source)
+                    await move.IfOtherCounty(db.Entry(source).Property(e => e.Division).OriginalValue, source, stop);
                 sum = sum with { Restored = sum.Restored + 1 };
             }
         }

@@ -25,7 +25,7 @@ internal static class MergeSources
         Request request,
         RegistryDb db,
         StationSnapshot stations,
-        JoinAreas areas,
+        MoveSource move,
         WatchListings lists,
         LiveSignals live,
         CancellationToken stop
@@ -55,7 +55,7 @@ internal static class MergeSources
             stop
         );
         await Years(id, kept, db, stop);
-        await areas.Run(doubled, kept, stop);
+        await move.Run(doubled.Division, kept, stop);
         // A credit code stands once: the doubled file lets go of it first.
         if (kept.CreditCode is null && creditCode is not null)
             await db.Enterprises.Where(e => e.Id == id).ExecuteUpdateAsync(set => set.SetProperty(e => e.CreditCode, (string?)null), stop);

@@ -51,6 +51,7 @@ internal static class EnterpriseActs
         EnterpriseForm request,
         RegistryDb db,
         EnterpriseCheck checks,
+        MoveSource move,
         StationSnapshot stations,
         LiveSignals live,
         CancellationToken stop
@@ -66,7 +67,7 @@ internal static class EnterpriseActs
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
-        await Change(row, form, db, stop);
+        await Change(row, form, db, move, stop);
         await db.Commit(new Act("source.edit", "source", id, $"修改企业{row.Name}").Tell(new SourceChanged(id, null, null)), stop);
         await stations.RefreshOf(id, stop);
         live.Raise("sources");
@@ -74,11 +75,11 @@ internal static class EnterpriseActs
     }
 
     /// <summary>Puts a checked form into a registered enterprise; the caller commits.</summary>
-    internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, CancellationToken stop)
+    internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken stop)
     {
-        var moved = row.Division != form.Division;
+        var from = row.Division;
         Put(form, row);
-        if (moved)
+        if (from != row.Division)
         {
             await Move(db.Outlets);
             await Move(db.Monitors);
@@ -86,6 +87,7 @@ internal static class EnterpriseActs
             await Move(db.Listings);
             await Move(db.Disclosures);
             await Move(db.Ratings);
+            await move.IfOtherCounty(from, row, stop);
         }
         db.Entry(row).State = EntityState.Modified;
 

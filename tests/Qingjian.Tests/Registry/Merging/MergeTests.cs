@@ -1,4 +1,8 @@
 using System.Net.Http.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Monitoring;
+using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.Merging;
@@ -84,7 +88,26 @@ public abstract class MergeTests(HostFixture host)
     }
 
     [Fact]
-    public async Task Across_counties_supervision_goes_along_and_the_enterprise_goes_on_answering()
+    public void Each_table_of_monitoring_follows_its_source_or_is_known_to_stay()
+    {
+        using var scope = host.Services.CreateScope();
+        var placed = scope
+            .ServiceProvider.GetRequiredService<MonitoringDb>()
+            .Model.GetEntityTypes()
+            .Where(type => type.FindProperty("EnterpriseId") is not null && type.FindProperty("Division") is not null)
+            .Select(type => type.GetTableName()!)
+            .Where(table => table.StartsWith("monitoring_", StringComparison.Ordinal));
+        string[] staying = ["alarm_standing", "alarm_step", "duty_alarm", "control_day", "control_target", "sample", "draft_difference", "card"];
+
+        placed
+            .Except([.. WithTheSource.Tables.Plain, .. WithTheSource.Tables.Living])
+            .ShouldBe(staying.Select(name => $"monitoring_{name}"), ignoreOrder: true);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Across_counties_supervision_goes_along_and_the_enterprise_goes_on_answering(bool merged)
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         var kiln = await SupervisionScene.Kiln(host);
@@ -96,15 +119,25 @@ public abstract class MergeTests(HostFixture host)
         using var after = await kiln.Officer("611021");
         await kiln.Answer(enterprise).Done();
         var order = (await kiln.Orders(before)).Each("items", "id").Single();
-        var kept = await engineer.NewEnterprise("邻县的水泥厂", "611021");
+        var kept = merged ? await engineer.NewEnterprise("邻县的水泥厂", "611021") : kiln.EnterpriseId;
 
-        await engineer.PostAsJsonAsync($"/api/sources/{kiln.EnterpriseId}/merge", new { intoId = kept, reason = "同一家" }).Done();
+        if (merged)
+            await engineer.PostAsJsonAsync($"/api/sources/{kiln.EnterpriseId}/merge", new { intoId = kept, reason = "同一家" }).Done();
+        else
+        {
+            (await Correct(version: 7).Refused()).Status.ShouldBe(409);
+            (await before.Box("todo")).ShouldContain(order);
+            await Correct(version: 1).Done();
+        }
 
         ((await before.Box("todo")).Contains(order), (await after.Box("todo")).Contains(order)).ShouldBe((false, true));
         (await after.GetAsync($"/api/verdicts?outletId={kiln.OutletId}").Done()).Each("items", "id").ShouldNotBeEmpty();
         await enterprise.GetAsync($"/api/sources/{kept}").Done();
         await kiln.Check(after, "send-back").Done();
         await kiln.Answer(enterprise).Done();
+
+        Task<HttpResponseMessage> Correct(int version) =>
+            engineer.PutAsJsonAsync($"/api/sources/{kept}", RegistryHosts.Enterprise("划到邻县的水泥厂", division: "611021", version: version));
     }
 
     [Fact]

@@ -24,7 +24,7 @@ const save = () => call('POST', `/api/sources/${props.source.id}/merge`, model.v
 
 <template>
   <ActDialog v-model="model" v-model:open="open" :title="`把“${source.name}”并入另一家`" verb="合并" :save="save" @done="emit('done')"
-    next="排放口、设备、督办、线索和案件都转到留下的档案；这份档案关闭，过去的日期仍可查看。合并后不能撤销。">
+    next="排放口、设备、督办、线索和案件都转到留下的档案；这份档案关闭，过去的日期仍可查看。跨区县合并的，线索和案件仍由原单位办理，但原单位不能再打开档案，请先办结。合并后不能撤销。">
     <FormField v-slot="{ id }" field="intoId" label="留下的档案" required>
       <el-select :id="id" v-model="model.intoId" filterable remote :remote-method="find" placeholder="输入名称片段或拼音首字母">
         <el-option v-for="firm in firms" :key="firm.id" :value="firm.id" :label="firm.name" />

@@ -1,21 +1,25 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Registry.Sources;
 
-namespace Qingjian.Registry.Merging;
+namespace Qingjian.Registry.Sources;
 
-/// <summary>A merge of files of two areas, within its transaction. What describes the source goes to the area of the file that stays. Clues, visits and cases
+/// <summary>A source comes to another area, by a correction or a merge. What describes it goes along, in the commit of that act. Clues, visits and cases
 /// stay with the bureau that conducts them, so the people of the enterprise have to reach both.</summary>
-internal sealed class JoinAreas(RegistryDb db, IEnumerable<SourceTables> rooms, IDivisions divisions)
+internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms, IDivisions divisions)
 {
     private static readonly SourceTables Own = new(["registry_camera_state", "registry_camera_picture"], ["registry_credit_rating"]);
 
-    /// <summary>Called once everything names the file that stays.</summary>
-    public async Task Run(Enterprise doubled, Enterprise kept, CancellationToken stop)
+    /// <summary>After a correction. Within a county nothing has to move, and a list that only adds townships stays quick.</summary>
+    public Task IfOtherCounty(string from, Enterprise source, CancellationToken stop) =>
+        from[..6] == source.Division[..6] ? Task.CompletedTask : Run(from, source, stop);
+
+    /// <summary>Called once the file names its new area, and everything names the file.</summary>
+    public async Task Run(string from, Enterprise source, CancellationToken stop)
     {
-        if (doubled.Division == kept.Division)
+        if (from == source.Division)
             return;
+        await db.BeginAct(stop);
         foreach (var room in rooms.Append(Own))
         {
             foreach (var table in room.Plain.Concat(room.Living))
@@ -24,17 +28,17 @@ internal sealed class JoinAreas(RegistryDb db, IEnumerable<SourceTables> rooms, 
                 await Move("platform_turn", $"object_id IN (SELECT id FROM {table} WHERE enterprise_id = {{1}})");
         }
 
-        var both = Above(doubled.Division, kept.Division);
+        var both = Above(from, source.Division);
         var (name, within) = (divisions.NameOf(both), $"{DivisionScope.Prefix(both)}%");
         await db.Database.ExecuteSqlAsync(
-            $"UPDATE registry_post SET division = {both}, division_name = {name} WHERE enterprise_id = {kept.Id} AND division LIKE {within}",
+            $"UPDATE registry_post SET division = {both}, division_name = {name} WHERE enterprise_id = {source.Id} AND division LIKE {within}",
             stop
         );
 
         Task Move(string table, string rows)
         {
             var update = $"UPDATE {table} SET division = {{0}} WHERE division <> {{0}} AND {rows}";
-            return db.Database.ExecuteSqlRawAsync(update, [kept.Division, kept.Id], stop);
+            return db.Database.ExecuteSqlRawAsync(update, [source.Division, source.Id], stop);
         }
     }
 
