@@ -111,9 +111,9 @@ function forget() {
 async function take() {
   busy.value = true
   const now = batch.value!
-  const left = await act(() => call('POST', `/api/imports/batches/${now.id}/take`))
+  batch.value = { ...now, working: true }
+  batch.value = await act(() => call('POST', `/api/imports/batches/${now.id}/take`)) ?? now
   busy.value = false
-  if (left) batch.value = left
   void lookBack()
 }
 
@@ -124,9 +124,12 @@ function undone(answer: unknown) {
   forget()
 }
 
-/** A long list is taken in the background; each news of it shows how far it is. */
+/** Each news of a list that is being taken shows how far it is. */
 async function follow() {
-  if (batch.value?.working) batch.value = await get(`/api/imports/batches/${batch.value.id}`)
+  if (!batch.value?.working) return
+  const seen = await get(`/api/imports/batches/${batch.value.id}`)
+  // While the taking itself is still to answer, that answer tells the end.
+  if (batch.value?.working && (seen.working || !busy.value)) batch.value = seen
 }
 useLive('imports', () => void follow())
 </script>
@@ -166,7 +169,7 @@ useLive('imports', () => void follow())
     <section v-if="batch?.working" aria-label="导入进度" class="working">
       <h2>{{ plainText(batch.fileName) }}</h2>
       <el-progress :percentage="Math.min(100, Math.round(batch.taken / Math.max(1, batch.total) * 100))" :stroke-width="10" />
-      <p class="hint">正在导入：已收下 {{ batch.taken }} 行，共 {{ batch.total }} 行。可以离开此页，导入会继续。</p>
+      <p class="hint">正在导入：已收下 {{ batch.taken }} 行，共 {{ batch.total }} 行。{{ busy ? '请不要关闭此页。' : '可以离开此页，导入会继续。' }}</p>
     </section>
     <section v-else-if="batch" aria-label="检查结果">
       <div class="result">
