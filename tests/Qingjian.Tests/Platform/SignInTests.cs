@@ -156,6 +156,7 @@ public abstract class SignInTests(HostFixture host)
         using var script = new HttpClient { BaseAddress = host.Address };
         script.DefaultRequestHeaders.Authorization = new("Bearer", made.GetProperty("token").GetString());
         var tokens = await script.GetFromJsonAsync<JsonElement>("/api/tokens");
+        tokens.EnumerateArray().Where(t => t.GetProperty("current").GetBoolean()).Select(t => t.GetProperty("name").GetString()).ShouldBe(["脚本"]);
         var id = tokens.EnumerateArray().First(t => t.GetProperty("name").GetString() == "脚本").GetProperty("id").GetString();
         (await officer.DeleteAsync($"/api/tokens/{id}")).StatusCode.ShouldBe(HttpStatusCode.NoContent);
         (await script.GetAsync("/api/tokens")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);

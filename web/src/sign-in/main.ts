@@ -62,13 +62,22 @@ async function signIn() {
     const given = code.value.trim() || null
     if (way === 'outside') await call('POST', '/api/session/outside', { code: given })
     else await call('POST', '/api/session', { name: account.value.trim(), password: password.value, code: given })
-    if (way === 'binding') await call('POST', '/api/session/outside/bind')
+    if (way === 'binding') await bind()
     location.assign(location.origin + then)
   }
   catch (thrown) {
     refused(asProblem(thrown))
     enter.textContent = way === 'binding' ? '登录并绑定' : '登录'
     ready()
+  }
+}
+
+// Who reads a refusal takes himself for signed out, and may walk away.
+async function bind() {
+  try { await call('POST', '/api/session/outside/bind') }
+  catch (thrown) {
+    await call('DELETE', '/api/session')
+    throw thrown
   }
 }
 

@@ -59,6 +59,20 @@ async function waitsForTheServer() {
   return arrived.includes('/orders?state=issued') ? [] : [`came to ${arrived}`]
 }
 
+async function refusedBinding() {
+  const { page, context } = await openWindow()
+  await page.route('**/api/session/outside', route => (route.request().method() === 'POST'
+    ? route.fulfill({ status: 401, json: { code: 'outside-unbound', title: '还没有绑定本系统的账号。' } })
+    : route.continue()))
+  await page.goto(`${base}/sign-in?outside=back`)
+  await page.locator('.cards button', { hasText: 'jianguan' }).first().click()
+  await page.click('button:has-text("登录并绑定")')
+  await page.locator('[role=alert]', { hasText: '过期或用过' }).waitFor()
+  const status = (await context.request.get(`${base}/api/tokens`)).status()
+  await context.close()
+  return status === 401 ? [] : ['he is signed in behind the refusal']
+}
+
 async function searchByInitials() {
   const { page, context, take } = await openWindow()
   await signIn(page, 'jianguan')
@@ -134,6 +148,7 @@ async function headersOfEveryPage() {
 export default [
   { name: 'a page that is opened while the database is away says so, and comes by itself', run: waitsForTheServer },
   { name: 'a wrong password is refused in words', run: wrongPassword },
+  { name: 'who is refused the binding of his identity is not signed in', run: refusedBinding },
   { name: 'a demo card fills the form, and signing out ends it', run: demoCardFills },
   { name: 'tabs keep their contents until closed', run: tabsKeepTheirContents },
   { name: 'search by pinyin initials opens what was found', run: searchByInitials },

@@ -21,6 +21,7 @@ internal static class SessionEndpoints
 
     internal sealed record NewToken(string Name, int Days);
 
+    /// <param name="Current">The caller asks by it.</param>
     internal sealed record TokenView(
         string Id,
         string Name,
@@ -28,7 +29,8 @@ internal static class SessionEndpoints
         DateTimeOffset CreatedAt,
         DateTimeOffset SeenAt,
         DateTimeOffset EndsAt,
-        string? Address
+        string? Address,
+        bool Current
     );
 
     internal sealed record TokenMade(string Token, DateTimeOffset EndsAt);
@@ -106,10 +108,11 @@ internal static class SessionEndpoints
         return await Get(db, registry, sessions, stop);
     }
 
-    private static async Task<Ok<List<TokenView>>> List(SignInDb db, CancellationToken stop)
+    private static async Task<Ok<List<TokenView>>> List(SignInDb db, HttpContext http, CancellationToken stop)
     {
         var rows = await Mine(db).OrderByDescending(s => s.CreatedAt).AsNoTracking().ToListAsync(stop);
-        return TypedResults.Ok(rows.ConvertAll(s => new TokenView(s.Hash, s.Name, s.Kind, s.CreatedAt, s.SeenAt, s.EndsAt, s.Address)));
+        var own = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
+        return TypedResults.Ok(rows.ConvertAll(s => new TokenView(s.Hash, s.Name, s.Kind, s.CreatedAt, s.SeenAt, s.EndsAt, s.Address, s.Hash == own)));
     }
 
     private static async Task<Results<Ok<TokenMade>, ProblemHttpResult>> Make(

@@ -6,6 +6,7 @@ import DateTimeText from '@/ui/DateTimeText.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
+import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { copyText } from '@/ui/copyText'
 import { act, confirmAct } from '@/ui/say'
@@ -46,7 +47,7 @@ const copy = () => copyText(made.value)
         <template #default="{ data }">
           <el-table :data="data" row-key="id">
             <TableColumn v-slot="{ row }" :of="data" label="名称或浏览器" min-width="240" show-overflow-tooltip>
-              {{ nameOf(row) }}
+              {{ nameOf(row) }} <StateTag v-if="row.current" word="当前会话" tone="good" />
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="类型" width="90">{{ kinds[row.kind] ?? '浏览器' }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="来自" width="150">{{ row.address ?? '未记录' }}</TableColumn>
