@@ -1,16 +1,21 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
+using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>Ends subscriptions whose key has ended or that have stood still for a month, and forgets old deliveries.
 /// What still waits for a subscription that lives is kept.</summary>
 [Job("清理事件推送")]
-internal sealed class TidyWebhooks(RegistryDb db, Desk<Webhook> desk) : IRecurring
+[StoredName("TidyWebhooks", Title = "终止已吊销密钥的事件推送")]
+internal sealed class TidyWebhooks(RegistryDb db, Desk<Webhook> desk) : IRecurring, IHear<ApiKeyRevoked>
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Kept = TimeSpan.FromDays(30);
+
+    public Task Hear(ApiKeyRevoked fact, CancellationToken stop) => Run(stop);
 
     public async Task Run(CancellationToken stop)
     {

@@ -2,9 +2,11 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Platform;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
+using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Webhooks;
 
@@ -21,7 +23,7 @@ internal static class WebhooksModule
         services.AddSingleton(all =>
             ActivatorUtilities.CreateInstance<WebhookLine>(all, new OutwardLine(all.GetRequiredService<IOptions<WebhookOptions>>().Value.Networks))
         );
-        services.AddLife<RegistryDb, Webhook>(WebhookLife.Table).AddRecurring<TidyWebhooks>(TidyWebhooks.Every);
+        services.AddLife<RegistryDb, Webhook>(WebhookLife.Table).AddRecurring<TidyWebhooks>(TidyWebhooks.Every).Hears<ApiKeyRevoked, TidyWebhooks>();
         services.AddScoped<QueueEvents>().AddScoped<IWebhooks, QueueEvents>().AddScoped<SendNext>().AddSingleton<ServeWebhooks>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<ServeWebhooks>());

@@ -12,6 +12,7 @@ using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
+using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.Webhooks;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
@@ -24,7 +25,15 @@ using Xunit;
 namespace Qingjian.Tests.Registry.Webhooks;
 
 /// <summary>Every address here is a listener of the test. Each fact has a county of its own, and what it subscribed ends with it.</summary>
-[Drives(typeof(AddWebhook), typeof(ChangeWebhook), typeof(RotateWebhook), typeof(RestartWebhook), typeof(TestWebhook), typeof(ResendDelivery))]
+[Drives(
+    typeof(RevokeApiKey),
+    typeof(AddWebhook),
+    typeof(ChangeWebhook),
+    typeof(RotateWebhook),
+    typeof(RestartWebhook),
+    typeof(TestWebhook),
+    typeof(ResendDelivery)
+)]
 public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
 {
     private readonly List<string> paths = [];
@@ -126,12 +135,20 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
         await Serve();
         Ids(web).ShouldBe(open);
 
+        Task KeyLastsInto(int year) =>
+            host.InScope(all =>
+                all.GetRequiredService<RegistryDb>()
+                    .ApiKeys.Where(key => key.Id == hook.KeyId)
+                    .ExecuteUpdateAsync(set => set.SetProperty(key => key.LastDay, new DateOnly(year, 1, 1)))
+            );
+        await KeyLastsInto(2020);
+        (await security.Take(hook.Path, "test").Outcome()).ShouldBe("webhook-key-ended");
+        await KeyLastsInto(2040);
+
         await security.Take($"/api/api-keys/{hook.KeyId}", "revoke", new { reason = "合作结束" }).Done();
         await Clue();
         await Serve();
         Ids(web).ShouldBe(open);
-        (await security.Take(hook.Path, "test").Outcome()).ShouldBe("webhook-key-ended");
-        await Tidy();
         (await State(hook), (await Log(hook)).Count).ShouldBe(("ended", 1));
         host.Clock.Advance(TimeSpan.FromDays(31));
         await Tidy();

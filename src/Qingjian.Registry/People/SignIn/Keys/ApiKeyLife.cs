@@ -14,6 +14,6 @@ internal static class ApiKeyLife
         .Act<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Duty.ManageSettings, InUse, (key, _) =>
             Task.FromResult(new DrawApiKey.Drawn(key.Id, key.Secret!))
         )
-        .Act<Reasoned>("revoke", "吊销", Duty.ManagePeople, InUse.To(ApiKeyState.Revoked))
+        .Act<RevokeApiKey, Reasoned>("revoke", "吊销", Duty.ManagePeople, InUse.To(ApiKeyState.Revoked))
         .House<Moves<ApiKey, Plain>, Plain>("expire", "到期", InUse.To(ApiKeyState.Expired));
 }

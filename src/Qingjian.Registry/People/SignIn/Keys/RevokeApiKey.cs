@@ -1,0 +1,18 @@
+using Qingjian.Platform.Facts;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.People.SignIn;
+
+[StoredName("ApiKeyRevoked")]
+internal sealed record ApiKeyRevoked(string KeyId);
+
+/// <summary>吊销.</summary>
+internal sealed class RevokeApiKey : ActOn<ApiKey, Reasoned>
+{
+    public override Task<Refusal?> Do(ApiKey thing, Reasoned ask, Work work)
+    {
+        work.Tell(new ApiKeyRevoked(thing.Id));
+        return Task.FromResult<Refusal?>(null);
+    }
+}
