@@ -148,6 +148,7 @@ internal static class IngestBench
             health,
             new KnownAddresses(Options.Create(options)),
             new ArrivedReadings(),
+            new DamagedHours(NullLogger<DamagedHours>.Instance),
             new NobodyHears(),
             new LiveSignals(),
             new Node(Options.Create(new ClusterOptions())),

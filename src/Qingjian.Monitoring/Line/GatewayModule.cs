@@ -80,6 +80,7 @@ public static class GatewayModule
         services.Hears<MonitorRegistered, ReleaseRegistered>();
         services.AddHealthChecks().AddCheck<GatewayCheck>("gateway");
         services.AddScoped<IHealthSource, GatewayPart>();
+        services.AddSingleton<DamagedHours>().AddSingleton<IHealthSource>(all => all.GetRequiredService<DamagedHours>());
         services.AddSingleton<GatewayTraffic>().AddSingleton<ITrafficSource>(all => all.GetRequiredService<GatewayTraffic>());
         services.AddLife<MonitoringDb, Outage>(OutageLife.Table).AddRecurring<WatchOutages>(WatchOutages.Every).AddScoped<IHealthSource, OutagePart>();
         services.AddRecurring<SealPackets>(SealPackets.Every);

@@ -50,6 +50,12 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
                 "bad-request",
                 "日期太早或者太晚，无法计算。请核对年份。"
             ),
+            // Its own words may name a logger of another area.
+            DamagedDataException => Problems.Make(
+                500,
+                "data-damaged",
+                $"这段时间有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。"
+            ),
             _ when exception.IsDiskFull() => Problems.Make(507, "disk-full", "服务器的磁盘已满，这次没有保存。请保留原件，告诉系统管理员腾出空间后再试。"),
             _ when exception.IsStoreAway() => Problems.Make(
                 503,

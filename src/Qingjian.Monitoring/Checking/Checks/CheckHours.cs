@@ -3,6 +3,7 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Marks;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -21,6 +22,7 @@ internal sealed class CheckHours(
     RaiseSuspicions suspect,
     ISources sources,
     IReadings readings,
+    DamagedHours damaged,
     IStations stations,
     Rulebook book,
     TimeProvider clock
@@ -66,10 +68,11 @@ internal sealed class CheckHours(
             if (!duties.TryGetValue(outlet, out var duty) || duty.Outlet.Closed)
                 continue;
             foreach (var (then, from, to) in ByVersion(first, last))
-            {
-                var (gathered, hits) = await look.Over(duty, from, to, [.. stops[outlet]], then, stop);
-                await keep.Keep(duty.Outlet, [.. hits, .. await across.Over(gathered, from, to, then, stop)], then, from, to, Makes, stop);
-            }
+                await damaged.PassOver(async () =>
+                {
+                    var (gathered, hits) = await look.Over(duty, from, to, [.. stops[outlet]], then, stop);
+                    await keep.Keep(duty.Outlet, [.. hits, .. await across.Over(gathered, from, to, then, stop)], then, from, to, Makes, stop);
+                });
             await suspect.Look(duty.Outlet, rule, stop);
         }
     }

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -19,6 +20,7 @@ internal sealed class RunBalances(
     RaiseSuspicions suspect,
     ISources sources,
     IReadings readings,
+    DamagedHours damaged,
     LiveSignals live,
     TimeProvider clock
 ) : IRecurring
@@ -49,7 +51,7 @@ internal sealed class RunBalances(
         var wanted = await Touched(after, closed, stop);
         var cursor = await FromInlets(states.GetValueOrDefault(Cursor), closed, wanted, stop);
         foreach (var (day, outlets) in wanted.OrderBy(each => each.Key))
-            await Weigh(day, outlets, stop);
+            await damaged.PassOver(() => Weigh(day, outlets, stop));
         await db.MoveTo(Ran, now.ToUnixTimeMilliseconds(), stop);
         if (cursor != states.GetValueOrDefault(Cursor))
             await db.MoveTo(Cursor, cursor, stop);

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -13,7 +14,15 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 internal sealed record MeasuredDay(SourceOutlet Outlet, DateOnly Day, string Factor, IReadOnlyList<HourItem> Hours, decimal Recomputed, int Differing);
 
 /// <summary>Takes the amounts of a day from the hours the loggers reported: Cou is the value of record, concentration and flow are the check.</summary>
-internal sealed class MeasureAmounts(MonitoringDb db, Rulebook book, ISources sources, IReadings readings, GatherHours gather, JudgeDays judge)
+internal sealed class MeasureAmounts(
+    MonitoringDb db,
+    Rulebook book,
+    ISources sources,
+    IReadings readings,
+    GatherHours gather,
+    JudgeDays judge,
+    DamagedHours damaged
+)
 {
     /// <summary>Codes of the flow.</summary>
     public const string GasFlow = "a00000",
@@ -53,12 +62,14 @@ internal sealed class MeasureAmounts(MonitoringDb db, Rulebook book, ISources so
             var rows = judged[duty.Outlet.Id].ToDictionary(row => row.Start);
             (bool, int?) Minutes(string factor, DateTime hour) => JudgeDays.MinutesOf(rows, factor, hour) is { Known: true } known ? known : (true, null);
             var decisions = decided(duty.Outlet.Id);
+            if (damaged.OrNull(() => gather.Of(new OutletLaw(duty, rules, factors), 0, 24, decisions, Minutes)) is not { } hours)
+                continue;
             measured.AddRange(
                 Outlet(
                     duty,
                     factors,
                     rules,
-                    gather.Of(new OutletLaw(duty, rules, factors), 0, 24, decisions, Minutes),
+                    hours,
                     Came(stations, day),
                     decisions,
                     new FlowVolumes(bases[duty.Outlet.Id].LastOrDefault(), duty.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit))

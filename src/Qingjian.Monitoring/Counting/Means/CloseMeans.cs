@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -17,6 +18,7 @@ internal sealed class CloseMeans(
     MonitoringDb db,
     MeasureMeans measure,
     JudgeDays judge,
+    DamagedHours damaged,
     ISources sources,
     TouchedDays touched,
     Rulebook book,
@@ -54,7 +56,7 @@ internal sealed class CloseMeans(
             ).ToDictionary(row => (row.OutletId, row.Factor));
             var changed = 0;
             foreach (var duty in some)
-            foreach (var means in measure.Of(duty, decided(duty.Outlet.Id)))
+            foreach (var means in damaged.OrNull(() => measure.Of(duty, decided(duty.Outlet.Id))) ?? [])
             {
                 var row = Row(duty, means, why);
                 if (row.Value is null && row.Sent is null && means.Hours.All(hour => hour.Mean is null))

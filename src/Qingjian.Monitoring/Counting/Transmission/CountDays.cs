@@ -1,6 +1,7 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -13,7 +14,7 @@ internal sealed record CountedDay(OutletDuties Duties, DateOnly Day, string Mn, 
 
 /// <summary>Counts the hours of outlets that were due, came and are valid: from readings, marks and reviews alone, so that a count can be made again at any
 /// time.</summary>
-internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources, IReadings readings, GatherHours gather, JudgeDays judge)
+internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources, IReadings readings, GatherHours gather, JudgeDays judge, DamagedHours damaged)
 {
     /// <summary>Counts a day of some outlets, or of all; an outlet without a logger bound on the day, or without assessed factors, is left out.</summary>
     /// <param name="day">Beijing day.</param>
@@ -42,7 +43,8 @@ internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources
             var rows = judged[duty.Outlet.Id].ToDictionary(row => row.Start);
             (bool, int?) Minutes(string factor, DateTime hour) => JudgeDays.MinutesOf(rows, factor, hour) is { Known: true } known ? known : (true, null);
             var decisions = decided(duty.Outlet.Id);
-            var arrivals = Arrivals(law, stations);
+            if (damaged.OrNull(() => Arrivals(law, stations)) is not { } arrivals)
+                continue;
             var present = Join(law, gather.Of(law, 0, 24, decisions, Minutes), arrivals, decisions, null, rule);
             var then =
                 day < since

@@ -3,6 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Judging.Marks;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -10,7 +11,16 @@ using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
 /// <summary>Judges stretches of hours, and the days they belong to once those are over.</summary>
-internal sealed class JudgeDays(MonitoringDb db, Rulebook book, ISources sources, GatherHours gather, LayMarks lay, JudgeFurnace furnaces, JudgeMarking marking)
+internal sealed class JudgeDays(
+    MonitoringDb db,
+    Rulebook book,
+    ISources sources,
+    GatherHours gather,
+    LayMarks lay,
+    JudgeFurnace furnaces,
+    JudgeMarking marking,
+    DamagedHours damaged
+)
 {
     private const int OutletsAtOnce = 1000;
 
@@ -45,9 +55,12 @@ internal sealed class JudgeDays(MonitoringDb db, Rulebook book, ISources sources
             var stored = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Day, closed, whole, whole, stop);
             var marked = closed.Count == 0 ? null : await marking.Over(closed, day.Key, stop);
             foreach (var each in day)
+                await damaged.PassOver(() => Outlet(each));
+
+            async Task Outlet(Wanted each)
             {
                 if (!duties.TryGetValue(each.OutletId, out var duty) || duty.Outlet.Closed || OutletLaw.Of(book, duty) is not { } law)
-                    continue;
+                    return;
                 var before = judged.Count;
                 if (each.Hours.Count > 0)
                     judged.AddRange(
@@ -56,7 +69,7 @@ internal sealed class JudgeDays(MonitoringDb db, Rulebook book, ISources sources
                             .Where(row => each.Hours.Contains(row.Row.Start.Hour))
                     );
                 if (!each.WholeDay)
-                    continue;
+                    return;
                 // The valid minutes of an hour are those its own verdict was judged with.
                 var fresh = judged
                     .Skip(before)

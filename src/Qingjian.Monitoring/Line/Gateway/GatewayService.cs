@@ -25,6 +25,7 @@ internal sealed class GatewayService(
     GatewayHealth health,
     KnownAddresses addresses,
     ArrivedReadings arrivals,
+    DamagedHours damaged,
     IHearStations hears,
     LiveSignals live,
     Node node,
@@ -61,7 +62,7 @@ internal sealed class GatewayService(
     {
         raw.Prove(clock.GetUtcNow().ToUnixTimeMilliseconds());
         commits = new CommitPackets(raw, options.Value, health, clock, log, Committed);
-        filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, clock, log);
+        filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log);
         filling?.Start();
         desk = new SessionDesk(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, log);
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);

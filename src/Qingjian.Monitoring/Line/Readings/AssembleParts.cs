@@ -12,6 +12,7 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
     private const long MostBytes = 64L << 20;
 
     private readonly Joiner joiner = new(rules.Rulings, rules.Terms, MostBytes);
+    private readonly HashSet<Origin> joined = [];
 
     /// <summary>Whether some message still waits for parts.</summary>
     public bool IsWaiting => joiner.Open > 0;
@@ -25,10 +26,16 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
         var readings = new List<IncomingReading>(1);
         if (set.Readable.IsEmpty || !TryRead(set, station, origin, readings))
             return;
-        // Parts of this very batch are in the whole: the store need not see them one by one.
         if (set.State is SplitState.Complete or SplitState.Joined)
-            batch.RemoveAll(single => single.Mn == station.Mn && set.Tickets.Contains(single.Part.Origin));
+            joined.UnionWith(set.Tickets.OfType<Origin>().Where(part => part != origin));
         batch.AddRange(readings);
+    }
+
+    /// <summary>Once for a batch: parts whose whole message is in it too need not be stored one by one.</summary>
+    public void DropJoined(List<IncomingReading> batch)
+    {
+        batch.RemoveAll(single => joined.Contains(single.Part.Origin));
+        joined.Clear();
     }
 
     /// <summary>A part of before the last stop: known again, not read again.</summary>

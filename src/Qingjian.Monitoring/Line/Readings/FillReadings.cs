@@ -35,6 +35,7 @@ internal sealed class FillReadings : IDisposable
     private readonly LinkBoard links;
     private readonly IShareOfFilling? share;
     private readonly ArrivedReadings arrivals;
+    private readonly DamagedHours damaged;
     private readonly Thread thread;
     private readonly ManualResetEventSlim wanted = new();
     private volatile bool stopping;
@@ -56,13 +57,14 @@ internal sealed class FillReadings : IDisposable
         ProtocolRules rules,
         LinkBoard links,
         ArrivedReadings arrivals,
+        DamagedHours damaged,
         TimeProvider clock,
         ILogger log,
         IShareOfFilling? share = null
     )
     {
         (this.raw, this.readings, this.stations, this.rules, this.arrivals, this.clock, this.log) = (raw, readings, stations, rules, arrivals, clock, log);
-        (this.links, this.share) = (links, share);
+        (this.links, this.damaged, this.share) = (links, damaged, share);
         thread = new Thread(Work) { IsBackground = true, Name = "readings" };
     }
 
@@ -157,10 +159,27 @@ internal sealed class FillReadings : IDisposable
         }
         if (cursor == places.Least)
             return false;
-        readings.Write(batch, places, cursor, clock.GetUtcNow().ToUnixTimeMilliseconds());
+        present.Parts.DropJoined(batch);
+        Store(batch, places, cursor);
         present.Places = places.Past(cursor);
-        arrivals.Stored(batch);
         return true;
+    }
+
+    private void Store(List<IncomingReading> batch, LanePlaces places, long cursor)
+    {
+        while (true)
+            try
+            {
+                readings.Write(batch, places, cursor, clock.GetUtcNow().ToUnixTimeMilliseconds());
+                arrivals.Stored(batch);
+                return;
+            }
+            // Nobody can tell whether such an hour is new or a correction: it stays a raw packet.
+            catch (DamagedBlockException block) when (batch.Exists(block.Holds))
+            {
+                damaged.Met(block);
+                batch.RemoveAll(block.Holds);
+            }
     }
 
     /// <summary>Writes what is left of split packets that stay incomplete.</summary>
@@ -169,12 +188,9 @@ internal sealed class FillReadings : IDisposable
         if (!present.Parts.IsWaiting)
             return;
         var batch = new List<IncomingReading>();
-        var now = clock.GetUtcNow();
-        present.Parts.Expire(now, batch);
-        if (batch.Count == 0)
-            return;
-        readings.Write(batch, present.Places, present.Places.Least, now.ToUnixTimeMilliseconds());
-        arrivals.Stored(batch);
+        present.Parts.Expire(clock.GetUtcNow(), batch);
+        if (batch.Count > 0)
+            Store(batch, present.Places, present.Places.Least);
     }
 
     private static bool IsPart(LanePlaces places, in RawChunkReader packet) => places.Lanes.Carry(packet.Mn) && packet.Frame.IndexOf(";PNO="u8) >= 0;

@@ -30,6 +30,23 @@ internal static class HourBlock
     public static List<StoredReading> Join(List<StoredReading> rows, List<StoredReading> archived) =>
         archived.Count == 0 ? rows : [.. (rows.Count == 0 ? archived : rows.UnionBy(archived, hour => (hour.Mn, hour.Time))).OrderBy(hour => hour.Time)];
 
+    /// <summary>A block that was read back and found equal, so that its rows may go.</summary>
+    /// <param name="hours">At least one.</param>
+    public static byte[] PackSurely(IReadOnlyList<StoredReading> hours)
+    {
+        var (block, mn, start) = (Pack(hours), hours[0].Mn, StartOf(hours[0].Time));
+        var back = Unpack(block, mn, start, start, long.MaxValue);
+        return back.Count == hours.Count && back.Zip(hours.OrderBy(hour => hour.Time), SameHour).All(same => same)
+            ? block
+            : throw new InvalidDataException($"hours of {mn} from {start} did not survive packing");
+
+        static bool SameHour(StoredReading a, StoredReading b) =>
+            (a.Time, a.Revision, a.Parts.Count) == (b.Time, b.Revision, b.Parts.Count) && a.Parts.Zip(b.Parts, SamePart).All(same => same);
+
+        static bool SamePart(Part a, Part b) =>
+            (a.Origin, a.Marks) == (b.Origin, b.Marks) && a.Layout.Text.SequenceEqual(b.Layout.Text) && a.Body.Span.SequenceEqual(b.Body.Span);
+    }
+
     public static byte[] Pack(IReadOnlyList<StoredReading> hours)
     {
         var (to, tracks, bodies, next) = (new BitWriter(), new Tracks(), new List<BodyTracks>(), 0L);
@@ -65,13 +82,13 @@ internal static class HourBlock
     }
 
     /// <summary>The hours of a stretch, oldest first.</summary>
-    /// <exception cref="InvalidDataException">The block is damaged.</exception>
-    public static List<StoredReading> Unpack(ReadOnlySpan<byte> block, string mn, long from, long until)
+    /// <exception cref="DamagedBlockException">The block is damaged.</exception>
+    public static List<StoredReading> Unpack(ReadOnlySpan<byte> block, string mn, long start, long from, long until)
     {
         var bits = new BitReader(block);
         // One wrong bit would change every later value of its track.
         if (block.Length < 16 || block.Length % 8 != 0 || bits.Read(32) != SumOf(block) || bits.Read(8) != Form)
-            throw new InvalidDataException($"数采仪 {mn} 已归档的小时数据损坏，请从备份恢复。");
+            throw new DamagedBlockException(mn, start);
         var (found, tracks, bodies, body) = (new List<StoredReading>(), new Tracks(), new List<BodyTracks>(), new ArrayBufferWriter<byte>());
         for (long next = 0, count = (long)bits.Read(24); next < count; next++)
         {

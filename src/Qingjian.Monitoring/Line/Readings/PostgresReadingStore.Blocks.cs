@@ -66,7 +66,7 @@ internal sealed partial class PostgresReadingStore
                 "INSERT INTO monitoring.reading_block VALUES ($1, $2, $3) ON CONFLICT (station, time) DO UPDATE SET hours = excluded.hours",
                 start,
                 own.Key,
-                HourBlock.Pack(Unpack(own, PeriodKind.Hour, start, end))
+                HourBlock.PackSurely(Unpack(own, PeriodKind.Hour, start, end))
             );
         transaction.CommitSurely(wrote: found.Count > 0);
         return found.Count(row => !row.IsBlock);
@@ -110,7 +110,7 @@ internal sealed partial class PostgresReadingStore
         );
         var blocks = Fetch(find);
         foreach (var (start, station, _, bytes) in blocks)
-        foreach (var hour in HourBlock.Unpack(bytes, stations[station], start, long.MaxValue).IntersectBy(wanted[(station, start)], hour => hour.Time))
+        foreach (var hour in HourBlock.Unpack(bytes, stations[station], start, start, long.MaxValue).IntersectBy(wanted[(station, start)], hour => hour.Time))
             writer.Run(
                 "INSERT INTO monitoring.reading (time, station, rev, kind, parts) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
                 hour.Time,

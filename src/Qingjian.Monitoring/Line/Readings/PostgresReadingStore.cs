@@ -351,7 +351,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
             archived = [];
         foreach (var (time, station, revision, bytes) in found)
             if (revision is null)
-                archived.AddRange(HourBlock.Unpack(bytes, stations[station], from, until));
+                archived.AddRange(HourBlock.Unpack(bytes, stations[station], time, from, until));
             else
                 rows.Add(new(stations[station], kind, time, revision.Value, PackedParts.Read(bytes, time, layouts)));
         return HourBlock.Join(rows, archived);

@@ -92,8 +92,6 @@ internal sealed class SqliteReadingFile : IDisposable
         wal.Committed();
     }
 
-    public void Rollback() => file.Run("ROLLBACK");
-
     public MergeResult Write(in IncomingReading incoming)
     {
         var station = StationNumber(incoming.Mn);
@@ -201,7 +199,7 @@ internal sealed class SqliteReadingFile : IDisposable
         try
         {
             return findBlock.Bind(1, HourBlock.StartOf(from)).Bind(2, station).Step()
-                ? HourBlock.Unpack(findBlock.Blob(0), findBlock.Text(1), from, until)
+                ? HourBlock.Unpack(findBlock.Blob(0), findBlock.Text(1), HourBlock.StartOf(from), from, until)
                 : [];
         }
         finally
@@ -233,7 +231,7 @@ internal sealed class SqliteReadingFile : IDisposable
     {
         var station = StationNumber(hours[0].Mn);
         using var put = file.Prepare("INSERT OR REPLACE INTO block VALUES (?1,?2,?3)");
-        put.Bind(1, HourBlock.StartOf(hours[0].Time)).Bind(2, station).Bind(3, HourBlock.Pack(hours)).Execute();
+        put.Bind(1, HourBlock.StartOf(hours[0].Time)).Bind(2, station).Bind(3, HourBlock.PackSurely(hours)).Execute();
         foreach (var hour in hours)
             Hear(hour.Kind, station, hour.Time / 86_400);
     }

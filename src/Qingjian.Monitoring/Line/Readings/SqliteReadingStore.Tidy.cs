@@ -66,9 +66,7 @@ internal sealed partial class SqliteReadingStore
         }
         catch
         {
-            // Closing takes back what is left of the transaction, so the next readings do not meet it.
-            open.Remove(month);
-            file.Dispose();
+            Abandon(month);
             throw;
         }
     }

@@ -113,9 +113,16 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         }
         catch (Exception fault) when (fault is not StoreException)
         {
-            file.Rollback();
+            Abandon(month);
             throw;
         }
+    }
+
+    // Closing takes back what is left of the transaction, and forgets the numbers that it gave to stations and layouts.
+    private void Abandon(Month month)
+    {
+        if (open.Remove(month, out var file))
+            file.Dispose();
     }
 
     private SqliteReadingFile Use(Month month)
@@ -294,7 +301,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
             using var list = file.Prepare("SELECT hours, station FROM block WHERE time = ?1 AND station BETWEEN ?2 AND ?3");
             list.Bind(1, start).Bind(2, station ?? 0).Bind(3, station ?? int.MaxValue);
             while (list.Step())
-                found.AddRange(HourBlock.Unpack(list.Blob(0), known.Stations[list.Int32(1)], from, until));
+                found.AddRange(HourBlock.Unpack(list.Blob(0), known.Stations[list.Int32(1)], start, from, until));
         }
         return found;
     }

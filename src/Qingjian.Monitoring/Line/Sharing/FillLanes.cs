@@ -23,6 +23,7 @@ internal sealed class FillLanes(
     KnowSuffixes suffixes,
     LinkBoard links,
     ArrivedReadings arrivals,
+    DamagedHours damaged,
     TimeProvider clock,
     ILogger<FillLanes> log
 ) : ClusterLoop(node.Clustered && node.Plays(NodeRoles.Worker), TimeSpan.FromSeconds(1), log), IShareOfFilling
@@ -58,7 +59,7 @@ internal sealed class FillLanes(
         arrivals.PeriodsArrived += () => news.Tell(Periods);
         news.On(Packets, _ => Wake());
         news.On(Periods, _ => arrivals.Wake());
-        filling = Wanted ? new FillReadings(raw, readings, stations, rules, links, arrivals, clock, log, this) : null;
+        filling = Wanted ? new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log, this) : null;
         filling?.Start();
         return base.StartAsync(cancellationToken);
     }

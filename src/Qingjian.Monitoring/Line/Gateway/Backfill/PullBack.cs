@@ -26,6 +26,7 @@ internal sealed class PullBack(
     IReadingStore readings,
     Conversations conversations,
     ArrivedReadings arrivals,
+    DamagedHours damaged,
     StopsOfSources stops,
     LiveSignals live,
     IOptions<BackfillOptions> options,
@@ -132,8 +133,10 @@ internal sealed class PullBack(
             foreach (var (kind, command) in MissingPeriods.Kinds)
             {
                 var now = BeijingTime.ClockOf(clock.GetUtcNow());
-                var missing = MissingPeriods.Of(readings, station, kind, now, rule, (start, step) => stopped.Covers(station, start, step));
-                if (missing.Count == 0)
+                var missing = damaged.OrNull(() =>
+                    MissingPeriods.Of(readings, station, kind, now, rule, (start, step) => stopped.Covers(station, start, step))
+                );
+                if (missing is null or [])
                     continue;
                 var plan = PlanAsks.Of(
                     missing,

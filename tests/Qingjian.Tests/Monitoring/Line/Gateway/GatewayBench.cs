@@ -52,6 +52,7 @@ internal sealed class GatewayBench : IDisposable
             Health,
             Addresses,
             Arrivals,
+            new DamagedHours(NullLogger<DamagedHours>.Instance),
             new NobodyHears(),
             new LiveSignals(),
             new Node(Microsoft.Extensions.Options.Options.Create(new ClusterOptions())),

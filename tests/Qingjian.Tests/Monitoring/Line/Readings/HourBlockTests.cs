@@ -21,9 +21,9 @@ public sealed class HourBlockTests
             var random = new Random(seed);
             var hours = Hours(random, random.Next(1, 193), wild: seed % 4 * 0.15);
             var block = HourBlock.Pack(hours);
-            Exactly(HourBlock.Unpack(block, "A", 0, long.MaxValue)).ShouldBe(Exactly(hours), $"seed {seed}");
+            Exactly(HourBlock.Unpack(block, "A", 0, 0, long.MaxValue)).ShouldBe(Exactly(hours), $"seed {seed}");
             var (first, end) = (hours[random.Next(hours.Count)].Time, hours[random.Next(hours.Count)].Time);
-            Exactly(HourBlock.Unpack(block, "A", first, end)).ShouldBe(Exactly(hours.Where(hour => hour.Time >= first && hour.Time < end)), $"seed {seed}");
+            Exactly(HourBlock.Unpack(block, "A", 0, first, end)).ShouldBe(Exactly(hours.Where(hour => hour.Time >= first && hour.Time < end)), $"seed {seed}");
         }
     }
 
@@ -36,7 +36,7 @@ public sealed class HourBlockTests
                 + "1OkqqgDIpgBAZikAQBkDHQIAAOzNZF2mCgAAgDGdIRYhFiO2sLMdMZ0hFiEWI7awMwAAAAAAAMAYY5T4GVnX3mFFPQAAADgg2bIkM+Quq98JQgFAPxYAoHXxCwAaIQAAADGk"
                 + "ErkDAAAAAFDY9SR+Rta1N1/LDQAAGDD2bGcDoA8haggAShEAvDIFAMIaAOINJgEAL6QSub8cCABwJNgMAKDVELN1gUbpbgsCDLASgQoGUPsAVRsAAAAAAAAAAAAAAAA="
         );
-        Exactly(HourBlock.Unpack(stored, "A", 0, long.MaxValue)).ShouldBe(Exactly(Hours(new Random(3), 6, 0.25)));
+        Exactly(HourBlock.Unpack(stored, "A", 0, 0, long.MaxValue)).ShouldBe(Exactly(Hours(new Random(3), 6, 0.25)));
     }
 
     [Fact]
@@ -45,9 +45,9 @@ public sealed class HourBlockTests
         var block = HourBlock.Pack(Hours(new Random(1), 3, 0));
         for (var at = 0; at < block.Length; at++)
         {
-            Should.Throw<InvalidDataException>(() => HourBlock.Unpack(block.AsSpan(0, at), "A", 0, long.MaxValue));
+            Should.Throw<DamagedBlockException>(() => HourBlock.Unpack(block.AsSpan(0, at), "A", 0, 0, long.MaxValue));
             block[at] ^= 4;
-            Should.Throw<InvalidDataException>(() => HourBlock.Unpack(block, "A", 0, long.MaxValue)).Message.ShouldContain("备份");
+            Should.Throw<DamagedBlockException>(() => HourBlock.Unpack(block, "A", 0, 0, long.MaxValue)).Message.ShouldContain("A 自 1970-01-01 起 8 天");
             block[at] ^= 4;
         }
     }
