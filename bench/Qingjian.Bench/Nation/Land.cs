@@ -70,12 +70,18 @@ internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) 
         }
     }
 
-    /// <summary>Waits until all that was answered is among the readings, judged, and held against the alarm conditions.</summary>
-    public async Task Settle()
+    /// <summary>Waits until all that was answered is among the readings.</summary>
+    public async Task Filled()
     {
         var (last, readings) = (front.Services.GetRequiredService<IRawStore>().LastChunk, front.Services.GetRequiredService<IReadingStore>());
         while (readings.Cursor < last)
             await Task.Delay(LookEvery);
+    }
+
+    /// <summary>Until it is also judged, and held against the alarm conditions.</summary>
+    public async Task Settle()
+    {
+        await Filled();
         await Task.WhenAll(
             workers.Select(async worker =>
             {

@@ -29,14 +29,14 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
     internal sealed record Upload(int Command, DateTime Start);
 
     /// <param name="Uploads">What each logger is to send.</param>
-    /// <param name="Live">Whether each sends a real-time packet a minute meanwhile, and up to the next order.</param>
-    private sealed record Order(IReadOnlyList<Upload> Uploads, bool Live);
+    /// <param name="Live">Each sends a real-time packet a minute meanwhile, and up to the next order, on a clock that is so far behind.</param>
+    private sealed record Order(IReadOnlyList<Upload> Uploads, TimeSpan? Live);
 
     /// <summary>Waits of the live packets so far, in milliseconds.</summary>
     internal sealed record Waits(int Packets, double P50, double P99, double Max);
 
     /// <summary>Returns when all are answered.</summary>
-    public async Task<Waits> Send(IReadOnlyList<Upload> uploads, bool live = false)
+    public async Task<Waits> Send(IReadOnlyList<Upload> uploads, TimeSpan? live = null)
     {
         await process.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new Order(uploads, live)));
         return JsonSerializer.Deserialize<Waits>(await process.StandardOutput.ReadLineAsync() ?? throw new IOException("The loggers have given up."))!;
@@ -68,7 +68,9 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
                 foreach (var places in Enumerable.Range(0, count).GroupBy(place => place % MostLines))
                     lines.Add((await Link.Open("127.0.0.1", gateway, null, default), [.. places]));
             }
-            living = order.Live ? lines.ConvertAll(line => Live(line.Link, line.Places, count, waits, () => Volatile.Read(ref orders) == number)) : [];
+            living = order.Live is { } behind
+                ? lines.ConvertAll(line => Live(line.Link, line.Places, count, behind, waits, () => Volatile.Read(ref orders) == number))
+                : [];
             await Task.WhenAll(
                 lines.Select(async line =>
                 {
@@ -84,7 +86,7 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
     }
 
     // The wait counts from when a packet should have left.
-    private static async Task Live(Link link, List<int> places, int count, ConcurrentBag<double> waits, Func<bool> wanted)
+    private static async Task Live(Link link, List<int> places, int count, TimeSpan behind, ConcurrentBag<double> waits, Func<bool> wanted)
     {
         var watch = Stopwatch.StartNew();
         for (var minute = 0; ; minute++)
@@ -95,7 +97,7 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
                     await Task.Delay(TimeSpan.FromMilliseconds(Math.Clamp(left.TotalMilliseconds, 1, 1000)));
                 if (!wanted())
                     return;
-                await Send(link, place, new(2011, BeijingTime.ClockOf(DateTimeOffset.UtcNow)));
+                await Send(link, place, new(2011, BeijingTime.ClockOf(DateTimeOffset.UtcNow - behind)));
                 waits.Add((watch.Elapsed - due).TotalMilliseconds);
             }
     }
