@@ -30,11 +30,15 @@ build_server() {
   quietly dotnet build tools/Qingjian.Simulator -c Release -v q
 }
 
-build_pages() {
+fetch_pages() {
   if ! cmp -s web/package-lock.json web/node_modules/.fetched; then
     step "Fetching the pages' packages"
     (cd web && quietly npm ci --no-audit --no-fund && cp package-lock.json node_modules/.fetched)
   fi
+}
+
+build_pages() {
+  fetch_pages
   if [ ! -f web/dist/index.html ] || [ -n "$(find web -newer web/dist/index.html -type f -not -path 'web/node_modules/*' -not -path 'web/dist/*' -not -path 'web/tests/*' -print -quit)" ]; then
     step "Building the pages"
     (cd web && quietly npm run build)
