@@ -20,7 +20,7 @@ program() { # name, roles, port of the pages, further settings
   serve "$1" "$3" --Cluster:Name="$1" --Cluster:Roles="$2" --Storage:MasterKey="$data/master.key" --Storage:Kind=Postgres \
     --Storage:ConnectionString="Host=127.0.0.1;Port=$database;Username=qingjian;Database=postgres;Maximum Pool Size=50" "${@:4}"
 }
-program worker1 gateway,worker "$(free)" --Gateway:Port="$gateway"
+program worker1 gateway,worker "$(free)" --Gateway:Address=127.0.0.1 --Gateway:Port="$gateway"
 program worker2 worker "$(free)"
 program web1 web "$one"
 program web2 web "$two"

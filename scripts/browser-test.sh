@@ -18,7 +18,7 @@ await() {
   exit 1
 }
 trap 'kill "${started[@]}" 2>/dev/null; wait 2>/dev/null; rm -rf "$data"' EXIT
-if [ -n "${QINGJIAN_CLUSTER:-}" ]; then . scripts/browser-cluster.sh; else serve server "$port" --Gateway:Port="$gateway"; fi
+if [ -n "${QINGJIAN_CLUSTER:-}" ]; then . scripts/browser-cluster.sh; else serve server "$port" --Gateway:Address=127.0.0.1 --Gateway:Port="$gateway"; fi
 await "$port/api/demo/accounts"
 dotnet "$simulator" city --file demo/city.json --host 127.0.0.1 --port "$gateway" --history-days 2 >"$data/simulator.log" 2>&1 &
 started+=($!)

@@ -62,7 +62,7 @@ try "the service stops in order" wait "$service"
 # What the bureau set for its own house does not hold for the demo city.
 port=$(free)
 bare QINGJIAN_Storage__SealingKeys="$work/sealing" QINGJIAN_Https__Enabled=true QINGJIAN_Https__Address=127.0.0.1 \
-  sh -c 'echo $$ >"$0"; exec "$@"' "$work/demo-pid" "$root/usr/bin/qingjian" demo --Urls="http://127.0.0.1:$port" --Gateway:Port="$(free)" --Demo:HistoryDays=0 >"$work/demo" 2>&1 &
+  sh -c 'echo $$ >"$0"; exec "$@"' "$work/demo-pid" "$root/usr/bin/qingjian" demo --Urls="http://127.0.0.1:$port" --Gateway:Address=127.0.0.1 --Gateway:Port="$(free)" --Demo:HistoryDays=0 >"$work/demo" 2>&1 &
 try "the demo city lives by one command: its loggers are answered" soon grep -E 'answered [1-9]' "$work/.local/share/qingjian-demo/simulator.log"
 try "it shares no keys with the house and serves no phones" test ! -e "$work/sealing" -a ! -e "$work/.local/share/qingjian-demo/keys/tls"
 [ $failed -eq 0 ] || tail -50 "$work/demo"

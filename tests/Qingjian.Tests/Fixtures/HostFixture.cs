@@ -69,6 +69,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     ["Storage:LawFolder"] = Path.Combine(Repository, "law"),
                     ["Storage:ConnectionString"] = database,
                     ["SignIn:PasswordRounds"] = "1000",
+                    ["Gateway:Address"] = "127.0.0.1",
                     ["Gateway:Port"] = "0",
                     // A job that runs by itself at a moment of its own would race the test; tests run the jobs they are about.
                     ["Schedule:Enabled"] = "false",

@@ -64,7 +64,10 @@ public abstract class SequencerKillTests(StorageKind kind) : IDisposable
         var program = Path.Combine(AppContext.BaseDirectory, "Qingjian.Host.dll");
         string[] settings = [.. _house.Settings.Where(s => s.Value is not null).Select(s => $"--{s.Key}={s.Value}")];
         return Process.Start(
-            new ProcessStartInfo("dotnet", [program, .. settings, "--Urls=http://127.0.0.1:0", "--Gateway:Port=0", "--Logging:LogLevel:Default=Error"])
+            new ProcessStartInfo(
+                "dotnet",
+                [program, .. settings, "--Urls=http://127.0.0.1:0", "--Gateway:Address=127.0.0.1", "--Gateway:Port=0", "--Logging:LogLevel:Default=Error"]
+            )
             {
                 RedirectStandardOutput = false,
             }

@@ -99,6 +99,7 @@ public sealed class MessageKillTests : IDisposable
                     Path.Combine(AppContext.BaseDirectory, "Qingjian.Host.dll"),
                     .. settings,
                     "--Urls=http://127.0.0.1:0",
+                    "--Gateway:Address=127.0.0.1",
                     "--Gateway:Port=0",
                     "--Messages:RetrySeconds:0=1",
                     "--Logging:LogLevel:Default=Error",
