@@ -3,6 +3,7 @@ using Npgsql;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 using Qingjian.SystemTests.Running;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 
@@ -12,7 +13,6 @@ namespace Qingjian.SystemTests;
 /// broken off and one that was not.</summary>
 public sealed class ArchiveTests : IDisposable
 {
-    private static readonly bool Long = Environment.GetEnvironmentVariable("QINGJIAN_LONG") == "1";
     private readonly string folder = Directory.CreateTempSubdirectory("qingjian-archive-").FullName;
 
     private string Key => Path.Combine(folder, "backup.key");
@@ -41,11 +41,11 @@ public sealed class ArchiveTests : IDisposable
         var whole = await File.ReadAllBytesAsync(middle);
         File.Move(middle, $"{folder}/away");
         await Says(three, 2, "缺了日志", "restore");
-        if (Long)
+        if (Campaign.IsLong)
             await DamageAndAnotherKeyAreSaid(three, middle, whole);
         File.Move($"{folder}/away", middle, overwrite: true);
         (await RowsAfter(three, "restore")).ShouldBe(2002);
-        if (!Long)
+        if (!Campaign.IsLong)
             return;
         (await RowsAfter(three, "restore", between.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2000);
         (await RowsAfter(three, "restore", later.ToString("u", CultureInfo.InvariantCulture))).ShouldBe(2001, "the first try went too far back");

@@ -25,7 +25,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
     public async Task A_running_house_on_sqlite()
     {
         using var city = await DemoFolder.Make();
-        await CopyAndRestore(city.Path, Environment.GetEnvironmentVariable("QINGJIAN_LONG") == "1" ? 500 : 10, () => null);
+        await CopyAndRestore(city.Path, Campaign.Size(10, 500), () => null);
     }
 
     [Fact]

@@ -18,7 +18,6 @@ namespace Qingjian.SystemTests;
 /// <summary>R25: the released house is opened by this program, which is killed in the middle of its migrations, or of the move to PostgreSQL.</summary>
 public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
 {
-    private static readonly bool Long = Environment.GetEnvironmentVariable("QINGJIAN_LONG") == "1";
     private readonly DirectoryInfo folders = Directory.CreateTempSubdirectory("qingjian-upgrade-");
     private readonly Random random = new(25);
 
@@ -57,7 +56,7 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             await migrations.Run(default);
             (await house.Rows.LostIn(house.Folder, house.Database)).ShouldBeEmpty();
             output.WriteLine($"{kind}: migrations left before and after each kill {string.Join(' ', left)}; rows lost 0");
-        } while (kills < (Long ? 50 : 5));
+        } while (kills < Campaign.Size(5, 50));
 
         await using (var program = HostProcess.Start(house.Folder, Ports.Free(), house.Settings))
         {
@@ -89,7 +88,7 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             // Its session ends a moment after it, and with that its turn.
             await using var others = new NpgsqlCommand("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename = user", target);
             await Patience.Until(() => others.ExecuteScalar() is 1L, "its sessions end");
-        } while (MoveMarks.IsUnderWay(target) && ++kills < (Long ? 20 : 1));
+        } while (MoveMarks.IsUnderWay(target) && ++kills < Campaign.Size(1, 20));
         if (MoveMarks.IsUnderWay(target))
             (await CommandLine.Run(["move", "--to", database, .. house.Settings])).ShouldBe(0);
         (await rows.LostIn(house.Folder, database)).Where(line => !line.StartsWith("platform_migration", StringComparison.Ordinal)).ShouldBeEmpty();

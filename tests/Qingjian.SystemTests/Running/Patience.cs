@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.SystemTests.Running;
 
 /// <summary>Waiting for something that comes, with a limit that only a broken house reaches.</summary>
 internal static class Patience
 {
-    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(Campaign.Size(5, 30));
 
     /// <summary>Asks again and again until the answer is yes.</summary>
     /// <exception cref="TimeoutException">It did not come; <paramref name="what"/> and <paramref name="seen"/> say what was missing.</exception>
@@ -16,7 +17,8 @@ internal static class Patience
         {
             if (Stopwatch.GetElapsedTime(since) > Limit)
                 throw new TimeoutException($"Waited in vain: {what}. {seen?.Invoke()}");
-            await Task.Delay(50);
+            // Asking takes cores from the work that is waited for.
+            await Task.Delay((int)Math.Clamp(Stopwatch.GetElapsedTime(since).TotalMilliseconds / 30, 50, 2_000));
         }
     }
 

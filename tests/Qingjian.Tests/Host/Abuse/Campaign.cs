@@ -5,7 +5,7 @@ namespace Qingjian.Tests.Host.Abuse;
 /// <summary>How far the tests of bad input go, and how they tell what they found.</summary>
 internal static class Campaign
 {
-    public static bool IsLong => Environment.GetEnvironmentVariable("QINGJIAN_LONG") == "1";
+    public static bool IsLong => Fixtures.Campaign.IsLong;
 
     /// <summary>Whether something is among the third that the short run asks; always the same ones.</summary>
     public static bool Asks(string name) => IsLong || name.Sum(letter => letter) % 3 == 0;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Qingjian.Platform.Storage;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 
@@ -8,8 +9,7 @@ namespace Qingjian.Tests.Platform.EvidenceLog;
 /// <summary>The real program, killed without warning while it moves entries into the log.</summary>
 public abstract class SequencerKillTests(StorageKind kind) : IDisposable
 {
-    private static readonly bool Long = Environment.GetEnvironmentVariable("QINGJIAN_LONG") is not null;
-    private static readonly int Kills = Long ? 50 : 8;
+    private static readonly int Kills = Campaign.Size(8, 50);
     private readonly EvidenceHouse _house = new(kind);
 
     public void Dispose()
@@ -25,7 +25,7 @@ public abstract class SequencerKillTests(StorageKind kind) : IDisposable
         var entries = Path.Combine(_house.Folder, "evidence", "entries.jsonl");
         var (interrupted, kills) = (0, 0);
         // One kill in the middle proves it; the long campaign goes on.
-        for (; kills < Kills && (Long || interrupted == 0); kills++)
+        for (; kills < Kills && (Campaign.IsLong || interrupted == 0); kills++)
         {
             for (var i = 0; i < 8; i++)
                 await _house.Commit(1000);

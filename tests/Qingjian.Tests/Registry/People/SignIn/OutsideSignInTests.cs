@@ -13,7 +13,6 @@ namespace Qingjian.Tests.Registry.People.SignIn;
 public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFixture<OutsideSignInTests.House>
 {
     private const string Path = "/api/session/outside";
-    private static readonly bool Long = Environment.GetEnvironmentVariable("QINGJIAN_LONG") is not null;
 
     public sealed class House() : HostFixture(StorageKind.Embedded), IDisposable
     {
@@ -24,7 +23,7 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
                 new("SignIn:Oidc:Authority", City.Issuer),
                 new("SignIn:Oidc:ClientId", CityIdentity.Client),
                 new("SignIn:Oidc:ClientSecret", CityIdentity.Secret),
-                new("SignIn:Oidc:Seconds", Long ? "10" : "60"),
+                new("SignIn:Oidc:Seconds", Campaign.IsLong ? "10" : "60"),
             ];
 
         protected override async Task<string?> Furnish()
@@ -170,7 +169,7 @@ public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFi
             (city.Claims["aud"], city.Claims["azp"]) = (new List<string> { CityIdentity.Client, "other" }, CityIdentity.Client);
             (city.Fault, city.Claims["nbf"]) = (null, now + 240);
             (await Visit(browser)).ShouldStartWith("?outside=back", customMessage: "its clock is four minutes ahead");
-            city.Fault = Long ? "slow" : "away";
+            city.Fault = Campaign.IsLong ? "slow" : "away";
             (await Visit(browser)).ShouldStartWith("?outside=away");
             (await browser.Enter(await host.NewAccount(Role.SystemAdministrator))).ShouldBe("");
         }
