@@ -13,7 +13,8 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Registry.Imports;
 
 /// <summary>企业.</summary>
-internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, MoveSource move, Divisions divisions, EntryLaw law) : IImportKind
+internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, MoveSource move, Divisions divisions, EntryLaw law, IStations stations)
+    : IImportKind
 {
     private const string KindTitle = "源的种类";
 
@@ -149,6 +150,9 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
                 };
         }
     }
+
+    // Stations bear the name and the area of their source.
+    public Task Taken(CancellationToken stop) => stations.Refresh(stop);
 
     private Task<Act?> Register(EnterpriseForm form)
     {

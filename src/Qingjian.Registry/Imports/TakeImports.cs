@@ -38,6 +38,7 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, ILogger<TakeImpor
     {
         try
         {
+            await db.Forget();
             await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, (DateTimeOffset?)null), stop);
         }
         catch (Exception fault) when (fault is not OperationCanceledException)

@@ -100,11 +100,11 @@ internal static class UndoImport
                 entry.CurrentValues.SetValues(before);
                 if (row is IVersioned now)
                     now.Version = version;
-                if (row is Enterprise source)
-                    await move.IfOtherCounty(db.Entry(source).Property(e => e.Division).OriginalValue, source, stop);
                 sum = sum with { Restored = sum.Restored + 1 };
             }
         }
+        foreach (var source in db.ChangeTracker.Entries<Enterprise>().ToList())
+            await move.Corrected(source.Property(e => e.Division).OriginalValue, source.Entity, stop);
         return sum;
     }
 

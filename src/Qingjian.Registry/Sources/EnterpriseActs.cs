@@ -79,25 +79,8 @@ internal static class EnterpriseActs
     {
         var from = row.Division;
         Put(form, row);
-        if (from != row.Division)
-        {
-            await Move(db.Outlets);
-            await Move(db.Monitors);
-            await Move(db.Entries);
-            await Move(db.Listings);
-            await Move(db.Disclosures);
-            await Move(db.Ratings);
-            await move.IfOtherCounty(from, row, stop);
-        }
+        await move.Corrected(from, row, stop);
         db.Entry(row).State = EntityState.Modified;
-
-        // The parts lie where their enterprise lies, else its own bureau would not see them.
-        async Task Move<T>(IQueryable<T> parts)
-            where T : class, IScoped, IOfEnterprise
-        {
-            foreach (var part in await parts.Where(part => part.EnterpriseId == row.Id).ToListAsync(stop))
-                db.Entry(part).Property(nameof(IScoped.Division)).CurrentValue = form.Division;
-        }
     }
 
     /// <summary>A credit code stands once, over all areas: the other place is not shown to who may not see it.</summary>

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Sources;
@@ -10,9 +11,29 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
 {
     private static readonly SourceTables Own = new(["registry_camera_state", "registry_camera_picture"], ["registry_credit_rating"]);
 
-    /// <summary>After a correction. Within a county nothing has to move, and a list that only adds townships stays quick.</summary>
-    public Task IfOtherCounty(string from, Enterprise source, CancellationToken stop) =>
-        from[..6] == source.Division[..6] ? Task.CompletedTask : Run(from, source, stop);
+    /// <summary>After its file was changed, or a change was taken back.</summary>
+    public async Task Corrected(string from, Enterprise source, CancellationToken stop)
+    {
+        if (from == source.Division)
+            return;
+        await Move(db.Outlets);
+        await Move(db.Monitors);
+        await Move(db.Entries);
+        await Move(db.Listings);
+        await Move(db.Disclosures);
+        await Move(db.Ratings);
+        // Within a county its bureau still sees the rest, and a list that only adds townships stays quick.
+        if (from[..6] != source.Division[..6])
+            await Run(from, source, stop);
+
+        // By the context, so that the file can be read as it stood before.
+        async Task Move<T>(IQueryable<T> parts)
+            where T : class, IScoped, IOfEnterprise
+        {
+            foreach (var part in await parts.Where(part => part.EnterpriseId == source.Id).ToListAsync(stop))
+                db.Entry(part).Property(nameof(IScoped.Division)).CurrentValue = source.Division;
+        }
+    }
 
     /// <summary>Called once the file names its new area, and everything names the file.</summary>
     public async Task Run(string from, Enterprise source, CancellationToken stop)

@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.Merging;
 using Qingjian.Tests.Cases.Ordinary;
@@ -338,6 +339,39 @@ public abstract class MergeTests(HostFixture host)
             .ShouldBe(["撤销二分厂"]);
         (await engineer.PostAsJsonAsync($"/api/imports/batches/{batch.Id()}/undo", new { reason = "再来" }).Refused()).Status.ShouldBe(422);
         host.Clock.SetBeijing(2026, 11, 18, 10);
+    }
+
+    [Fact]
+    public async Task A_county_that_a_list_changed_gets_logger_and_verdicts_back_when_it_is_taken_back()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        var kiln = await SupervisionScene.Kiln(host);
+        kiln.Dust(8, 90);
+        await kiln.Judge();
+        using var engineer = await host.Engineer();
+        using var officer = await kiln.Officer();
+        var code = RegistryHosts.NextCreditCode();
+        await engineer.PutAsJsonAsync($"/api/sources/{kiln.EnterpriseId}", RegistryHosts.Enterprise("划错区县的厂", code, version: 1)).Done();
+        host.Clock.Advance(TimeSpan.FromMinutes(5));
+        var batch = await Lists.AsPage(
+            engineer,
+            "enterprises",
+            $"企业名称,统一社会信用代码,行业代码,区划代码\n划错区县的厂,{code},3011,611021\n",
+            changes: true
+        );
+        Lists.Faults(batch).ShouldBeEmpty(batch.ToString());
+
+        await engineer.TakeIn(batch);
+        (await Where()).ShouldBe(("611021", false));
+        await engineer.PostAsJsonAsync($"/api/imports/batches/{batch.Id()}/undo", new { reason = "导错了清单" }).Done();
+        (await Where()).ShouldBe(("611002", true));
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+
+        async Task<(string Logger, bool SeesVerdicts)> Where() =>
+            (
+                host.Services.GetRequiredService<IStations>().Find(kiln.Mn)!.Division,
+                (await officer.GetAsync($"/api/verdicts?outletId={kiln.OutletId}").Done()).GetProperty("items").GetArrayLength() > 0
+            );
     }
 
     [Fact]

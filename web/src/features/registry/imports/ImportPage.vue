@@ -112,7 +112,9 @@ async function take() {
   busy.value = true
   const now = batch.value!
   batch.value = { ...now, working: true }
-  batch.value = await act(() => call('POST', `/api/imports/batches/${now.id}/take`)) ?? now
+  const left = await act(() => call('POST', `/api/imports/batches/${now.id}/take`))
+  // A taking that failed may have brought some rows in.
+  batch.value = left ?? await get(`/api/imports/batches/${now.id}`).catch(() => now)
   busy.value = false
   void lookBack()
 }
