@@ -51,7 +51,15 @@ internal sealed class RunBalances(
         var wanted = await Touched(after, closed, stop);
         var cursor = await FromInlets(states.GetValueOrDefault(Cursor), closed, wanted, stop);
         foreach (var (day, outlets) in wanted.OrderBy(each => each.Key))
-            await damaged.PassOver(() => Weigh(day, outlets, stop));
+            try
+            {
+                await Weigh(day, outlets, stop);
+            }
+            catch (DamagedBlockException)
+            {
+                foreach (var outlet in outlets)
+                    await damaged.PassOver(() => Weigh(day, [outlet], stop));
+            }
         await db.MoveTo(Ran, now.ToUnixTimeMilliseconds(), stop);
         if (cursor != states.GetValueOrDefault(Cursor))
             await db.MoveTo(Cursor, cursor, stop);
