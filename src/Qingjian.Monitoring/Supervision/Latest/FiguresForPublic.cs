@@ -50,7 +50,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                         row.At,
                         row switch
                         {
-                            { State: LatestState.NoLimit } => "还没有登记排放限值",
+                            { State: LatestState.NoLimit } => "小时值没有可比较的限值",
                             { Values.Count: > 0 } => null,
                             { State: LatestState.Stopped } => "停产",
                             _ => "这段时间没有数据",

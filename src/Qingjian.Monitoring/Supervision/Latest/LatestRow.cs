@@ -25,7 +25,7 @@ internal enum LatestState
     [Says("正常", Tone.Good)]
     Normal,
 
-    /// <summary>Values came, and no limit is registered that they could be held against.</summary>
+    /// <summary>Values came, and no limit of this kind of period is known that they could be held against.</summary>
     [Says("无限值")]
     NoLimit,
 
