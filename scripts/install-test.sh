@@ -39,7 +39,7 @@ try "systemd understands every line of the unit" eval '! systemd-analyze verify 
 
 # The service as its unit says. Whoever starts it is called systemd and hears when it is ready; its settings name this root in place of the machine's.
 port=$(free) pages=http://127.0.0.1:$port data=$root$(unit WorkingDirectory)
-sed -i "s|/var/lib/qingjian|$data|; s|http://127.0.0.1:8080|$pages|; s|^{|{ \"Gateway\": { \"Port\": $(free) },|" "$root/etc/qingjian/appsettings.json"
+sed -i "s|/var/lib/qingjian|$data|; s|http://127.0.0.1:8080|$pages|; s|^{|{ \"Gateway\": { \"Address\": \"127.0.0.1\", \"Port\": $(free) },|" "$root/etc/qingjian/appsettings.json"
 mkdir -p "$data"
 perl -MSocket -e 'socket(my $s, AF_UNIX, SOCK_DGRAM, 0); bind($s, sockaddr_un($ARGV[0])) or die; $| = 1; print "$m\n" while defined recv($s, $m, 4096, 0)' \
   "$work/notify" >"$work/notified" &
@@ -62,7 +62,7 @@ try "the service stops in order" wait "$service"
 # What the bureau set for its own house does not hold for the demo city.
 port=$(free)
 bare QINGJIAN_Storage__SealingKeys="$work/sealing" QINGJIAN_Https__Enabled=true QINGJIAN_Https__Address=127.0.0.1 \
-  sh -c 'echo $$ >"$0"; exec "$@"' "$work/demo-pid" "$root/usr/bin/qingjian" demo --Urls="http://127.0.0.1:$port" --Gateway:Address=127.0.0.1 --Gateway:Port="$(free)" --Demo:HistoryDays=0 >"$work/demo" 2>&1 &
+  sh -c 'echo $$ >"$0"; exec "$@"' "$work/demo-pid" "$root/usr/bin/qingjian" demo --Urls="http://127.0.0.1:$port" --Gateway:Port="$(free)" --Demo:HistoryDays=0 >"$work/demo" 2>&1 &
 try "the demo city lives by one command: its loggers are answered" soon grep -E 'answered [1-9]' "$work/.local/share/qingjian-demo/simulator.log"
 try "it shares no keys with the house and serves no phones" test ! -e "$work/sealing" -a ! -e "$work/.local/share/qingjian-demo/keys/tls"
 [ $failed -eq 0 ] || tail -50 "$work/demo"
