@@ -13,11 +13,20 @@ internal static class Curves
         var points = curves.Values.SelectMany(curve => curve).ToList();
         var model = new PlotModel
         {
-            Title = title,
-            Subtitle = $"{Environment.ProcessorCount} cores, {DateOnly.FromDateTime(DateTime.UtcNow):O}",
+            Title = $"{title} ({Environment.ProcessorCount} cores, {DateOnly.FromDateTime(DateTime.UtcNow):O})",
+            TitleFontSize = 13,
             Background = OxyColors.White,
             DefaultFont = "sans-serif",
-            Legends = { new Legend { LegendPosition = LegendPosition.BottomRight } },
+            // The fonts of readers are wider than the one by which texts are measured.
+            Legends =
+            {
+                new Legend
+                {
+                    LegendPosition = LegendPosition.BottomRight,
+                    LegendPadding = 60,
+                    LegendLineSpacing = 8,
+                },
+            },
         };
         model.Axes.Add(Axis(AxisPosition.Bottom, across, points.Max(point => point.X)));
         model.Axes.Add(Axis(AxisPosition.Left, up, points.Max(point => point.Y)));
@@ -41,6 +50,7 @@ internal static class Curves
         {
             Position = position,
             Title = title,
+            AxisTitleDistance = 16,
             Minimum = 0,
             Maximum = most * 1.15,
             MinimumMajorStep = 1,
