@@ -163,7 +163,7 @@ internal sealed class Dispatcher(
         var name = StoredNameAttribute.Of(listener.Listener);
         if (await db.Inbox.AnyAsync(r => r.Listener == name && r.FactId == row.Position, stop))
             return;
-        foreach (var preparation in preparations.Where(each => node.Clustered && each.Fact == listener.Fact))
+        foreach (var preparation in preparations.Where(each => each.Fact == listener.Fact))
             await preparation.Run(scope.ServiceProvider, stop);
         caller.Receipt = new Receipt(name, row.Position);
         var fact = JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!;

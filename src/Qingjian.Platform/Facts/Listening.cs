@@ -17,7 +17,7 @@ internal sealed record Preparation(Type Fact, Func<IServiceProvider, Cancellatio
 /// <summary>Registration of listeners by name, in a module's Add method.</summary>
 public static class Listening
 {
-    /// <summary>In a cluster a fact may reach a worker before the news that its memory is stale: this brings that up to date before anybody hears it.</summary>
+    /// <summary>A fact may be told before the memory of the program has followed the act, even its own: this brings that up to date first.</summary>
     public static IServiceCollection BeforeHearing<TFact>(this IServiceCollection services, Func<IServiceProvider, CancellationToken, Task> catchUp) =>
         services.AddSingleton(new Preparation(typeof(TFact), catchUp));
 

@@ -80,6 +80,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         var provisional = await story.Clock("decision");
         provisional["dueOn"]!.GetValue<string>().ShouldBe("2027-01-14");
         provisional["provisional"]!.GetValue<bool>().ShouldBeTrue();
+        await host.TellFacts();
 
         // The notice comes with a new build: the estimate gives way, and what waited is worked out again at the start.
         host.Services.GetRequiredService<ILawInForce>().Take(new LawFile("calendar/2027.json", await File.ReadAllBytesAsync(Shipped)));
