@@ -21,6 +21,7 @@ using Qingjian.Insight.Publicity;
 using Qingjian.Insight.Reports;
 using Qingjian.Insight.Sources;
 using Qingjian.Insight.Typical;
+using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
@@ -46,10 +47,12 @@ public static class InsightModule
         services.AddCounting().AddSingleton<IndicatorLaw>().AddScoped<CountIndicators>();
         services.AddLife<InsightDb, Publication>(PublicationLife.Table).AddLife<InsightDb, Report>(ReportLife.Table);
         services.AddLife<InsightDb, FigureDoubt>(DoubtLife.Table).AddSingleton<PublicSources>().AddSingleton<ExceedingMonths>();
+        services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
         services.AddLife<InsightDb, Announcement>(AnnouncementLife.Table).AddScoped<PostAnnouncement>().AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
         services
             .AddLife<InsightDb, CreditRepair>(RepairLife.Table)
+            .AddDue<CreditRepair, ApplyForRepair>("答复期限", r => r.State == CreditRepairState.Asked, r => r.DueAt, (r, apply) => apply.SetDue(r))
             .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Duty.ReadPublicity)
             .AddScoped<RepairConditions>()
             .AddScoped<ApplyForRepair>();

@@ -31,6 +31,9 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
             ? Refusal.Of("repair-pending", "这份决定已有一份修复申请在审核，请等待答复。")
             : await conditions.Unmet(publication, stop);
 
+    public void SetDue(CreditRepair repair) =>
+        repair.DueAt = book.Calendar.DueAfter(repair.AskedAt, terms.On(BeijingTime.DayOf(repair.AskedAt)).Body.AnswerWorkingDays);
+
     private async Task<Results<Ok<Applied>, ProblemHttpResult>> Do(string id, Request request, CancellationToken stop)
     {
         if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, stop) is not { } publication)
@@ -42,7 +45,6 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
         IReadOnlyList<string> proofs = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, stop)).Count < proofs.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。").ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
         var repair = new CreditRepair
         {
             Id = NewId.Make(),
@@ -54,8 +56,8 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
             Statement = request.Statement.Trim(),
             FileIds = proofs,
             AskedAt = db.Now,
-            DueAt = BeijingTime.EndOf(book.Calendar.WorkdaysAfter(today, terms.On(today).Body.AnswerWorkingDays).Day),
         };
+        SetDue(repair);
         // Of two applications at once, one finds the publication changed.
         publication.RepairId = repair.Id;
         await desk.Keep(repair, desk.Begin(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", stop));

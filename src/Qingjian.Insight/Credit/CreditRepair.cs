@@ -33,7 +33,7 @@ internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
     public required string Statement { get; init; }
     public IReadOnlyList<string> FileIds { get; init; } = [];
     public DateTimeOffset AskedAt { get; init; }
-    public DateTimeOffset DueAt { get; init; }
+    public DateTimeOffset DueAt { get; set; }
 
     /// <summary>The party reads it.</summary>
     public string Answer { get; set; } = "";

@@ -38,7 +38,7 @@ internal sealed class FigureDoubt : ILiving<DoubtState>
     public DateTimeOffset RaisedAt { get; init; }
 
     /// <summary>Last moment for the answer.</summary>
-    public DateTimeOffset DueAt { get; init; }
+    public DateTimeOffset DueAt { get; set; }
 
     /// <summary>Public once it is given.</summary>
     public string Answer { get; set; } = "";

@@ -57,6 +57,8 @@ internal static class RaiseDoubt
         doubts.MapGet("/{code}", Look).Open();
     }
 
+    public static void SetDue(FigureDoubt doubt, Rulebook book) => doubt.DueAt = book.Calendar.DueAfter(doubt.RaisedAt, AnswerDays);
+
     private static async Task<Results<Ok<Raised>, ProblemHttpResult>> Raise(
         Request request,
         PublicSources sources,
@@ -85,8 +87,8 @@ internal static class RaiseDoubt
             Shown = Shown(page.Figures, request.Figure),
             Text = request.Text.Trim(),
             RaisedAt = db.Now,
-            DueAt = BeijingTime.EndOf(ask.GetRequiredService<Rulebook>().Calendar.WorkdaysAfter(BeijingTime.DayOf(db.Now), AnswerDays).Day),
         };
+        SetDue(doubt, ask.GetRequiredService<Rulebook>());
         var desk = ask.GetRequiredService<Desk<FigureDoubt>>();
         await desk.Keep(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", stop));
         return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 
@@ -88,6 +89,9 @@ public sealed class WorkCalendar
         }
         return (day, provisional);
     }
+
+    /// <summary>Last instant, Beijing time, of the <paramref name="count"/>-th workday after the day of an instant; see <see cref="WorkdaysAfter"/>.</summary>
+    public DateTimeOffset DueAfter(DateTimeOffset start, int count) => BeijingTime.EndOf(WorkdaysAfter(BeijingTime.DayOf(start), count).Day);
 
     /// <summary>The same calendar with one more year (or a year replaced).</summary>
     public WorkCalendar With(CalendarYear year) => new(new Dictionary<int, CalendarYear>(years) { [year.Year] = year });

@@ -127,7 +127,7 @@ internal sealed class Complaint : ILiving<ComplaintState>
     public DateTimeOffset ReceivedAt { get; init; }
 
     /// <summary>Last moment to say whether it is accepted.</summary>
-    public DateTimeOffset AcceptBy { get; init; }
+    public DateTimeOffset AcceptBy { get; set; }
     public DateTimeOffset? AcceptedAt { get; set; }
 
     /// <summary>Last moment for the reply.</summary>

@@ -28,6 +28,7 @@ internal static class ComplaintsModule
             .AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddScoped<INuisances, ReportedNuisances>()
             .AddLife<MattersDb, Complaint>(ComplaintLife.Table)
+            .AddComplaintDues()
             .AddAttachments<MattersDb, Complaint>(nameof(Complaint.FileIds), Duty.ReadCases)
             .AddLife<MattersDb, Reward>(RewardLife.Table)
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));

@@ -3,20 +3,23 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>延长办理期限, once, by the head of the bureau (环保举报热线工作管理办法 art 11; 信访工作条例 art 34).</summary>
+/// <summary>延长办理期限, once and before it has run out, by the head of the bureau (环保举报热线工作管理办法 art 11; 信访工作条例 art 34).</summary>
 internal sealed class ExtendComplaint(ReceiveComplaint receive) : ActOn<Complaint, Reasoned>
 {
     public override Task<Refusal?> Not(Complaint thing, Work work) =>
-        Task.FromResult(thing.Extended ? Refusal.Of("complaint-extended", "办理期限只能延长一次。") : null);
+        Task.FromResult(
+            thing.Extended ? Refusal.Of("complaint-extended", "办理期限只能延长一次。")
+            : Extended(thing, work) is null ? Refusal.Of("extension-late", "办理期限已经届满，不能再延长，请尽快答复。")
+            : null
+        );
 
     public override Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
     {
-        (thing.Extended, thing.ExtendedFor, thing.CloseBy) = (
-            true,
-            ask.Reason.Trim(),
-            receive.Last("complaint_close", BeijingTime.DayOf(thing.AcceptedAt!.Value), work.Today)
-        );
+        (thing.Extended, thing.ExtendedFor, thing.CloseBy) = (true, ask.Reason.Trim(), Extended(thing, work));
         thing.DueAt = ReceiveComplaint.Nearer(thing.CloseBy, thing.OuterDueAt);
         return Task.FromResult<Refusal?>(null);
     }
+
+    private DateTimeOffset? Extended(Complaint thing, Work work) =>
+        receive.Last("complaint_close", BeijingTime.DayOf(thing.AcceptedAt ?? work.Now), work.Today);
 }

@@ -7,6 +7,7 @@ using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
 using Qingjian.Platform.Facts;
+using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Matters;
 
@@ -18,7 +19,7 @@ internal static class DeadlinesModule
         services.AddSingleton<LoadedYears>().BeforeHearing<CalendarYearLoaded>((all, stop) => all.GetRequiredService<LoadedYears>().Take(stop));
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<LoadedYears>());
-        return services.AddScoped<Clocks>();
+        return services.AddScoped<Clocks>().Hears<CalendarYearLoaded, RecountDues>().AddRecurring<RecountDues>(TimeSpan.FromHours(6));
     }
 
     public static void MapDeadlines(this IEndpointRouteBuilder app)

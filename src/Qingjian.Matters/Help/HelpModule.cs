@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Judgement;
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Lessons;
 using Qingjian.Matters.Help.Requests;
@@ -23,6 +24,7 @@ internal static class HelpModule
             .AddMessageKind("help.answered", "咨询已答复")
             .AddMessageKind("lesson.published", "企业培训")
             .AddLife<MattersDb, HelpRequest>(HelpLife.Table)
+            .AddDue<HelpRequest, Rulebook>("答复期限", help => help.State == HelpState.Waiting, help => help.DueAt, AskForHelp.SetDue)
             .AddLife<MattersDb, SelfAudit>(AuditLife.Table)
             .AddAttachments<MattersDb, SelfAudit>(nameof(SelfAudit.Problems), Duty.ReadOrders)
             .AddLife<MattersDb, Lesson>(LessonLife.Table);

@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -71,18 +72,36 @@ public sealed class Desk<T>
     /// <param name="ask">What is asked of each; null leaves it alone.</param>
     /// <param name="stop">Cancels.</param>
     /// <returns>How many were done.</returns>
-    public async Task<int> Each<TAct, TAsk>(IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken stop)
+    public Task<int> Each<TAct, TAsk>(IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken stop)
         where TAct : ActOn<T, TAsk>
         where TAsk : class
     {
         ArgumentNullException.ThrowIfNull(ids);
         ArgumentNullException.ThrowIfNull(ask);
+        return OneByOne(ids, async id => await Find(id, stop) is { } thing && ask(thing) is { } asked && await Take<TAct, TAsk>(thing, asked, stop) is null);
+    }
+
+    /// <summary>The same for a change that moves them nowhere, on those that are <paramref name="still"/> meant. It gives its line, or null for none.</summary>
+    internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken stop) =>
+        OneByOne(ids, async id =>
+        {
+            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(thing => thing.Id == id, stop) is not { } thing || change(thing) is not { } line)
+            {
+                await db.Forget();
+                return false;
+            }
+            await Keep(thing, Happens(thing, name, line, stop));
+            return true;
+        });
+
+    private async Task<int> OneByOne(IEnumerable<string> ids, Func<string, Task<bool>> did)
+    {
         var (done, held) = (0, db.ChangeTracker.Entries().Select(entry => entry.Entity).ToHashSet(ReferenceEqualityComparer.Instance));
         foreach (var id in ids)
         {
             try
             {
-                if (await Find(id, stop) is { } thing && ask(thing) is { } asked && await Take<TAct, TAsk>(thing, asked, stop) is null)
+                if (await did(id))
                     done++;
             }
             catch (DbUpdateConcurrencyException)

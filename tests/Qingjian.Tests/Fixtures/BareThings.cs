@@ -22,12 +22,13 @@ internal static class BareThings
     public const string Place = "611002";
     public const string Firm = "firm-of-every-life";
 
-    public static async Task<T> Bear<T, TState>(this HostFixture host, Life<T, TState> life, TState state)
+    public static async Task<T> Bear<T, TState>(this HostFixture host, Life<T, TState> life, TState state, Action<T>? fill = null)
         where T : class, ILiving<TState>
         where TState : struct, Enum
     {
         var thing = (T)Filled(typeof(T));
         thing.State = state;
+        fill?.Invoke(thing);
         if (thing is SideTrack track)
             track.Join(await host.Bear(CasesModule.Life, CaseState.Investigating), host.Clock.GetUtcNow());
         else

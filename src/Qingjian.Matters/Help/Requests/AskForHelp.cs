@@ -30,6 +30,8 @@ internal static class AskForHelp
 
     public static void Map(RouteGroupBuilder requests) => requests.MapPost("/own", Handle).Requires(Duty.AnswerOrders);
 
+    public static void SetDue(HelpRequest help, Rulebook book) => help.DueAt = book.Calendar.DueAfter(help.AskedAt, AnswerDays);
+
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
         Request request,
         MattersDb db,
@@ -56,8 +58,8 @@ internal static class AskForHelp
             WantedOn = request.WantedOn,
             AskedBy = db.Caller.Name,
             AskedAt = db.Now,
-            DueAt = BeijingTime.EndOf(book.Calendar.WorkdaysAfter(BeijingTime.DayOf(db.Now), AnswerDays).Day),
         };
+        SetDue(help, book);
         await desk.Keep(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", stop));
         return TypedResults.Ok(new Begun(help.Id, help.DueAt));
     }

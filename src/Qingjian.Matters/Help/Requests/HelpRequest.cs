@@ -42,7 +42,7 @@ internal sealed class HelpRequest : ILiving<HelpState>, IOfEnterprise
     public DateTimeOffset AskedAt { get; init; }
 
     /// <summary>Last moment for an answer or a day.</summary>
-    public DateTimeOffset DueAt { get; init; }
+    public DateTimeOffset DueAt { get; set; }
 
     /// <summary>The agreed day.</summary>
     public DateOnly? Day { get; set; }

@@ -1,0 +1,44 @@
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Matters.Complaints;
+
+/// <summary>The deadlines of a complaint, as they are worked out again under another calendar.</summary>
+internal static class ComplaintDues
+{
+    public static IServiceCollection AddComplaintDues(this IServiceCollection services) =>
+        services
+            .AddDue<Complaint, ReceiveComplaint>("受理期限", c => c.State == ComplaintState.Received, c => c.AcceptBy, Accepting)
+            .AddDue<Complaint, ReceiveComplaint>("办结期限", c => c.State == ComplaintState.Accepted, c => c.CloseBy, Closing)
+            .AddDue<Complaint, ReceiveComplaint>("复查复核期限", c => (string)(object)c.Appeals != "[]", c => c.OpenAppeal?.AnswerBy, Reviewing)
+            .AddDue<Clue, ReceiveComplaint>(
+                "交办期限",
+                clue => (clue.State == ClueState.Registered || clue.State == ClueState.Verified) && clue.CaseId == null && clue.AssignBy != null,
+                clue => clue.AssignBy,
+                (clue, receive) => clue.AssignBy = receive.Last("complaint_assign", BeijingTime.DayOf(clue.RegisteredAt))
+            );
+
+    private static void Accepting(Complaint one, ReceiveComplaint receive)
+    {
+        one.AcceptBy = receive.Last("complaint_accept", BeijingTime.DayOf(one.ReceivedAt)) ?? one.AcceptBy;
+        one.DueAt = ReceiveComplaint.Nearer(one.AcceptBy, one.OuterDueAt);
+    }
+
+    private static void Closing(Complaint one, ReceiveComplaint receive)
+    {
+        // Older builds took an extension that came too late, and kept no deadline then. Any other was in time, so its day does not matter.
+        if (one.CloseBy is null)
+            (one.Extended, one.ExtendedFor) = (false, null);
+        var accepted = BeijingTime.DayOf(one.AcceptedAt ?? one.ReceivedAt);
+        one.CloseBy = receive.Last("complaint_close", accepted, one.Extended ? accepted : null);
+        one.DueAt = ReceiveComplaint.Nearer(one.CloseBy, one.OuterDueAt);
+    }
+
+    private static void Reviewing(Complaint one, ReceiveComplaint receive)
+    {
+        if (one.OpenAppeal is { } open)
+            one.Appeals = [.. one.Appeals.SkipLast(1), open with { AnswerBy = receive.Last($"{Appeal.LimitOf(open.Stage)}_answer", open.AskedOn) }];
+    }
+}

@@ -1,0 +1,19 @@
+using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Facts;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+
+namespace Qingjian.Matters.Deadlines.Calendar;
+
+/// <summary>Keeps the <see cref="CountedDues"/> of all rooms in step with the calendar. As a job it finds a year that came with a new build, and finishes
+/// what a crash or somebody's act cut short.</summary>
+[Job(Title)]
+[StoredName("matters.recount-dues", Title = Title)]
+internal sealed class RecountDues(IServiceProvider scope) : IHear<CalendarYearLoaded>, IRecurring
+{
+    private const string Title = "按工作日历重算办理期限";
+
+    public Task Hear(CalendarYearLoaded fact, CancellationToken stop) => Run(stop);
+
+    public Task Run(CancellationToken stop) => CountedDues.Recount(scope, stop);
+}

@@ -1,0 +1,57 @@
+using System.Linq.Expressions;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Lives;
+
+/// <summary>Deadlines that things keep in their rows and that rest on the working calendar.</summary>
+public static class CountedDues
+{
+    /// <summary>Has such a deadline worked out again when the calendar changes. The inbox follows, and the earlier day stays on the time line.</summary>
+    /// <typeparam name="T">The thing.</typeparam>
+    /// <typeparam name="TBy">The service that it is counted by, mostly the rulebook.</typeparam>
+    /// <param name="services">Of the module.</param>
+    /// <param name="name">Chinese name, e.g. 答复期限.</param>
+    /// <param name="runs">The things whose deadline is still to be met.</param>
+    /// <param name="due">Its last instant, as the row has it.</param>
+    /// <param name="count">Sets it from what the row says of its beginning. Changes nothing but the row.</param>
+    public static IServiceCollection AddDue<T, TBy>(
+        this IServiceCollection services,
+        string name,
+        Expression<Func<T, bool>> runs,
+        Func<T, DateTimeOffset?> due,
+        Action<T, TBy> count
+    )
+        where T : class, ILiving
+        where TBy : notnull
+    {
+        return services.AddSingleton(new Kind(Recount));
+
+        async Task Recount(IServiceProvider scope, CancellationToken stop)
+        {
+            var (desk, by) = (scope.GetRequiredService<Desk<T>>(), scope.GetRequiredService<TBy>());
+            // Tried on copies first: hardly any moves.
+            var copies = await desk.All.Where(runs).ToListAsync(stop);
+            await desk.Amend(copies.Where(copy => Move(copy, by) is not null).Select(copy => copy.Id), runs, "recount", thing => Move(thing, by), stop);
+        }
+
+        string? Move(T thing, TBy by)
+        {
+            var was = Day(due(thing));
+            count(thing, by);
+            return Day(due(thing)) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
+        }
+    }
+
+    /// <summary>Works out again what <see cref="AddDue"/> declared, in a scope of the house. Each thing that moves has a commit of its own.</summary>
+    public static async Task Recount(IServiceProvider scope, CancellationToken stop)
+    {
+        foreach (var kind in scope.GetServices<Kind>())
+            await kind.Recount(scope, stop);
+    }
+
+    private static string Day(DateTimeOffset? last) => last is { } instant ? BeijingTime.InChinese(BeijingTime.DayOf(instant)) : "不能确定";
+
+    private sealed record Kind(Func<IServiceProvider, CancellationToken, Task> Recount);
+}

@@ -1,0 +1,101 @@
+using System.Net.Http.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Insight.Credit;
+using Qingjian.Insight.Sources;
+using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Deadlines.Calendar;
+using Qingjian.Matters.Help.Requests;
+using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Registry;
+using Qingjian.Vocabulary;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Matters.Deadlines.Calendar;
+
+/// <summary>Bare things begin on Wednesday, 18 November 2026.</summary>
+[Drives(typeof(RecountDues), typeof(ExtendComplaint))]
+public abstract class RecountDuesTests(HostFixture host)
+{
+    // Invented: twice Thursday and Friday are off.
+    private static readonly string[] DaysOff = ["01-01", "05-01", "10-01", "10-02", "10-03", "11-19", "11-20", "12-03", "12-04"];
+
+    [Fact]
+    public async Task Open_deadlines_follow_the_calendar_once_and_keep_the_earlier_day()
+    {
+        var answered = await host.Bear(HelpLife.Table, HelpState.Answered);
+        (ILiving Thing, string Name, string Was, string Now)[] open =
+        [
+            (await host.Bear(HelpLife.Table, HelpState.Waiting), "答复", "11月25日", "11月27日"),
+            (await host.Bear(DoubtLife.Table, DoubtState.Raised), "答复", "11月25日", "11月27日"),
+            (await host.Bear(RepairLife.Table, CreditRepairState.Asked), "答复", "12月2日", "12月8日"),
+            (await host.Bear(ComplaintLife.Table, ComplaintState.Received), "受理", "12月3日", "12月7日"),
+            (await Accepted(End(10, 4), End(12, 3)), "办结", "12月3日", "12月7日"),
+            (await Accepted(End(9, 4), End(12, 3), extended: true), "办结", "12月3日", "12月7日"),
+            (await host.Bear(ComplaintLife.Table, ComplaintState.Replied, Appealed), "复查复核", "12月3日", "12月7日"),
+            (await host.Bear(ClueLife.Table, ClueState.Registered, clue => clue.AssignBy = End(11, 23)), "交办", "11月23日", "11月25日"),
+        ];
+        await RunJob();
+
+        using var admin = await host.As(Role.SystemAdministrator);
+        var text = "date,kind,name\n" + string.Concat(DaysOff.Select(day => $"2026-{day},holiday,节日\n"));
+        await admin.PostAsJsonAsync("/api/calendar/", new LoadCalendarYear.Request(text, false, "调整放假安排的通知")).Done();
+        await host.TellFacts();
+        // A bare clue shows its earlier day for filing.
+        foreach (var (thing, _, _, now) in open.Where(each => each.Thing is not Clue))
+            (await DaysInInbox(thing)).ShouldContain($"2026年{now}");
+
+        await RunJob();
+        foreach (var (thing, name, was, now) in open)
+            (await Lines(thing))
+                .Where(line => line.Contains(now, StringComparison.Ordinal))
+                .ShouldBe([$"按现行工作日历，{name}期限由2026年{was}重算为2026年{now}"]);
+        (await Lines(answered)).ShouldHaveSingleItem();
+
+        static void Appealed(Complaint one) => one.Appeals = [new(AppealStage.Review, "省生态环境厅", new(2026, 11, 3), End(12, 3))];
+    }
+
+    [Fact]
+    public async Task A_complaint_that_is_late_stays_late()
+    {
+        var (late, erased) = (await Accepted(End(9, 4), End(11, 3)), await Accepted(End(9, 4), null, extended: true));
+        using var leader = await host.As(Role.BureauLeader);
+        var refused = await leader.PostAsJsonAsync($"/api/complaints/{late.Id}/extend", new { version = 1, reason = "情况复杂" }).Refused();
+        refused.Problem.Text("code").ShouldBe("extension-late");
+
+        await RunJob();
+        await RunJob();
+        (await DaysInInbox(erased)).ShouldBe(["2026年11月3日"]);
+    }
+
+    private static DateTimeOffset End(int month, int day) => BeijingTime.EndOf(new(2026, month, day));
+
+    private Task<Complaint> Accepted(DateTimeOffset at, DateTimeOffset? closeBy, bool extended = false) =>
+        host.Bear(ComplaintLife.Table, ComplaintState.Accepted, one => (one.AcceptedAt, one.CloseBy, one.Extended) = (at, closeBy, extended));
+
+    private async Task RunJob()
+    {
+        await using var scope = host.Services.AsHouse();
+        await scope.ServiceProvider.GetRequiredService<RecountDues>().Run(default);
+    }
+
+    private Task<List<string>> Lines(ILiving thing) =>
+        host.InScope(scope =>
+            scope.GetRequiredService<PlatformDb>().Set<Step>().Where(step => step.ObjectId == thing.Id).Select(step => step.Title).ToListAsync()
+        );
+
+    private async Task<IEnumerable<string>> DaysInInbox(ILiving thing)
+    {
+        var turns = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(turn => turn.ObjectId == thing.Id).ToListAsync());
+        return turns.Select(turn => turn.DueAt).OfType<DateTimeOffset>().Distinct().Select(due => BeijingTime.InChinese(BeijingTime.DayOf(due)));
+    }
+}
+
+public sealed class RecountDuesOnSqlite(SqliteHost host) : RecountDuesTests(host), IClassFixture<SqliteHost>;
+
+public sealed class RecountDuesOnPostgres(PostgresHost host) : RecountDuesTests(host), IClassFixture<PostgresHost>;
