@@ -22,7 +22,8 @@ internal static class EnterSurvey
         [Asks("坐标系", Hint = "仪器自带的定位一般是 WGS-84；从高德、百度地图导出的不是")] Datum Datum,
         [Asks("数据文件", Optional = true, Hint = "csv 或 xlsx：有时间、经度、纬度，每个因子一列，如“TVOC(ppb)”")] IReadOnlyList<string>? FileIds = null,
         [Asks("设备", Optional = true, Most = 60)] string? Device = null,
-        [Asks("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件里有风向，或者附近有空气站时可以不填")] double? WindFrom = null,
+        [Asks("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件里有风向，或者附近有空气站时可以不填", To = 360, Code = "survey-wind")]
+            double? WindFrom = null,
         IReadOnlyList<TrackFactor>? Factors = null,
         IReadOnlyList<TrackRow>? Rows = null
     );
@@ -41,8 +42,6 @@ internal static class EnterSurvey
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (request.WindFrom is < 0 or > 360)
-            return Refusal.OfField("survey-wind", "windFrom", "风向应在0至360度之间，请改正。").ToProblem();
         var file = request.FileIds is [{ } id] && await files.Find([id], stop) is [var found] ? found : null;
         if (!Came(request, file, files).Try(out var came, out var why) || !came.Cleaned(request.Datum, db.Now).Try(out var rows, out why))
             return (request.Rows is null ? Refusal.OfField(why.Code, "fileIds", why.Message) : why).ToProblem();

@@ -31,7 +31,7 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
 {
     internal sealed record Request(
         long Version,
-        [Asks("完成比例（%）")] int Percent,
+        [Asks("完成比例（%）", To = 100, Code = "duty-percent")] int Percent,
         [Asks("进展", Most = 2000)] string Progress,
         [Asks("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
@@ -40,8 +40,6 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
     {
         if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
             return lacking;
-        if (ask.Percent is < 0 or > 100)
-            return Refusal.OfField("duty-percent", "percent", "完成比例在0到100之间。");
         var proofs = thing.FileIds.Concat(ask.FileIds ?? []).Distinct().ToList();
         if (ask.Percent == 100 && proofs.Count == 0)
             return Refusal.OfField("duty-proof", "fileIds", "完成的任务请附上佐证材料。");

@@ -1,11 +1,12 @@
 using System.Collections;
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Reflection;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
 
-/// <summary>A field of a request that people fill in. From it come the form in the page and the refusal of what is empty or too long.</summary>
+/// <summary>A field of a request that people fill in. From it come the form in the page and the refusal of what is empty, too long or out of bounds.</summary>
 /// <param name="label">Chinese label, e.g. 来访人.</param>
 [AttributeUsage(AttributeTargets.Parameter)]
 public sealed class AsksAttribute(string label) : Attribute
@@ -18,6 +19,12 @@ public sealed class AsksAttribute(string label) : Attribute
 
     /// <summary>Most characters of a text; above 200 it is written in several lines.</summary>
     public int Most { get; set; } = 200;
+
+    /// <summary>Least value of a number that has a <see cref="To"/>; 0 unless it is set.</summary>
+    public double From { get; set; }
+
+    /// <summary>Greatest value of a number. Without it any is taken.</summary>
+    public double To { get; set; } = double.NaN;
 
     /// <summary>Must be a telephone, as <see cref="Typed.Phone"/> reads it.</summary>
     public bool Phone { get; set; }
@@ -48,7 +55,7 @@ public static class AskedFields
             ]
         );
 
-    /// <summary>What is missing or too long, each beside its field; null when nothing is.</summary>
+    /// <summary>What is missing, too long or out of bounds, each beside its field; null when nothing is.</summary>
     public static Refusal? Fault(object request)
     {
         ArgumentNullException.ThrowIfNull(request);
@@ -73,6 +80,11 @@ public static class AskedFields
             : asks.Phone && !PersonalText.IsMasked(typed) && !Typed.Phone(typed).Try(out _, out var why) ? asks.Label + why.Message
             : null,
             null or string or ICollection { Count: 0 } => asks.Optional ? null : $"请填写{asks.Label}。",
+            int or long or decimal or double when !double.IsNaN(asks.To) => Convert.ToDouble(value, CultureInfo.InvariantCulture) is var number
+            && number >= asks.From
+            && number <= asks.To
+                ? null
+                : $"{asks.Label}应在{asks.From}到{asks.To}之间，请改正。",
             _ => null,
         };
 }

@@ -24,7 +24,7 @@ internal static class KeepGuidance
         [Asks("事项", Most = 2000, Code = Unfit, Example = "例如：炉温波动、活性炭投加")] string Topic,
         [Asks("发现的问题", Most = 2000, Code = Unfit)] string Found,
         [Asks("指导意见", Most = 2000, Code = Unfit)] string Advice,
-        [Asks("核查数据条数", Optional = true)] int DataCount = 0
+        [Asks("核查数据条数", Optional = true, To = 10_000_000, Code = "guidance-count")] int DataCount = 0
     );
 
     private const string Unfit = "guidance-text";
@@ -68,8 +68,6 @@ internal static class KeepGuidance
             return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。").ToProblem();
         if (AskedFields.Fault(request) is { } unfit)
             return unfit.ToProblem();
-        if (request.DataCount is < 0 or > 10_000_000)
-            return Refusal.OfField("guidance-count", "dataCount", "核查的数据条数应为0到1000万。").ToProblem();
         var line = new Guidance
         {
             Id = NewId.Make(),

@@ -15,7 +15,7 @@ internal static class OrderTraining
 {
     internal sealed record Request(
         [Asks("课程")] string CourseId,
-        [Asks("人数")] int People,
+        [Asks("人数", From = 1, To = TrainingSession.MostSeats, Code = "training-people")] int People,
         [Asks("希望的方式")] TrainingManner Manner,
         [Asks("希望在哪天之前")] DateOnly WishedBy,
         [Asks("具体需求", Optional = true, Most = 500)] string? Note = null
@@ -36,8 +36,6 @@ internal static class OrderTraining
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, stop);
         if (course is null || !Centre.Serves(course.Division, db.Caller))
             return Refusal.OfField("training-course", "courseId", "请选择本级或上级正在开设的课程。").ToProblem();
-        if (request.People is < 1 or > TrainingSession.MostSeats)
-            return Refusal.OfField("training-people", "people", $"人数应在1到{TrainingSession.MostSeats}之间。").ToProblem();
         if (request.WishedBy < BeijingTime.DayOf(db.Now) || request.WishedBy.Year > db.Now.Year + 2)
             return Refusal.OfField("training-wished", "wishedBy", "请选择今天到后年年底之间的日期。").ToProblem();
         var (division, unit) = (db.Caller.DivisionCode, await units.Own(stop));

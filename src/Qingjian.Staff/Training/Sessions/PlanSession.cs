@@ -19,7 +19,7 @@ internal static class PlanSession
         [Asks("地点或会议号", Most = 100)] string Place,
         [Asks("开始时间")] DateTimeOffset StartsAt,
         [Asks("结束时间")] DateTimeOffset EndsAt,
-        [Asks("名额")] int Seats,
+        [Asks("名额", From = 1, To = TrainingSession.MostSeats, Code = "training-seats")] int Seats,
         [Asks("讲师", Optional = true)] string? TrainerId = null,
         [Asks("外请讲师", Optional = true, Most = 60, Hint = Trainers.OutsideHint)] string? Outsider = null,
         IReadOnlyList<string>? OrderIds = null
@@ -46,8 +46,6 @@ internal static class PlanSession
         var orders = await db.TrainingOrders.Where(o => ids.Contains(o.Id) && o.CourseId == course.Id).ToListAsync(stop);
         if (orders.Count != ids.Count)
             return Refusal.Of("training-orders", "一个培训班只能安排同一门课程的点单，请刷新后重新勾选。").ToProblem();
-        if (request.Seats is < 1 or > TrainingSession.MostSeats)
-            return Refusal.OfField("training-seats", "seats", $"名额应在1到{TrainingSession.MostSeats}之间。").ToProblem();
         if (orders.Sum(o => o.People) is var wanted && request.Seats < wanted)
             return Refusal.OfField("training-seats", "seats", $"所选点单共{wanted}人，请增加名额，或者少选几份点单。").ToProblem();
         var session = new TrainingSession

@@ -14,6 +14,18 @@ public sealed class AskedFieldsTests
         [Asks("备注", Optional = true)] string? Note
     );
 
+    private sealed record Counted([Asks("份数", Optional = true, From = 1, To = 50)] double? Copies, [Asks("差额")] int Unbounded = -1);
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData(1.0, true)]
+    [InlineData(50.0, true)]
+    [InlineData(0.0, false)]
+    [InlineData(50.5, false)]
+    [InlineData(double.NaN, false)]
+    public void A_number_keeps_its_bounds(double? copies, bool taken) =>
+        (AskedFields.Fault(new Counted(copies))?.Message).ShouldBe(taken ? null : "份数应在1到50之间，请改正。");
+
     [Theory]
     [InlineData("王五", 1, "", null)]
     [InlineData(" \u00A0", 1, null, "visitor 请填写来访人。")]
