@@ -230,12 +230,14 @@ internal static class CaseLife
             .Act<DiscussCase, DiscussCase.Request>("discuss", "登记集体讨论", Duty.DecideCases, From(Collective), path: "discussion")
             // 决定、送达 (arts 53-61)
             .Act<DecideCase, DecideCase.Request>("decide", "作出处罚决定", Duty.DecideCases, From(Notified, Hearing, LegalReview, Collective).To(Decided))
+            .AsksAgain()
             .Act<DecideNoPenalty, DecideNoPenalty.Request>(
                 "decide-no-penalty",
                 "作出不予处罚决定",
                 Duty.DecideCases,
                 From(UnderReview, Notified, Hearing, LegalReview, Collective).To(NoPenalty)
             )
+            .AsksAgain()
             .OnPart<ServeDecision, ServePaper.Request>("serve-decision", "送达决定书", Duty.ServeDocuments, From(Decided, NoPenalty).To(Served))
             .Act<RequestExtension, Reasoned>("request-extension", "申请延期", Duty.InvestigateCases, From(Undecided), path: "extension")
             .Act<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Duty.DecideCases, From(Undecided))

@@ -29,7 +29,9 @@ internal static class RedressModule
         life.Act<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Duty.LegalReview, From(standing))
             .Act<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Duty.LegalReview, From(standing))
             .Act<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Duty.DecideCases, From([Decided, .. standing]).To(Revoked))
+            .AsksAgain()
             .Act<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Duty.DecideCases, From(standing).To(Decided))
+            .AsksAgain()
             .Act<Reinvestigate, Reasoned>("reinvestigate", "重新调查", Duty.DecideCases, From(Revoked).To(Investigating))
             .House<FollowOutcome, FollowOutcome.Told>("follow-outcome", "履行复议决定或者判决", From(standing).Or(Decided, Revoked, Investigating));
     }

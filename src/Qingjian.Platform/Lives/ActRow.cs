@@ -36,6 +36,9 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
     /// <summary>Guests of a shared thing may do it too.</summary>
     public bool ForGuests { get; set; }
 
+    /// <summary>Its route bears <see cref="AskAgain.ByPolicy"/>.</summary>
+    public bool AsksAgain { get; set; }
+
     /// <summary>The articles that give it its place among the other acts, as people read them; null where no law does.</summary>
     public string? Article { get; set; }
 
@@ -164,6 +167,8 @@ internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string
                         : problem
             );
         route.Requires(duty).WithMetadata(new DeclaredAct($"{life.Trail}.{Name}", Act)).WithSummary($"{life.Word}：{Word}");
+        if (AsksAgain)
+            route.WithMetadata(AskAgain.ByPolicy);
     }
 }
 

@@ -200,6 +200,13 @@ public sealed class Life<T, TState> : Life<T>
         return this;
     }
 
+    /// <summary>The act before this is as good as a signature: where the policy says so, password or code are asked again.</summary>
+    public Life<T, TState> AsksAgain()
+    {
+        Acts[^1].AsksAgain = true;
+        return this;
+    }
+
     /// <summary>The acts before this, back to the last such line, are steps of a law: a state that does not allow one of them names its article.</summary>
     /// <param name="article">As people read it, e.g. 行政强制法第二十八条.</param>
     public Life<T, TState> Under(string article)

@@ -7,7 +7,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
-using Qingjian.Registry.People.SignIn;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Webhooks;

@@ -43,7 +43,7 @@ internal static class SessionEndpoints
         session.MapDelete("/", Close).Requires(Duty.SignedIn);
         session.MapPost("/post", Switch).Requires(Duty.SignedIn);
         session.MapPost("/password", ChangePassword.Handle).Requires(Duty.SignedIn);
-        session.MapPost("/confirm", AskAgain.Handle).Requires(Duty.SignedIn);
+        session.MapPost("/confirm", ConfirmIdentity.Handle).Requires(Duty.SignedIn);
         KeepOwnFactor.Map(session);
         var tokens = app.MapGroup("/api/tokens").WithTags("session");
         tokens.MapGet("/", List).Requires(Duty.SignedIn);

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 
-[Drives(typeof(KeepOwnFactor), typeof(RestoreAccess), typeof(AskAgain))]
+[Drives(typeof(KeepOwnFactor), typeof(RestoreAccess), typeof(ConfirmIdentity))]
 public abstract class SecondFactorTests(HostFixture host)
 {
     [Fact]

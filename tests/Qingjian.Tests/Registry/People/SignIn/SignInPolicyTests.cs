@@ -59,6 +59,21 @@ public sealed class SignInPolicyTests(SqliteHost host) : IClassFixture<SqliteHos
             who.PutAsJsonAsync(Path, new { policy, version }, HouseJson.Options).Outcome();
     }
 
+    [Theory]
+    [InlineData(Role.BureauLeader, "/api/cases/none/decide")]
+    [InlineData(Role.BureauLeader, "/api/cases/none/change-decision")]
+    [InlineData(Role.BureauLeader, "/api/cases/none/revoke-decision")]
+    [InlineData(Role.SystemAdministrator, "/api/evidence/keys")]
+    public async Task A_browser_left_open_decides_nothing_and_changes_no_key(Role role, string call)
+    {
+        await host.Rule(SignInPolicy.Initial with { AsksAgain = true });
+        using var browser = await host.SignedIn(await host.NewAccount(role));
+        host.Clock.Advance(TimeSpan.FromMinutes(6));
+        (await browser.PostAsJsonAsync(call, new { }).Outcome()).ShouldBe("confirm-wanted");
+        await browser.PostAsJsonAsync("/api/session/confirm", new { secret = Visitors.Password }).Done();
+        (await browser.PostAsJsonAsync(call, new { }).Outcome()).ShouldNotBe("confirm-wanted");
+    }
+
     [Fact]
     public async Task Sessions_end_and_rights_are_given_as_the_policy_says()
     {

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
@@ -8,18 +9,16 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>再次验证身份: on an endpoint that changes something only soon after a password or code was given, so that a browser left open gives no rights.</summary>
-internal sealed class AskAgain(bool always)
+/// <summary>再次验证身份: password or code once more, for the calls that <see cref="AskAgain"/>.</summary>
+internal static class ConfirmIdentity
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromMinutes(5);
-
-    public static AskAgain Always { get; } = new(true);
-    public static AskAgain ByPolicy { get; } = new(false);
 
     /// <param name="Secret">The password, or a code of six digits.</param>
     internal sealed record Request(string Secret);
 
-    public bool Stops(Session session, SignInPolicy policy, DateTimeOffset now) => (always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
+    public static bool Stops(this AskAgain ask, Session session, SignInPolicy policy, DateTimeOffset now) =>
+        (ask == AskAgain.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         Request request,
