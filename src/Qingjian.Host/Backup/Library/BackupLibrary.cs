@@ -112,7 +112,7 @@ internal sealed partial class BackupLibrary : IDisposable
         Directory.CreateDirectory(PathOf(""));
         Durable.SyncFolder(Path.Combine(folder, PieceStore.Folder));
         Durable.SyncFolder(folder);
-        Durable.Replace(PathOf(name), envelope.Wrap(name, JsonSerializer.SerializeToUtf8Bytes(list, Json)));
+        Durable.Replace(PathOf(name), envelope.Wrap(name, JsonSerializer.SerializeToUtf8Bytes(list, Json), new MemoryStream()));
         return name;
     }
 
@@ -200,11 +200,12 @@ internal sealed partial class BackupLibrary : IDisposable
         return needed;
     }
 
-    private List<string> PiecesOfList(string name) =>
-        JsonSerializer.Deserialize<List<string>>(
-            envelope.Unwrap(name, File.ReadAllBytes(PathOf(name))) ?? throw new DamagedBackupException(Path.Combine(PointsFolder, name), "已损坏或被改动"),
-            Json
-        )!;
+    private List<string> PiecesOfList(string name)
+    {
+        using var list = envelope.Unwrap(name, File.ReadAllBytes(PathOf(name)))
+            ?? throw new DamagedBackupException(Path.Combine(PointsFolder, name), "已损坏或被改动");
+        return JsonSerializer.Deserialize<List<string>>(list, Json)!;
+    }
 
     private static string HeadOf(Envelope envelope) => envelope.Fingerprint is { } key ? $"qingjian backups 1 aes-256-gcm {key}\n" : Plain;
 

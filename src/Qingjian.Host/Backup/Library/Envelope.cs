@@ -47,41 +47,45 @@ internal sealed class Envelope
     /// <summary>The same for the same bytes. With a key it does not tell a stranger whether a file that he knows is in the library.</summary>
     public byte[] Digest(ReadOnlySpan<byte> content) => naming is null ? SHA256.HashData(content) : HMACSHA256.HashData(naming, content);
 
-    public byte[] Wrap(string name, ReadOnlySpan<byte> content)
+    /// <param name="room">Holds what is returned, until it is used again.</param>
+    public ReadOnlySpan<byte> Wrap(string name, ReadOnlySpan<byte> content, MemoryStream room)
     {
-        using var packing = new MemoryStream();
-        using (var brotli = new BrotliStream(packing, CompressionLevel.Fastest, leaveOpen: true))
+        room.SetLength(room.Position = HeadLength);
+        using (var brotli = new BrotliStream(room, CompressionLevel.Fastest, leaveOpen: true))
             brotli.Write(content);
-        var packed = packing.GetBuffer().AsSpan(0, (int)packing.Length);
+        var wrapped = room.GetBuffer().AsSpan(0, (int)room.Length);
+        var packed = wrapped[HeadLength..];
         if (hiding is null)
-            return [.. Sum(name, packed), .. packed];
-        var (nonce, tag) = (RandomNumberGenerator.GetBytes(NonceLength), new byte[TagLength]);
-        using var cipher = CipherOf(hiding, name);
-        cipher.Encrypt(nonce, packed, packed, tag);
-        return [.. nonce, .. tag, .. packed];
+            Sum(name, packed).CopyTo(wrapped);
+        else
+        {
+            RandomNumberGenerator.Fill(wrapped[..NonceLength]);
+            using var cipher = CipherOf(hiding, name);
+            cipher.Encrypt(wrapped[..NonceLength], packed, packed, wrapped[NonceLength..HeadLength]);
+        }
+        return wrapped;
     }
 
-    /// <returns>Null when it is not what was wrapped under this name.</returns>
-    public byte[]? Unwrap(string name, byte[] wrapped)
+    /// <param name="wrapped">Is overwritten.</param>
+    /// <returns>The content; null when it is not what was wrapped under this name.</returns>
+    public Stream? Unwrap(string name, ArraySegment<byte> wrapped)
     {
-        var head = hiding is null ? SHA256.HashSizeInBytes : NonceLength + TagLength;
-        if (wrapped.Length < head)
+        if (wrapped.Count < HeadLength)
             return null;
-        var packed = wrapped[head..];
-        if (!(hiding is null ? Sum(name, packed).AsSpan().SequenceEqual(wrapped.AsSpan(0, head)) : TryDecrypt(hiding, name, wrapped, packed)))
-            return null;
-        using var brotli = new BrotliStream(new MemoryStream(packed), CompressionMode.Decompress);
-        using var content = new MemoryStream();
-        brotli.CopyTo(content);
-        return content.ToArray();
+        var (head, packed) = (wrapped[..HeadLength], wrapped[HeadLength..]);
+        return (hiding is null ? Sum(name, packed).AsSpan().SequenceEqual(head.AsSpan()) : TryDecrypt(hiding, name, head, packed))
+            ? new BrotliStream(new MemoryStream(packed.Array!, packed.Offset, packed.Count), CompressionMode.Decompress)
+            : null;
     }
 
-    private static bool TryDecrypt(byte[] key, string name, byte[] wrapped, byte[] packed)
+    private int HeadLength => hiding is null ? SHA256.HashSizeInBytes : NonceLength + TagLength;
+
+    private static bool TryDecrypt(byte[] key, string name, ReadOnlySpan<byte> head, Span<byte> packed)
     {
         using var cipher = CipherOf(key, name);
         try
         {
-            cipher.Decrypt(wrapped.AsSpan(0, NonceLength), packed, wrapped.AsSpan(NonceLength, TagLength), packed);
+            cipher.Decrypt(head[..NonceLength], packed, head[NonceLength..], packed);
             return true;
         }
         catch (AuthenticationTagMismatchException)

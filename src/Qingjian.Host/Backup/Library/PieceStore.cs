@@ -1,8 +1,10 @@
+using System.Buffers;
 using Qingjian.Evidence.Log;
 
 namespace Qingjian.Host.Backup.Library;
 
-/// <summary>The folder <c>pieces</c> of a library: each piece once, named by its content.</summary>
+/// <summary>The folder <c>pieces</c> of a library: each piece once, named by its content. Pieces pass through buffers that are used again: new ones
+/// of their size would be freed only by full collections, which then take a third of the time.</summary>
 internal sealed class PieceStore(string library, Envelope envelope)
 {
     public const string Folder = "pieces";
@@ -24,13 +26,14 @@ internal sealed class PieceStore(string library, Envelope envelope)
     public (List<string> Pieces, long Size) Put(Stream content, CancellationToken stop)
     {
         var (pieces, size) = (new List<string>(), 0L);
+        using var room = new MemoryStream();
         foreach (var piece in cutter.Cut(content))
         {
             stop.ThrowIfCancellationRequested();
             pieces.Add(Convert.ToHexStringLower(envelope.Digest(piece.Span)));
             size += piece.Length;
             if (!Has(pieces[^1]))
-                Write(pieces[^1], piece.Span);
+                Write(pieces[^1], piece.Span, room);
         }
         return (pieces, size);
     }
@@ -38,10 +41,13 @@ internal sealed class PieceStore(string library, Envelope envelope)
     /// <summary>Takes over from another library of the same key what this one lacks.</summary>
     public void CopyFrom(PieceStore other, IEnumerable<string> pieces, CancellationToken stop)
     {
+        using MemoryStream content = new(),
+            room = new();
         foreach (var id in pieces.Where(id => !Has(id)))
         {
-            stop.ThrowIfCancellationRequested();
-            Write(id, other.Get(id));
+            content.SetLength(0);
+            other.Join([id], content, stop);
+            Write(id, content.GetBuffer().AsSpan(0, (int)content.Length), room);
         }
     }
 
@@ -51,7 +57,12 @@ internal sealed class PieceStore(string library, Envelope envelope)
         foreach (var id in pieces)
         {
             stop.ThrowIfCancellationRequested();
-            into.Write(Get(id));
+            using var file = Open(id);
+            var wrapped = new ArraySegment<byte>(ArrayPool<byte>.Shared.Rent((int)file.Length), 0, (int)file.Length);
+            file.ReadExactly(wrapped);
+            using (var content = envelope.Unwrap(id, wrapped) ?? throw new DamagedBackupException(PlaceOf(id), "已损坏或被改动"))
+                content.CopyTo(into);
+            ArrayPool<byte>.Shared.Return(wrapped.Array!);
         }
     }
 
@@ -73,12 +84,11 @@ internal sealed class PieceStore(string library, Envelope envelope)
 
     private static string PlaceOf(string id) => Path.Combine(Folder, id[..2], id);
 
-    private byte[] Get(string id)
+    private FileStream Open(string id)
     {
         try
         {
-            return envelope.Unwrap(id, File.ReadAllBytes(Path.Combine(library, PlaceOf(id))))
-                ?? throw new DamagedBackupException(PlaceOf(id), "已损坏或被改动");
+            return File.OpenRead(Path.Combine(library, PlaceOf(id)));
         }
         catch (IOException gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -86,9 +96,10 @@ internal sealed class PieceStore(string library, Envelope envelope)
         }
     }
 
-    private void Write(string id, ReadOnlySpan<byte> content)
+    private void Write(string id, ReadOnlySpan<byte> content, MemoryStream room)
     {
-        var (path, wrapped) = (Path.Combine(library, PlaceOf(id)), envelope.Wrap(id, content));
+        var path = Path.Combine(library, PlaceOf(id));
+        var wrapped = envelope.Wrap(id, content, room);
         Disk.DemandRoom(library, wrapped.Length);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         Durable.Replace(path, wrapped);
