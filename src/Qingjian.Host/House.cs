@@ -19,7 +19,7 @@ internal static class House
 {
     /// <summary>Builds the program; nothing runs and no port is open yet.</summary>
     /// <param name="args">Command line.</param>
-    /// <param name="furnish">Tests put their clock and settings in here, before anything reads them.</param>
+    /// <param name="furnish">Adds what belongs to the process; tests put their clock and settings in here, before anything reads them.</param>
     public static WebApplication Build(string[] args, Action<WebApplicationBuilder>? furnish = null)
     {
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });

@@ -101,7 +101,7 @@ internal static class Startup
     /// <summary>Runs the house until it is told to stop.</summary>
     public static async Task<int> Serve(string[] settings)
     {
-        await using var app = House.Build(settings);
+        await using var app = House.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>());
         await app.Start();
         await app.WaitForShutdownAsync();
         return 0;
