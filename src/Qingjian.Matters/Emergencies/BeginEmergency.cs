@@ -22,8 +22,8 @@ internal static class BeginEmergency
         [Asks("涉事企业", Optional = true)] string? EnterpriseId = null,
         [Asks("所在区县", Optional = true, Hint = "选了企业的不用填")] string? Division = null,
         [Asks("地点", Optional = true)] string? Place = null,
-        [Asks("经度", Optional = true)] double? Longitude = null,
-        [Asks("纬度", Optional = true)] double? Latitude = null,
+        [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
+        [Asks("纬度", Optional = true, To = 90)] double? Latitude = null,
         [Asks("这是演练", Optional = true)] bool Drill = false
     );
 

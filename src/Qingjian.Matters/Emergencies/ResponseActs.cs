@@ -32,8 +32,8 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
         long Version,
         [Asks("点位", Most = 40, Example = "例如：下游500米桥")] string Name,
         [Asks("监测项目", Most = 200, Example = "例如：苯、pH")] string Factors,
-        [Asks("经度", Optional = true)] double? Longitude = null,
-        [Asks("纬度", Optional = true)] double? Latitude = null
+        [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
+        [Asks("纬度", Optional = true, To = 90)] double? Latitude = null
     ) : IAsk;
 
     public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)

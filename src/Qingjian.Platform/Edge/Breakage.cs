@@ -1,3 +1,4 @@
+using System.Reflection;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Data.Sqlite;
@@ -44,8 +45,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             ),
             BadHttpRequestException bad => Problems.Make(bad.StatusCode, "bad-request", "提交的内容无法读懂：请检查必填项、数字和日期的写法。"),
             // The first and the last day of the calendar can be typed, and nothing can be reckoned from them.
-            ArgumentOutOfRangeException { TargetSite.DeclaringType: var type }
-                when type == typeof(DateOnly) || type == typeof(DateTime) || type == typeof(DateTimeOffset) => Problems.Make(
+            ArgumentOutOfRangeException { TargetSite: { } thrower } when IsOfCalendar(thrower) => Problems.Make(
                 400,
                 "bad-request",
                 "日期太早或者太晚，无法计算。请核对年份。"
@@ -75,6 +75,11 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
         await answer.ExecuteAsync(httpContext);
         return true;
     }
+
+    // A year that no day has is refused by a method apart from the types.
+    private static bool IsOfCalendar(MethodBase thrower) =>
+        thrower.DeclaringType?.FullName is "System.DateOnly" or "System.DateTime" or "System.DateTimeOffset"
+        || thrower.Name is "ThrowArgumentOutOfRange_BadYearMonthDay" or "ThrowArgumentOutOfRange_Year";
 
     // The JSON reader names the field, as in $.dueAt; the rest of its English stays in the log.
     private static string? Where(BadHttpRequestException bad) =>

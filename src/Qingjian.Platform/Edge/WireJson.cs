@@ -26,7 +26,7 @@ internal static class WireJson
                 property.IsRequired = true;
     }
 
-    // The reader lets a null through within a list, and takes any number for one of a choice.
+    // The reader lets a null through within a list, takes any number for one of a choice, and 1e999 for infinity.
     private static void NoteWhatHasNoMeaning(JsonTypeInfo type)
     {
         if (type.Kind != JsonTypeInfoKind.Object)
@@ -51,6 +51,7 @@ internal static class WireJson
         {
             null => shape?.ReadState != NullabilityState.NotNull,
             Enum choice => Enum.IsDefined(choice.GetType(), choice) || choice.GetType().IsDefined(typeof(FlagsAttribute)),
+            double number => double.IsFinite(number),
             string or byte[] => true,
             IDictionary named => named.Values.Cast<object?>().All(each => Means(each, shape?.GenericTypeArguments.LastOrDefault())),
             IList list => list.Cast<object?>().All(each => Means(each, shape?.ElementType ?? shape?.GenericTypeArguments.FirstOrDefault())),

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Qingjian.Platform.Edge;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Released;
 using Shouldly;
@@ -49,6 +50,30 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
 
         static string Short(JsonNode? value) => string.Concat((value?.ToJsonString() ?? "null").Take(60));
     }
+
+    [Theory]
+    [InlineData("disclosures disclosures/rates disclosures/items amounts verdicts/weeks self-monitoring visits indicators")]
+    [InlineData("air/year water/year quality-targets emissions monitoring-appraisals/sheet")]
+    public async Task A_year_that_no_calendar_has_breaks_no_list(string lists)
+    {
+        foreach (var list in lists.Split(' ').Select(name => Door.All(host).Single(door => !door.Writes && door.Pattern == $"/api/{name}")))
+        foreach (var year in (int[])[0, 9999, 20266])
+        {
+            var answer = await callers.Ask(await callers.Holding(list.Duty, "611000"), "GET", $"{list.Pattern}?year={year}");
+            answer.Status.ShouldBeLessThan(500, $"{list} {year}: {answer}");
+        }
+    }
+
+    [Fact]
+    public void Infinity_stands_for_nothing()
+    {
+        var options = new JsonSerializerOptions(JsonSerializerDefaults.Web);
+        WireJson.Apply(options);
+        JsonSerializer.Deserialize<Measured>("""{"values":[1e99]}""", options)!.Values.ShouldBe([1e99]);
+        Should.Throw<JsonException>(() => JsonSerializer.Deserialize<Measured>("""{"values":[1e999]}""", options));
+    }
+
+    private sealed record Measured(List<double> Values);
 
     [Theory]
     [InlineData("""{"kind":99,"place":"河边","text":"有味","division":"611021"}""", "/api/public/complaints", "kind", 400)]
