@@ -50,6 +50,7 @@ internal static class SummaryModule
         .Act<BeginSpotSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Duty.LegalReview, From(InForce))
         .House<FollowOnSpot, FollowOnSpot.Told>("follow-outcome", "履行复议决定或者判决", From(InForce).Or(Filed, Revoked))
         .Act<RevokeSpotPenalty, RevokeDecision.Request>("revoke", "撤销决定", Duty.DecideCases, From(InForce).To(Revoked))
+        .AsksAgain()
         .Act<RefundSpotPenalty, RecordRefund.Request>("record-refund", "登记退款", Duty.ExecuteDecisions, From([.. InForce, Revoked]));
 
     public static IServiceCollection AddSummary(this IServiceCollection services)

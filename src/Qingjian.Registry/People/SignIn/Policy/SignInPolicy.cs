@@ -21,7 +21,7 @@ internal enum PasswordProfile
 /// <param name="Remembered">So many former passwords are not taken again.</param>
 /// <param name="FactorOutside">Whoever comes from outside <paramref name="OfficeNetworks"/> needs a second factor.</param>
 /// <param name="OfficeNetworks">With commas between them; empty for all private addresses.</param>
-/// <param name="AsksAgain">Posts, accounts, keys and this policy are changed only within five minutes of giving a password or code.</param>
+/// <param name="AsksAgain">Posts, accounts, keys, decisions of cases and this policy are changed only within five minutes of giving a password or code.</param>
 /// <param name="Tries">Wrong passwords for one account from one address; also wrong codes for one account.</param>
 /// <param name="TriesOfAccount">Wrong passwords for one account from all addresses.</param>
 /// <param name="TriesOfAddress">Failed sign-ins from one address within ten minutes.</param>

@@ -23,7 +23,7 @@ export const policyGroups: readonly { name: string, settings: readonly Setting[]
     { kind: 'flag', key: 'factorOutside', label: '办公网以外须用动态码', hint: '包括企业用户和外出的手机' },
     { kind: 'own', key: 'officeNetworks', label: '办公网' },
     { kind: 'own', key: 'codeHash', label: '动态码算法', hint: '只管以后设置的；不少验证器只支持 SHA-1' },
-    { kind: 'flag', key: 'asksAgain', label: '授权前再次验证身份', hint: '改账号、岗位和本策略，签发密钥和令牌' },
+    { kind: 'flag', key: 'asksAgain', label: '授权前再次验证身份', hint: '改账号、岗位和本策略，签发密钥和令牌，作出、变更、撤销处罚决定' },
   ] },
   { name: '会话', settings: [
     { kind: 'number', key: 'idleMinutes', label: '无操作退出', unit: '分钟' },
