@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Qingjian.Hj212.Fuzz;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Bench;
 
@@ -16,13 +17,15 @@ internal static class ParserFuzz
         var mutations = new Mutations([.. Seeds.All], seed);
         var subject = new Subject();
         subject.WarmUp(Seeds.All[0]);
-        var watch = Stopwatch.StartNew();
+        var (watch, slowest) = (Stopwatch.StartNew(), new Slowest(tries: 5));
         for (long i = 1; i <= rounds; i++)
         {
             var input = mutations.Next();
             try
             {
+                var began = Stopwatch.GetTimestamp();
                 subject.Run(input);
+                slowest.Note(began, () => subject.Run(input));
             }
             catch (Exception e)
             {
@@ -35,7 +38,7 @@ internal static class ParserFuzz
                     string.Create(
                         CultureInfo.InvariantCulture,
                         $"{i:N0} inputs in {watch.Elapsed.TotalSeconds:F0} s, {subject.Frames:N0} frames and {subject.Packets:N0} packets got through, worst "
-                            + $"allocation {subject.WorstAllocation:N0} bytes"
+                            + $"allocation {subject.WorstAllocation:N0} bytes, the slowest in {slowest.Time.TotalMilliseconds:F1} ms"
                     )
                 );
         }

@@ -7,6 +7,8 @@ internal static class Campaign
 {
     public static bool IsLong => Fixtures.Campaign.IsLong;
 
+    public static Fixtures.Slowest Timing() => new(tries: IsLong ? 5 : 1);
+
     /// <summary>Whether something is among the third that the short run asks; always the same ones.</summary>
     public static bool Asks(string name) => IsLong || name.Sum(letter => letter) % 3 == 0;
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Reflection;
@@ -107,6 +108,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
     public async Task No_reader_allocates_more_than_150_MB_for_any_of_the_files()
     {
         var most = (Bytes: 0L, What: "");
+        var slowest = Campaign.Timing();
         foreach (var file in (await host.Made).Files)
         {
             Measure("table", () => SheetReader.ReadAll(new MemoryStream(file.Bytes)));
@@ -116,16 +118,17 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
 
             void Measure(string reader, Action read)
             {
-                var before = GC.GetAllocatedBytesForCurrentThread();
+                var (before, began) = (GC.GetAllocatedBytesForCurrentThread(), Stopwatch.GetTimestamp());
                 if (Record.Exception(read) is { } fault)
                     surprises.Add($"{reader}, {file}: {new Answer(0, "", fault)}");
                 var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
                 if (bytes > MostBytes)
                     surprises.Add($"{reader}, {file}: {bytes >> 20} MB");
                 most = bytes > most.Bytes ? (bytes, $"{reader}, {file}") : most;
+                slowest.Note(began, () => Record.Exception(read));
             }
         }
-        output.WriteLine($"most: {most.Bytes >> 20} MB ({most.What})");
+        output.WriteLine($"most: {most.Bytes >> 20} MB ({most.What}); the slowest in {slowest.Time.TotalSeconds:0.00} s");
         surprises.ShouldBeNone();
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text;
 using ImageMagick;
 using Qingjian.Ambient.Surveys;
@@ -21,11 +22,10 @@ using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Abuse;
 
-/// <summary>The readers beside that of HJ 212, with damaged input: none throws, none allocates more than 16 MB for an input of some kilobytes, and each
+/// <summary>The readers beside that of HJ 212, with damaged input: none throws, none allocates beyond its bound for an input of some kilobytes, and each
 /// both takes and refuses some. The long campaign runs twenty times the rounds.</summary>
 public sealed class MutatedInputTests(ITestOutputHelper output)
 {
-    private const long MostBytes = 16 << 20;
     private readonly Mutations mutations = new(7);
 
     [Fact]
@@ -58,7 +58,8 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
                     .ToDictionary()
             )
             .ToList();
-        Run(1000, () => mutations.Within(mutations.OneOf(books)), bytes => SheetReader.ReadAll(new MemoryStream(bytes)).Try(out _, out _));
+        // A value may land in the millionth row, and the library makes every empty one above it: the bound is that of hostile files.
+        Run(1000, () => mutations.Within(mutations.OneOf(books)), bytes => SheetReader.ReadAll(new MemoryStream(bytes)).Try(out _, out _), 150 << 20);
     }
 
     [Fact]
@@ -161,22 +162,24 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
 
     private Func<byte[]> Texts(params string[] good) => () => mutations.Of(Packages.Utf8(mutations.OneOf(good)));
 
-    private void Run(int rounds, Func<byte[]> next, Func<byte[], bool> takes)
+    private void Run(int rounds, Func<byte[]> next, Func<byte[], bool> takes, long mostBytes = 16 << 20)
     {
         rounds *= Campaign.IsLong ? 20 : 1;
-        var (surprises, taken) = (new Dictionary<string, string>(), 0);
+        var (surprises, taken, slowest) = (new Dictionary<string, string>(), 0, Campaign.Timing());
         for (var round = 0; round < rounds; round++)
         {
             var input = next();
-            var before = GC.GetAllocatedBytesForCurrentThread();
+            var (before, began) = (GC.GetAllocatedBytesForCurrentThread(), Stopwatch.GetTimestamp());
             var fault = Record.Exception(() => taken += takes(input) ? 1 : 0);
             if (fault is not null)
                 surprises.TryAdd($"{fault.GetType()} {fault.StackTrace}", $"round {round}: {new Answer(0, "", fault)}");
             // The first rounds load what the reader needs.
-            else if (GC.GetAllocatedBytesForCurrentThread() - before is var bytes and > MostBytes && round > 100)
+            else if (GC.GetAllocatedBytesForCurrentThread() - before is var bytes && bytes > mostBytes && round > 100)
                 surprises.TryAdd("memory", $"round {round}: {bytes >> 20} MB");
+            else
+                slowest.Note(began, () => takes(input));
         }
-        output.WriteLine($"{rounds} inputs, {taken} taken");
+        output.WriteLine($"{rounds} inputs, {taken} taken, the slowest in {slowest.Time.TotalMilliseconds:0.0} ms");
         surprises.Values.ShouldBeNone();
         taken.ShouldBeInRange(1, rounds - 1);
     }
