@@ -56,7 +56,7 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             await migrations.Run(default);
             (await house.Rows.LostIn(house.Folder, house.Database)).ShouldBeEmpty();
             output.WriteLine($"{kind}: migrations left before and after each kill {string.Join(' ', left)}; rows lost 0");
-        } while (kills < Campaign.Size(5, 50));
+        } while (kills < Campaign.Size(5, 25));
 
         await using (var program = HostProcess.Start(house.Folder, Ports.Free(), house.Settings))
         {

@@ -57,7 +57,8 @@ public abstract class DisorderTests(HostFixture host, ITestOutputHelper output, 
                 packets.Add(Feed.Packet(mn, 2051, at.AddMinutes(10), at, $"{Dust(chance.Next(1, 25))};{others}"));
             if (at.Minute != 0)
                 continue;
-            var (dust, split) = (chance.Next(40) == 0 ? 90 : chance.Next(1, 20), chance.Next(2) == 0);
+            // Only the last two days bring orders, and chance may leave them clean.
+            var (dust, split) = (chance.Next(40) == 0 || at == End.AddHours(-12) ? 90 : chance.Next(1, 20), chance.Next(2) == 0);
             for (var (version, versions) = (0, dust < 90 && chance.Next(5) == 0 ? 2 : 1); version < versions; version++)
             {
                 var sent = at.AddHours(1 + version);
