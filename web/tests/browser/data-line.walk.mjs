@@ -149,6 +149,12 @@ async function answer() {
   await choose(page, '原因', '治理设施故障')
   await fill(page, '情况说明', '4时脱硝喷枪堵塞，氮氧化物升高，5时已恢复；2时至4时为设备校准，已标记。')
   await fill(page, '措施', '更换喷枪，增加备用喷枪巡检。')
+  // A reminder that comes while he writes does not cost him his answer.
+  const officer = await desk('jianguan')
+  await openRow(officer, '/orders', firm, kiln.order)
+  await expectText(officer, `${firm}签收`)
+  await doAct(officer, '催办', () => fill(officer, '核查意见', '请尽快反馈。'), '催办')
+  await expectText(officer, '已催办 1 次')
   await press(page, '提交反馈')
   await page.waitForURL(/\/orders\/[0-9a-f]{32}$/)
   await settled(page)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
@@ -29,8 +29,13 @@ const others = useLoad(async () => {
   const { items } = await get('/api/orders', { q: order.enterpriseName, size: 100 })
   return items.filter(one => one.id !== id && isWaiting(one.state) && one.outletName === order.outletName)
 })
-const version = ref(0)
-watch(() => load.data.value?.version, now => { version.value = now ?? 0 })
+
+/** A receipt or a reminder that came while he wrote changes nothing of what he answers; further hours or another answer do. */
+async function versionAnswered() {
+  const [shown, now] = [load.data.value!, await get(`/api/orders/${id}`)]
+  const same = now.fromAt === shown.fromAt && now.toAt === shown.toAt && now.answers.length === shown.answers.length
+  return (same ? now : shown).version
+}
 
 function check(now: typeof model.value) {
   return {
@@ -54,10 +59,10 @@ async function save() {
   const { files, marks, also, ...rest } = model.value
   const fileIds = files.map(file => file.id)
   await call('POST', `/api/orders/${id}/answer`, {
-    version: version.value, ...rest, fileIds,
+    version: await versionAnswered(), ...rest, fileIds,
     marks: marks.map(mark => ({ kind: mark.kind, from: instantOf(mark.range![0]), to: instantOf(mark.range![1]), note: mark.note })),
   }).catch(async thrown => {
-    // The house too changes an order, e.g. when it is late: sent once more, the answer holds.
+    // He is shown what changed: sent once more, the answer holds.
     if (asProblem(thrown).status === 409) await load.reload()
     throw thrown
   })
