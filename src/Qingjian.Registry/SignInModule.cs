@@ -27,7 +27,7 @@ public static class SignInModule
     public static IServiceCollection AddSignIn(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddOptions<AccessOptions>().Bind(configuration.GetSection("SignIn")).ValidateDataAnnotations().ValidateOnStart();
-        services.AddModuleDb<SignInDb>("registry").AddSingleton<SetupCode>();
+        services.AddModuleDb<SignInDb>("registry").AddSingleton<SetupCode>().AddScoped<ISuperiors, Superiors>();
         services.AddIdentityCore<Account>(identity => identity.User.AllowedUserNameCharacters = null!).AddPasswordValidator<PasswordRules>();
         // Identity's own length and digit rules give way to the profile.
         services.Configure<IdentityOptions>(identity =>

@@ -83,29 +83,40 @@ internal static class AuditEndpoints
         [AsParameters] Filter filter,
         [AsParameters] SheetRequest sheet,
         PlatformDb db,
+        ISuperiors superiors,
         CancellationToken stop
     )
     {
         // Only what was there when it was asked for: the export itself is a record too.
         var last = await db.Audit.MaxAsync(r => (long?)r.Position, stop);
-        var rows = await Rows(db, query, filter).Where(r => r.Position <= last).Being(r => r.Result, query.State).ToAll(query, Orders, Row, stop);
+        var rows = await Rows(db, await superiors.Hold(Role.AuditAdministrator, stop), query, filter)
+            .Where(r => r.Position <= last)
+            .Being(r => r.Result, query.State)
+            .ToAll(query, Orders, Row, stop);
         return await sheet.Answer("审计记录", scope: null, Columns, rows, new Act("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), stop);
     }
 
-    private static async Task<Ok<Page<View>>> List([AsParameters] ListQuery query, [AsParameters] Filter filter, PlatformDb db, CancellationToken stop)
+    private static async Task<Ok<Page<View>>> List(
+        [AsParameters] ListQuery query,
+        [AsParameters] Filter filter,
+        PlatformDb db,
+        ISuperiors superiors,
+        CancellationToken stop
+    )
     {
-        var rows = Rows(db, query, filter);
+        var rows = Rows(db, await superiors.Hold(Role.AuditAdministrator, stop), query, filter);
         var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, stop);
         var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
         return TypedResults.Ok(await rows.Being(r => r.Result, query.State).PageOf(total, query, Orders, Row, counts, stop));
     }
 
-    private static IQueryable<AuditRow> Rows(PlatformDb db, ListQuery query, Filter filter)
+    // What the house did by itself, and what strangers tried, has no area and may name anybody.
+    private static IQueryable<AuditRow> Rows(PlatformDb db, bool hasSuperior, ListQuery query, Filter filter)
     {
         var scope = db.Caller.Division;
         return db
             .Audit.AsNoTracking()
-            .Where(r => r.Division.StartsWith(scope) || r.Division == "-" || r.PersonId == "system")
+            .Where(hasSuperior ? r => r.Division.StartsWith(scope) : r => r.Division.StartsWith(scope) || r.Division == "-" || r.PersonId == "system")
             .Saying(query, [r => r.PersonName, r => r.Title, r => r.Kind], exactly: r => r.ObjectId)
             .Saying(new ListQuery(filter.Person), r => r.PersonName)
             .Being(r => r.ObjectType, filter.ObjectType)

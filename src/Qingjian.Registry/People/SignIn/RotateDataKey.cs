@@ -24,9 +24,9 @@ internal static class RotateDataKey
 
     private static async Task<Ok<KeyRotation.View>> Show(KeyRotation rotation, CancellationToken stop) => TypedResults.Ok(await rotation.Show(stop));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, SignInDb db, KeyRotation rotation, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, KeyRotation rotation, ISuperiors superiors, CancellationToken stop)
     {
-        if (await ChangePolicy.HasSuperior(db, stop))
+        if (await superiors.Hold(Role.SecurityAdministrator, stop))
             return Refusal.Of("data-key-of-superior", "数据密钥对整个系统有效，请由上级的安全管理员更换。").ToProblem();
         if (!Enum.IsDefined(request.Suite))
             return Refusal.OfField("data-key-suite", "suite", "算法请从列出的选项中选择。").ToProblem();

@@ -59,6 +59,8 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
         ["GET /api/joint-sessions/people"] = Colleagues,
         ["GET /api/equipment/borrowers"] = Colleagues,
         ["GET /api/experts/candidates"] = Colleagues,
+        ["GET /api/training-sessions/trainers"] = Colleagues,
+        ["GET /api/tasks/week"] = Colleagues,
     };
 
     private const string Colleagues = "names and units of a city's people are known to all of them: whom one may ask to come along";

@@ -13,9 +13,15 @@ internal static class ChangePolicy
 {
     internal sealed record Request(SignInPolicy Policy, long Version);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, SignInDb db, Policies policies, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+        Request request,
+        SignInDb db,
+        Policies policies,
+        ISuperiors superiors,
+        CancellationToken stop
+    )
     {
-        if (await HasSuperior(db, stop))
+        if (await superiors.Hold(Role.SecurityAdministrator, stop))
             return Refusal.Of("policy-of-superior", "登录策略对整个系统有效，请由上级的安全管理员修改。").ToProblem();
         if (!Checked(request.Policy).Try(out var policy, out var why))
             return why.ToProblem();
@@ -53,14 +59,5 @@ internal static class ChangePolicy
                 FactorRoles = [.. policy.FactorRoles.Distinct().Order()],
             }
             : why;
-    }
-
-    public static async Task<bool> HasSuperior(SignInDb db, CancellationToken stop)
-    {
-        var areas = await db.HeldOn(BeijingTime.DayOf(db.Now))
-            .Where(post => post.Role == Role.SecurityAdministrator && db.Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled))
-            .Select(post => post.Division)
-            .ToListAsync(stop);
-        return areas.Select(DivisionScope.Prefix).Any(area => area != db.ScopeOfCaller && db.ScopeOfCaller.StartsWith(area, StringComparison.Ordinal));
     }
 }

@@ -1,0 +1,8 @@
+namespace Qingjian.Platform.Access;
+
+/// <summary>What holds for the whole house belongs to whoever has the widest area. Answered by the room that keeps the posts.</summary>
+public interface ISuperiors
+{
+    /// <summary>Whether an account in use holds this role today for an area that is wider than the caller's and contains it.</summary>
+    Task<bool> Hold(Role role, CancellationToken stop);
+}

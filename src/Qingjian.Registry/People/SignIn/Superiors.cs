@@ -1,0 +1,17 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.People.SignIn;
+
+internal sealed class Superiors(SignInDb db) : ISuperiors
+{
+    public async Task<bool> Hold(Role role, CancellationToken stop)
+    {
+        var areas = await db.HeldOn(BeijingTime.DayOf(db.Now))
+            .Where(post => post.Role == role && db.Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled))
+            .Select(post => post.Division)
+            .ToListAsync(stop);
+        return areas.Select(DivisionScope.Prefix).Any(area => area != db.ScopeOfCaller && db.ScopeOfCaller.StartsWith(area, StringComparison.Ordinal));
+    }
+}
