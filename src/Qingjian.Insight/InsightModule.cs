@@ -45,7 +45,7 @@ public static class InsightModule
     {
         services.AddModuleDb<InsightDb>("insight");
         services.AddCounting().AddSingleton<IndicatorLaw>().AddScoped<CountIndicators>();
-        services.AddLife<InsightDb, Publication>(PublicationLife.Table).AddLife<InsightDb, Report>(ReportLife.Table);
+        services.AddLife<InsightDb, Publication>(PublicationLife.Table).AddPublicationDues().AddLife<InsightDb, Report>(ReportLife.Table);
         services.AddLife<InsightDb, FigureDoubt>(DoubtLife.Table).AddSingleton<PublicSources>().AddSingleton<ExceedingMonths>();
         services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
@@ -71,7 +71,6 @@ public static class InsightModule
         services.AddScoped<DraftReport>().AddRecurring<DraftDueReports>(TimeSpan.FromMinutes(10));
         return services
             .Hears<CaseDecided, PreparePublication>()
-            .Hears<CalendarYearLoaded, RecountPublications>()
             .Hears<PublicationMoved, NoteInCaseFile>()
             .Hears<PublicationMoved, NoteUnpublished>()
             .Hears<PublicationMoved, KeepPublicityClocks>()

@@ -108,9 +108,10 @@ internal sealed class Publication : ILiving<PublicationState>
                 Due = End(WithdrawBy),
                 Urges = true,
             };
-
-        static DateTimeOffset? End(DateOnly? last) => last is { } known ? BeijingTime.EndOf(known) : null;
     }
+
+    /// <summary>Last instant of one of its days, Beijing time.</summary>
+    public static DateTimeOffset? End(DateOnly? last) => last is { } known ? BeijingTime.EndOf(known) : null;
 }
 
 /// <summary>Questions that other folders ask of publications.</summary>

@@ -9,7 +9,7 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive) : ActOn<Complain
     public override Task<Refusal?> Not(Complaint thing, Work work) =>
         Task.FromResult(
             thing.Extended ? Refusal.Of("complaint-extended", "办理期限只能延长一次。")
-            : Extended(thing, work) is null ? Refusal.Of("extension-late", "办理期限已经届满，不能再延长，请尽快答复。")
+            : work.Now > thing.CloseBy || Extended(thing, work) is null ? Refusal.Of("extension-late", "办理期限已经届满，不能再延长，请尽快答复。")
             : null
         );
 

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Supervision.Cards;
@@ -58,7 +59,13 @@ public static class SupervisionModule
             .AddScoped<IStageSource, OrderStages>();
         services.AddScoped<IDataset, OrderSet>();
         services.AddScoped<CountQuarter>();
-        services.Hears<CalendarYearLoaded, RecountChecks>();
+        services.AddDue<SupervisionOrder, Rulebook>(
+            "核查期限",
+            order => order.ClosedAt == null && order.CheckDueAt != null,
+            order => order.CheckDueAt?.AddMilliseconds(-1),
+            IssueOrder.SetCheckDue,
+            order => order.DueProvisional
+        );
         services
             .AddMessageKind("order.issued", "督办单下发")
             .AddMessageKind("order.returned", "督办单退回")

@@ -16,12 +16,14 @@ public static class CountedDues
     /// <param name="runs">The things whose deadline is still to be met.</param>
     /// <param name="due">Its last instant, as the row has it.</param>
     /// <param name="count">Sets it from what the row says of its beginning. Changes nothing but the row.</param>
+    /// <param name="provisional">Where the row keeps that: whether it rests on a year without an official notice.</param>
     public static IServiceCollection AddDue<T, TBy>(
         this IServiceCollection services,
         string name,
         Expression<Func<T, bool>> runs,
         Func<T, DateTimeOffset?> due,
-        Action<T, TBy> count
+        Action<T, TBy> count,
+        Func<T, bool>? provisional = null
     )
         where T : class, ILiving
         where TBy : notnull
@@ -38,10 +40,13 @@ public static class CountedDues
 
         string? Move(T thing, TBy by)
         {
-            var was = Day(due(thing));
+            var was = Day(thing);
             count(thing, by);
-            return Day(due(thing)) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
+            return Day(thing) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
         }
+
+        string Day(T thing) =>
+            due(thing) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + (provisional?.Invoke(thing) == true ? "（暂定）" : "") : "不能确定";
     }
 
     /// <summary>Works out again what <see cref="AddDue"/> declared, in a scope of the house. Each thing that moves has a commit of its own.</summary>
@@ -50,8 +55,6 @@ public static class CountedDues
         foreach (var kind in scope.GetServices<Kind>())
             await kind.Recount(scope, stop);
     }
-
-    private static string Day(DateTimeOffset? last) => last is { } instant ? BeijingTime.InChinese(BeijingTime.DayOf(instant)) : "不能确定";
 
     private sealed record Kind(Func<IServiceProvider, CancellationToken, Task> Recount);
 }

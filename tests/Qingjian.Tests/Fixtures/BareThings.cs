@@ -55,6 +55,14 @@ internal static class BareThings
         return thing;
     }
 
+    /// <summary>Sets a field that only the beginning of a thing may set.</summary>
+    public static T With<T>(this T thing, string field, object value)
+        where T : ILiving
+    {
+        typeof(T).GetProperty(field)!.SetValue(thing, value);
+        return thing;
+    }
+
     // Some things may begin only once a day or a year.
     private static int days;
 

@@ -16,22 +16,15 @@ internal static class RecallYears
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var law = services.GetRequiredService<ILawInForce>();
 
-        var published = law.Book.Calendar.Years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
         await services.GetRequiredService<LoadedYears>().Take(stop);
         if (!await Waiting(db, stop))
             return;
         var moved = new List<MovedDeadline>();
         foreach (var kind in scope.ServiceProvider.GetServices<IRunningDeadlines>())
             moved.AddRange(await kind.Recount(law.Book, "工作日历更新", stop));
-        if (moved.Count == 0)
-            return;
-        var act = new Act("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项");
-        foreach (var year in published.Where(year => year >= BeijingYear(db)))
-            act.Tell(new CalendarYearLoaded(year));
-        await db.Commit(act, stop);
+        if (moved.Count > 0)
+            await db.Commit(new Act("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), stop);
     }
-
-    private static int BeijingYear(MattersDb db) => Vocabulary.BeijingTime.DayOf(db.Now).Year;
 
     private static async Task<bool> Waiting(MattersDb db, CancellationToken stop) =>
         await db.Set<DeadlineInstance>().IgnoreQueryFilters().AnyAsync(clock => clock.DoneOn == null && (clock.Provisional || clock.DueOn == null), stop)

@@ -193,9 +193,8 @@ internal sealed class IssueOrder(
         DateTimeOffset now
     )
     {
-        var check = kind.AnswerWorkingDays is { } days ? book.Calendar.WorkdaysAfter(BeijingTime.DayOf(now), days) : ((DateOnly Day, bool Provisional)?)null;
         var due = now.AddHours(trigger.AnswerHours ?? kind.AnswerHours ?? rule.EnterpriseAnswerHours);
-        return new SupervisionOrder
+        var order = new SupervisionOrder
         {
             Id = NewId.Make(),
             Number = number,
@@ -226,11 +225,21 @@ internal sealed class IssueOrder(
             IssuedAt = now,
             DueAt = due,
             FirstDueAt = kind.NeedsAnswer ? due : null,
-            CheckDueAt = check is { } checkDue ? BeijingTime.StartOf(checkDue.Day.AddDays(1)) : null,
-            DueProvisional = check?.Provisional ?? false,
             Rulebook = book.Digest,
             RuleDigest = rule.Rule.Digest,
         };
+        SetCheckDue(order, book);
+        return order;
+    }
+
+    /// <summary>The midnight, Beijing time, by which the bureau has to check, where the rule of the order's day sets working days for its class.</summary>
+    public static void SetCheckDue(SupervisionOrder order, Rulebook book)
+    {
+        var issued = BeijingTime.DayOf(order.IssuedAt);
+        if (book.SupervisionOn(issued)?.Classes.FirstOrDefault(each => each.Code == order.Class)?.AnswerWorkingDays is not { } days)
+            return;
+        var (day, provisional) = book.Calendar.WorkdaysAfter(issued, days);
+        (order.CheckDueAt, order.DueProvisional) = (BeijingTime.StartOf(day.AddDays(1)), provisional);
     }
 
     private static string TitleOf(Cause cause, OrderTrigger trigger, int times) =>

@@ -2,11 +2,13 @@ using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Credit;
+using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Sources;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Matters.Help.Requests;
 using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
@@ -58,6 +60,37 @@ public abstract class RecountDuesTests(HostFixture host)
         (await Lines(answered)).ShouldHaveSingleItem();
 
         static void Appealed(Complaint one) => one.Appeals = [new(AppealStage.Review, "省生态环境厅", new(2026, 11, 3), End(12, 3))];
+    }
+
+    [Fact]
+    public async Task Orders_and_publications_find_a_year_that_came_with_a_new_build()
+    {
+        var monday = new DateOnly(2026, 3, 2);
+        var order = await host.Bear(OrderLife.Table, OrderState.Issued, one =>
+        {
+            one.With(nameof(one.Class), "handling").With(nameof(one.IssuedAt), End(3, 2));
+            (one.CheckDueAt, one.DueProvisional) = (BeijingTime.StartOf(monday.AddDays(8)), true);
+        });
+        var prepared = await host.Bear(PublicationLife.Table, PublicationState.Prepared, one => one.With(nameof(one.DecidedOn), monday));
+        var fallen = await host.Bear(PublicationLife.Table, PublicationState.Fallen, one => (one.FellOn, one.WithdrawBy) = (monday, monday.AddDays(2)));
+
+        await RunJob();
+        await RunJob();
+
+        (await Lines(order)).ShouldBe(["测试", "按现行工作日历，核查期限由2026年3月9日（暂定）重算为2026年3月9日"], ignoreOrder: true);
+        (await DaysInInbox(prepared)).ShouldBe(["2026年3月11日"]);
+        (await DaysInInbox(fallen)).ShouldBe(["2026年3月5日"]);
+    }
+
+    [Fact]
+    public async Task A_late_complaint_is_not_extended_where_the_calendar_does_not_reach()
+    {
+        var late = await Accepted(End(9, 4).AddYears(20), End(11, 3).AddYears(20));
+        using var leader = await host.As(Role.BureauLeader);
+        host.Clock.SetBeijing(2046, 11, 30);
+        var refused = await leader.PostAsJsonAsync($"/api/complaints/{late.Id}/extend", new { version = 1, reason = "情况复杂" }).Refused();
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        refused.Problem.Text("code").ShouldBe("extension-late");
     }
 
     [Fact]

@@ -1,0 +1,25 @@
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Judgement;
+using Qingjian.Platform.Lives;
+
+namespace Qingjian.Insight.Disclosure;
+
+/// <summary>The deadlines of a publication that rest on the working calendar.</summary>
+internal static class PublicationDues
+{
+    public static IServiceCollection AddPublicationDues(this IServiceCollection services) =>
+        services
+            .AddDue<Publication, Rulebook>(
+                "公开期限",
+                one => one.State == PublicationState.Prepared || one.State == PublicationState.Withholding,
+                one => Publication.End(one.DueOn),
+                PreparePublication.Clock,
+                one => one.Provisional
+            )
+            .AddDue<Publication, Rulebook>(
+                "撤回期限",
+                one => one.State == PublicationState.Fallen && one.FellOn != null,
+                one => Publication.End(one.WithdrawBy),
+                NoteFall.Clock
+            );
+}
