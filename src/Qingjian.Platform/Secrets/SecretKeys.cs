@@ -22,12 +22,14 @@ internal static class SecretKeys
                 {
                     keys.XmlRepository =
                         node.Clustered || house.Shared ? shared : new FileSystemXmlRepository(Directory.CreateDirectory(house.SealingKeys), logs);
-                    // A build must not leave a key among the sources.
+                    // A build must not leave a key among the sources, and has no need to hear that there is none.
                     keys.AutoGenerateKeys = Background.Wanted;
                 }
             );
         if (Background.Wanted)
             services.AddHostedService<FollowRing>();
+        else
+            services.AddLogging(logs => logs.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.None));
         services.AddSingleton<SharedRing>().AddSingleton<DataKeys>().AddRecurring<Reencrypt>(Reencrypt.Every);
         services.AddSingleton(all => new SecretBox(all.GetRequiredService<DataKeys>(), all.GetRequiredService<IDataProtectionProvider>()));
         return services.AddScoped(scope => new KeyRotation(scope));
