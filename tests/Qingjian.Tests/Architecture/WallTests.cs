@@ -23,7 +23,7 @@ public sealed class WallTests
         ["Matters"] = ["Vocabulary", "Platform", "Evidence", "Registry", "Judgement", "Monitoring"],
         ["Cases"] = ["Vocabulary", "Platform", "Evidence", "Registry", "Judgement", "Monitoring", "Matters"],
         ["Insight"] = ["Vocabulary", "Platform", "Registry", "Judgement", "Monitoring", "Matters"],
-        ["Staff"] = ["Vocabulary", "Platform", "Registry", "Matters"],
+        ["Staff"] = ["Vocabulary", "Platform", "Registry", "Judgement", "Matters"],
         ["Ambient"] = ["Vocabulary", "Platform", "Registry", "Judgement", "Monitoring", "Matters"],
         ["Exchange"] = ["Vocabulary", "Platform", "Registry", "Monitoring", "Ambient"],
         ["Host"] =
