@@ -4,6 +4,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
@@ -12,9 +13,16 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Monitoring.Line.Sharing;
 
 /// <summary>A command that one program asks another to send.</summary>
-internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string, string> Fields, string AskedBy)
+/// <param name="In">Null from a program of an older build.</param>
+internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string, string> Fields, string AskedBy, Errand.Post? In)
 {
     public const string Topic = "line.errands";
+
+    /// <summary>Who asked, as far as his audit record tells.</summary>
+    public Caller Asker() =>
+        In is null ? Caller.System with { Name = AskedBy } : new(In.PersonId, AskedBy, In.Id, In.Title, null, null, In.Division, null, In.Address);
+
+    internal sealed record Post(string Id, string Title, string PersonId, string Division, string? Address);
 
     /// <summary>The conversation that it began, or why it did not.</summary>
     internal sealed record Answer(string? Conversation, Refusal? Refusal);
@@ -26,14 +34,15 @@ internal sealed class RouteCommands(Conversations here, LinkBoard links, HouseSt
     private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(15),
         LookEvery = TimeSpan.FromMilliseconds(50);
 
-    public async Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, string askedBy, CancellationToken stop)
+    public async Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken stop)
     {
         if (links.Find(mn)?.HeldBy is not { } gateway)
             return await here.Send(mn, command, fields, askedBy, over: null, stop);
         var id = NewId.Make();
+        var errand = new Errand(mn, command, fields, askedBy.Name, new(askedBy.PostId, askedBy.PostTitle, askedBy.PersonId, askedBy.Division, askedBy.Address));
         await Ask(
             $"INSERT INTO monitoring_errand VALUES ($1, $2, $3, {ClusterLoop.Now} + $4, 0, NULL)",
-            [id, gateway, box.Seal(JsonSerializer.Serialize(new Errand(mn, command, fields, askedBy))), (long)TakenWithin.TotalMilliseconds],
+            [id, gateway, box.Seal(JsonSerializer.Serialize(errand)), (long)TakenWithin.TotalMilliseconds],
             stop
         );
         news.Tell(Errand.Topic);

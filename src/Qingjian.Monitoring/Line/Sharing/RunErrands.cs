@@ -27,7 +27,7 @@ internal sealed class RunErrands(HouseStore house, Node node, NodeNews news, Con
             {
                 while (await Take(connection, stop) is var (id, errand))
                 {
-                    var sent = await conversations.Send(errand.Mn, errand.Command, errand.Fields, errand.AskedBy, over: null, stop);
+                    var sent = await conversations.Send(errand.Mn, errand.Command, errand.Fields, errand.Asker(), over: null, stop);
                     var answer = sent.Try(out var conversation, out var why) ? new Errand.Answer(conversation, null) : new(null, why);
                     await using var say = connection.Command("UPDATE monitoring_errand SET answer = $2 WHERE id = $1", id, JsonSerializer.Serialize(answer));
                     await say.ExecuteNonQueryAsync(stop);

@@ -13,6 +13,7 @@ using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Audit;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
@@ -138,8 +139,10 @@ public sealed class ManyProgramsTests : IAsyncLifetime
     private static async Task ACommandFindsItsGateway(Member web, HttpClient engineer, string mn, TestLogger logger)
     {
         var conversation = await Command(web, mn);
+        var record = await web.InScope(all => all.GetRequiredService<PlatformDb>().Set<AuditRow>().FirstAsync(row => row.PersonId == Asker.PersonId));
+        record.Kind.ShouldBe("command.send");
         var qn = logger.Answer().ShouldNotBeNull().Substring("##0000QN=".Length, 17);
-        (await web.Get<IStationCommands>().Send(mn, 1011, new Dictionary<string, string>(), "工程师", default)).Try(out _, out var why).ShouldBeFalse();
+        (await web.Get<IStationCommands>().Send(mn, 1011, new Dictionary<string, string>(), Asker, default)).Try(out _, out var why).ShouldBeFalse();
         why!.Code.ShouldBe("command-under-way");
         foreach (var (command, area, state) in new[] { (9011, "QnRtn=1", ConversationState.Executing), (9012, "ExeRtn=1", ConversationState.Done) })
         {
@@ -183,9 +186,11 @@ public sealed class ManyProgramsTests : IAsyncLifetime
             return true;
         });
 
+    private static readonly Caller Asker = Caller.System with { PersonId = "engineer", Name = "工程师", Division = "6110" };
+
     private static async Task<string> Command(Member at, string mn)
     {
-        (await at.Get<IStationCommands>().Send(mn, 1011, new Dictionary<string, string>(), "工程师", default))
+        (await at.Get<IStationCommands>().Send(mn, 1011, new Dictionary<string, string>(), Asker, default))
             .Try(out var id, out var why)
             .ShouldBeTrue(why?.Message);
         return id!;

@@ -152,7 +152,7 @@ internal sealed class SetClocks(
 
         var time = BeijingTime.ClockOf(clock.GetUtcNow() + TimeSpan.FromMilliseconds(500));
         var fields = new Dictionary<string, string> { ["PolId"] = polId, ["SystemTime"] = time.ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture) };
-        if ((await conversations.Send(station.Mn, 1012, fields, AskedBy, session, stop)).Try(out _, out var why))
+        if ((await conversations.Send(station.Mn, 1012, fields, Caller.System with { Name = AskedBy }, session, stop)).Try(out _, out var why))
         {
             link.TimeTold(polId);
             return true;

@@ -48,7 +48,7 @@ internal sealed class Conversations(
         string mn,
         int command,
         IReadOnlyDictionary<string, string> fields,
-        string askedBy,
+        Caller askedBy,
         StationSession? over,
         CancellationToken stop
     )
@@ -92,7 +92,7 @@ internal sealed class Conversations(
             Title = $"{known.NameZh}（{command}）",
             Fields = fields.Where(field => field.Key != "NewPW").ToDictionary(),
             Qn = qn.ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture),
-            AskedBy = askedBy,
+            AskedBy = askedBy.Name,
             AskedAt = clock.GetUtcNow(),
             Gateway = node.Clustered ? node.Name : null,
             ClockOff = command == 1012 && link.ClockDifference is { } off ? (long)off.TotalMilliseconds : null,
@@ -103,7 +103,7 @@ internal sealed class Conversations(
         try
         {
             await using var scope = scopes.CreateAsyncScope();
-            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with { Name = askedBy };
+            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = askedBy;
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Conversations.Add(record);
             await db.Commit(new Act("command.send", "monitor", station.MonitorId, $"下发命令 {record.Title}"), stop);

@@ -82,7 +82,7 @@ internal static class SendCommand
             return Problems.NotFound();
         // A null is a field left blank: the command may go to another program, which expects none.
         var fields = request.Fields.ToDictionary(field => field.Key, field => field.Value ?? "");
-        var outcome = await commands.Send(station.Mn, request.Command, fields, caller.Current.Name, stop);
+        var outcome = await commands.Send(station.Mn, request.Command, fields, caller.Current, stop);
         return outcome.ToAnswer();
     }
 }

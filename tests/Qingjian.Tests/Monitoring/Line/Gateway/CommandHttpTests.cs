@@ -100,6 +100,18 @@ public abstract class CommandHttpTests(HostFixture host)
     }
 
     [Fact]
+    public async Task A_command_is_an_intervention_of_whoever_sent_it()
+    {
+        using var engineer = await host.As(Role.MonitoringEngineer, name: "下令的工程师");
+        var (monitor, _, logger) = await Connected(engineer);
+        using var line = logger;
+        await Send(engineer, monitor, 1011).Done();
+
+        var traces = (await engineer.GetAsync("/api/interventions?size=200").Done()).GetProperty("items").EnumerateArray();
+        traces.Count(trace => trace.Text("kind") == "command" && trace.Text("person") == "下令的工程师").ShouldBe(1);
+    }
+
+    [Fact]
     public async Task A_logger_that_is_not_connected_is_named_at_once_and_wrong_fields_are_named_one_by_one()
     {
         using var engineer = await host.Engineer();
