@@ -11,8 +11,8 @@ internal static class PublicationDues
         services
             .AddDue<Publication, Rulebook>(
                 "公开期限",
-                one => one.State == PublicationState.Prepared || one.State == PublicationState.Withholding,
-                one => Publication.End(one.DueOn),
+                one => (one.State == PublicationState.Prepared || one.State == PublicationState.Withholding) && one.PublishedAt == null,
+                one => Publication.End(one.DueOn ?? one.NotBefore),
                 PreparePublication.Clock,
                 one => one.Provisional
             )

@@ -28,6 +28,10 @@ public sealed record DeadlineRequest(string Key, DateOnly Start)
     /// <summary>Extensions granted.</summary>
     public IReadOnlyList<ExtensionGrant> Extensions { get; init; } = [];
 
+    /// <summary>For extensions that are on file: one that turns out late, as when its year's calendar comes after it, is left out and named in the working.
+    /// Else the question is refused with <c>extension-late</c>.</summary>
+    public bool LateExtensionsLapse { get; init; }
+
     /// <summary>Day whose table counts; null for the start day. A time that a paper told the party is the time of the paper's day.</summary>
     public DateOnly? LawOn { get; init; }
 

@@ -19,8 +19,8 @@ public sealed class DeadlineEngine
             return Refused("deadline-is-rate", $"“{rule.Name}”是按日计算的比率，不是期限，请用加处罚款的计算");
         if (Faulty(request, rule) is { } fault)
             return new DeadlineAnswer.Refused(fault);
-        if (LateExtension(request, rule) is { } late)
-            return new DeadlineAnswer.Refused(late);
+        if (LateExtension(request, rule) is var (step, late))
+            return request.LateExtensionsLapse ? Without(step, late, request, rule) : new DeadlineAnswer.Refused(late);
 
         var sheet = new DeadlineSheet(table, rule, book.RulingsOn(request.Start), book.Calendar);
         if (request.LawOn is { } told && table != book.DeadlinesOn(request.Start))
@@ -193,7 +193,7 @@ public sealed class DeadlineEngine
     }
 
     // An extension asked between the raw and the shifted end is in time (ruling U18).
-    private Refusal? LateExtension(DeadlineRequest request, DeadlineRule rule)
+    private (int Step, Refusal Why)? LateExtension(DeadlineRequest request, DeadlineRule rule)
     {
         foreach (
             var grant in request.Extensions.Where(grant => grant.AskedOn is not null && rule.Extensions.First(each => each.Step == grant.Step).Kind == "extend")
@@ -201,13 +201,24 @@ public sealed class DeadlineEngine
         {
             var before = Compute(request with { Extensions = request.Extensions.Where(each => each.Step < grant.Step).ToArray() });
             if (before is DeadlineAnswer.Known(var deadline) && grant.AskedOn > deadline.End)
-                return Refusal.OfField(
-                    "extension-late",
-                    "extensions",
-                    $"第{grant.Step}次延长于{BeijingTime.InChinese(grant.AskedOn!.Value)}作出，晚于届满日{BeijingTime.InChinese(deadline.End)}，不能延长"
+                return (
+                    grant.Step,
+                    Refusal.OfField(
+                        "extension-late",
+                        "extensions",
+                        $"第{grant.Step}次延长于{BeijingTime.InChinese(grant.AskedOn!.Value)}作出，晚于届满日{BeijingTime.InChinese(deadline.End)}，不能延长"
+                    )
                 );
         }
         return null;
+    }
+
+    // The extensions that build on a late one fall with it.
+    private DeadlineAnswer Without(int late, Refusal why, DeadlineRequest request, DeadlineRule rule)
+    {
+        var standing = request.Extensions.Where(grant => grant.Step < late || rule.Extensions.First(each => each.Step == grant.Step).Kind != "extend");
+        var answer = Compute(request with { Extensions = [.. standing] });
+        return answer is DeadlineAnswer.Known(var known) ? new DeadlineAnswer.Known(known with { Working = [.. known.Working, why.Message] }) : answer;
     }
 
     private static DeadlineAnswer.Open Unknown(DeadlineRule rule, DateOnly start, DateOnly? notBefore, int year, DeadlineSheet sheet)

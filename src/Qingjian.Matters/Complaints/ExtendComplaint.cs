@@ -9,7 +9,8 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive) : ActOn<Complain
     public override Task<Refusal?> Not(Complaint thing, Work work) =>
         Task.FromResult(
             thing.Extended ? Refusal.Of("complaint-extended", "办理期限只能延长一次。")
-            : work.Now > thing.CloseBy || Extended(thing, work) is null ? Refusal.Of("extension-late", "办理期限已经届满，不能再延长，请尽快答复。")
+            : Extended(thing, work) is null ? Refusal.Of("extension-late", "办理期限已经届满，不能再延长，请尽快答复。")
+            : work.Now > thing.CloseBy ? Refusal.Of("calendar-missing", "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。")
             : null
         );
 

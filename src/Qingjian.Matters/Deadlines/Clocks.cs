@@ -134,6 +134,13 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     {
         if (await Running(ownerId, key, stop) is not { } clock)
             return Refusal.Of("no-clock", "没有正在计算的期限，无须延长。");
+        var question = Question(clock, BeijingTime.DayOf(db.Now));
+        if (
+            book.Deadlines.Compute(question with { Extensions = [.. question.Extensions, new(clock.Extensions.Count + 1, on)] }) is DeadlineAnswer.Refused(
+                var why
+            )
+        )
+            return why;
         return Change(
             clock,
             () => clock.Extensions = [.. clock.Extensions, new GrantedExtension(clock.Extensions.Count + 1, approver, reason, on)],
@@ -168,17 +175,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <summary>Works the last day out again from the event, the pauses and the extensions. Returns why, when the question itself is refused.</summary>
     public static Refusal? Compute(DeadlineInstance clock, Rulebook book, DateOnly today)
     {
-        var answer = book.Deadlines.Compute(
-            new DeadlineRequest(clock.Key, clock.StartOn)
-            {
-                Pauses = [.. clock.Pauses.Select(p => new PauseInterval(p.From, p.Until, p.ReasonCode))],
-                Extensions = [.. clock.Extensions.Select(e => new ExtensionGrant(e.Step, e.On, e.RestartFrom))],
-                LawOn = clock.LawOn,
-                StartInstant = clock.StartAt,
-                AsOf = today,
-            }
-        );
-        switch (answer)
+        switch (book.Deadlines.Compute(Question(clock, today) with { LateExtensionsLapse = true }))
         {
             case DeadlineAnswer.Known(var deadline):
                 (clock.DueOn, clock.UnshiftedOn, clock.NotBefore, clock.Provisional, clock.Refusal) = (
@@ -204,6 +201,16 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
                 throw new InvalidOperationException("Unknown answer of the deadline engine.");
         }
     }
+
+    private static DeadlineRequest Question(DeadlineInstance clock, DateOnly today) =>
+        new(clock.Key, clock.StartOn)
+        {
+            Pauses = [.. clock.Pauses.Select(p => new PauseInterval(p.From, p.Until, p.ReasonCode))],
+            Extensions = [.. clock.Extensions.Select(e => new ExtensionGrant(e.Step, e.On, e.RestartFrom))],
+            LawOn = clock.LawOn,
+            StartInstant = clock.StartAt,
+            AsOf = today,
+        };
 }
 
 /// <summary>The case or side track whose clock it is.</summary>

@@ -22,6 +22,7 @@ using Qingjian.Platform.Papers;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters;
 
@@ -41,6 +42,13 @@ internal static class InquiryModule
         services
             .AddScoped<FilingClock>()
             .AddScoped<IRunningDeadlines, RecountFiling>()
+            // A clue does not keep that its day was provisional, so no start knows that it waits for a year.
+            .AddDue<Clue, FilingClock>(
+                "立案期限",
+                clue => clue.FilingDone == null && clue.CaseId == null && clue.FilingDue != null,
+                clue => clue.FilingDue is { } last ? BeijingTime.EndOf(last) : null,
+                (clue, clock) => (clue.FilingWarn, clue.FilingDue) = FilingClock.Days(clock.Answer(clue.FilingFrom, clue.FilingExtendedOn))
+            )
             .AddScoped<EnterClue>()
             .AddScoped<MakeTask>()
             .AddScoped<VisitBudget>()

@@ -61,7 +61,7 @@ public static class SupervisionModule
         services.AddScoped<CountQuarter>();
         services.AddDue<SupervisionOrder, Rulebook>(
             "核查期限",
-            order => order.ClosedAt == null && order.CheckDueAt != null,
+            order => order.ClosedAt == null && order.State != OrderState.Upheld && order.CheckDueAt != null,
             order => order.CheckDueAt?.AddMilliseconds(-1),
             IssueOrder.SetCheckDue,
             order => order.DueProvisional

@@ -57,7 +57,7 @@ internal static class BareThings
 
     /// <summary>Sets a field that only the beginning of a thing may set.</summary>
     public static T With<T>(this T thing, string field, object value)
-        where T : ILiving
+        where T : IScoped
     {
         typeof(T).GetProperty(field)!.SetValue(thing, value);
         return thing;

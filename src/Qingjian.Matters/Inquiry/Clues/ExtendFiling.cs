@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
@@ -10,9 +9,9 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks) : ActOn<Clu
 {
     public override Task<Refusal?> Not(Clue thing, Work work) =>
         Task.FromResult(
-            thing.FilingExtended ? Refusal.Of("filing-extended-already", "立案期限已经延长过一次，依法不能再延长。")
-            : clock.Answer(thing.FilingFrom, work.Today) is DeadlineAnswer.Refused(var late) ? late
-            : null
+            thing.FilingExtended
+                ? Refusal.Of("filing-extended-already", "立案期限已经延长过一次，依法不能再延长。")
+                : clock.NoExtension(thing.FilingFrom, work.Today)
         );
 
     public override async Task<Refusal?> Do(Clue thing, Reasoned ask, Work work)

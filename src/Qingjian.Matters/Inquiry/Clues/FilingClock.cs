@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
@@ -15,7 +16,14 @@ internal sealed class FilingClock(Rulebook book)
 
     /// <summary>The engine's full answer, for the page that opens its working.</summary>
     public DeadlineAnswer Answer(DateOnly foundOn, DateOnly? extensionAskedOn) =>
-        book.Deadlines.Compute(new DeadlineRequest(Key, foundOn) { Extensions = extensionAskedOn is { } asked ? [new ExtensionGrant(1, asked)] : [] });
+        book.Deadlines.Compute(Question(foundOn, extensionAskedOn) with { LateExtensionsLapse = true });
+
+    /// <summary>Why it cannot be extended on a day; null when it can.</summary>
+    public Refusal? NoExtension(DateOnly foundOn, DateOnly askedOn) =>
+        book.Deadlines.Compute(Question(foundOn, askedOn)) is DeadlineAnswer.Refused(var why) ? why : null;
+
+    private static DeadlineRequest Question(DateOnly foundOn, DateOnly? extensionAskedOn) =>
+        new(Key, foundOn) { Extensions = extensionAskedOn is { } asked ? [new ExtensionGrant(1, asked)] : [] };
 
     /// <summary>The two days of an answer.</summary>
     public static (DateOnly? Warn, DateOnly? Due) Days(DeadlineAnswer answer) =>

@@ -5,9 +5,11 @@ using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Sources;
 using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Matters.Help.Requests;
 using Qingjian.Matters.Inquiry.Clues;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
@@ -40,7 +42,12 @@ public abstract class RecountDuesTests(HostFixture host)
             (await Accepted(End(10, 4), End(12, 3)), "办结", "12月3日", "12月7日"),
             (await Accepted(End(9, 4), End(12, 3), extended: true), "办结", "12月3日", "12月7日"),
             (await host.Bear(ComplaintLife.Table, ComplaintState.Replied, Appealed), "复查复核", "12月3日", "12月7日"),
-            (await host.Bear(ClueLife.Table, ClueState.Registered, clue => clue.AssignBy = End(11, 23)), "交办", "11月23日", "11月25日"),
+            (
+                await host.Bear(ClueLife.Table, ClueState.Registered, one => (one.AssignBy, one.FilingFrom) = (End(11, 23), new(2026, 10, 26))),
+                "交办",
+                "11月23日",
+                "11月25日"
+            ),
         ];
         await RunJob();
 
@@ -66,11 +73,7 @@ public abstract class RecountDuesTests(HostFixture host)
     public async Task Orders_and_publications_find_a_year_that_came_with_a_new_build()
     {
         var monday = new DateOnly(2026, 3, 2);
-        var order = await host.Bear(OrderLife.Table, OrderState.Issued, one =>
-        {
-            one.With(nameof(one.Class), "handling").With(nameof(one.IssuedAt), End(3, 2));
-            (one.CheckDueAt, one.DueProvisional) = (BeijingTime.StartOf(monday.AddDays(8)), true);
-        });
+        var (order, upheld) = (await host.Bear(OrderLife.Table, OrderState.Issued, Guessed), await host.Bear(OrderLife.Table, OrderState.Upheld, Guessed));
         var prepared = await host.Bear(PublicationLife.Table, PublicationState.Prepared, one => one.With(nameof(one.DecidedOn), monday));
         var fallen = await host.Bear(PublicationLife.Table, PublicationState.Fallen, one => (one.FellOn, one.WithdrawBy) = (monday, monday.AddDays(2)));
 
@@ -80,6 +83,32 @@ public abstract class RecountDuesTests(HostFixture host)
         (await Lines(order)).ShouldBe(["测试", "按现行工作日历，核查期限由2026年3月9日（暂定）重算为2026年3月9日"], ignoreOrder: true);
         (await DaysInInbox(prepared)).ShouldBe(["2026年3月11日"]);
         (await DaysInInbox(fallen)).ShouldBe(["2026年3月5日"]);
+        (await Lines(upheld)).ShouldHaveSingleItem();
+
+        void Guessed(SupervisionOrder one)
+        {
+            one.With(nameof(one.Class), "handling").With(nameof(one.IssuedAt), End(3, 2));
+            (one.CheckDueAt, one.DueProvisional) = (BeijingTime.StartOf(monday.AddDays(8)), true);
+        }
+    }
+
+    [Fact]
+    public async Task An_extension_that_turns_out_late_leaves_the_first_deadline()
+    {
+        var (found, extended) = (new DateOnly(2026, 3, 2), new DateOnly(2026, 3, 30));
+        var clue = await host.Bear(ClueLife.Table, ClueState.Registered, one =>
+            (one.FilingFrom, one.FilingExtendedOn, one.FilingDue) = (found, extended, new(2026, 4, 1))
+        );
+        await RunJob();
+        (await Lines(clue)).ShouldContain("按现行工作日历，立案期限由2026年4月1日重算为2026年3月17日");
+
+        var clock = ((DeadlineInstance)BareThings.Filled(typeof(DeadlineInstance)))
+            .With(nameof(DeadlineInstance.Key), "case_filing")
+            .With(nameof(DeadlineInstance.StartOn), found);
+        clock.Extensions = [new(1, "机关负责人", "情况复杂", extended)];
+        Clocks.Compute(clock, host.Services.GetRequiredService<ILawInForce>().Book, extended).ShouldBeNull();
+        clock.DueOn.ShouldBe(new(2026, 3, 17));
+        clock.Working[^1].ShouldContain("晚于届满日");
     }
 
     [Fact]
@@ -90,7 +119,7 @@ public abstract class RecountDuesTests(HostFixture host)
         host.Clock.SetBeijing(2046, 11, 30);
         var refused = await leader.PostAsJsonAsync($"/api/complaints/{late.Id}/extend", new { version = 1, reason = "情况复杂" }).Refused();
         host.Clock.SetBeijing(2026, 11, 18, 10);
-        refused.Problem.Text("code").ShouldBe("extension-late");
+        refused.Problem.Text("code").ShouldBe("calendar-missing");
     }
 
     [Fact]
