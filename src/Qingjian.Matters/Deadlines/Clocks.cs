@@ -135,11 +135,8 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
         if (await Running(ownerId, key, stop) is not { } clock)
             return Refusal.Of("no-clock", "没有正在计算的期限，无须延长。");
         var question = Question(clock, BeijingTime.DayOf(db.Now));
-        if (
-            book.Deadlines.Compute(question with { Extensions = [.. question.Extensions, new(clock.Extensions.Count + 1, on)] }) is DeadlineAnswer.Refused(
-                var why
-            )
-        )
+        var extended = question with { Extensions = [.. question.Extensions, new(clock.Extensions.Count + 1, on)] };
+        if (book.Deadlines.Compute(extended) is DeadlineAnswer.Refused(var why))
             return why;
         return Change(
             clock,

@@ -14,4 +14,8 @@ public interface IStationCommands
     /// <param name="stop">Cancels the sending, not the conversation.</param>
     /// <returns>Refused with <c>logger-not-connected</c>, <c>command-under-way</c>, <c>command-unknown</c> or <c>command-fields</c>.</returns>
     Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken stop);
+
+    /// <summary>The same for what the house sends by itself, in somebody's name.</summary>
+    Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, string askedBy, CancellationToken stop) =>
+        Send(mn, command, fields, Caller.System with { Name = askedBy }, stop);
 }

@@ -5,7 +5,6 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Commands;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
@@ -49,7 +48,7 @@ internal sealed partial class FollowSampling(
         // 2017: 3015 without fields; 2025 dropped it and has 3022 with the factor.
         var modern = stations.Find(sampler.Mn)?.Edition == ProtocolEdition.Edition2025;
         var fields = modern ? new Dictionary<string, string> { ["PolId"] = task.Factor ?? "w01018" } : [];
-        var sent = await commands.Send(sampler.Mn, modern ? 3022 : 3015, fields, Caller.System with { Name = task.RequestedBy }, stop);
+        var sent = await commands.Send(sampler.Mn, modern ? 3022 : 3015, fields, task.RequestedBy, stop);
         if (sent.Try(out var conversation, out var why))
         {
             (task.State, task.ConversationId, task.AskedAt) = (SampleTaskState.Asked, conversation, db.Now);

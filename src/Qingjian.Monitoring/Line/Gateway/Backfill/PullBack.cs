@@ -182,12 +182,8 @@ internal sealed class PullBack(
         var shift = station.DataTimeIsPeriodEnd ? MissingPeriods.StepOf(kind, station) : TimeSpan.Zero;
         var fields = new Dictionary<string, string> { ["BeginTime"] = Text(ask.From + shift), ["EndTime"] = Text(ask.To + shift) };
         var askedAt = clock.GetUtcNow();
-        if (
-            !(await conversations.Send(station.Mn, command, fields, Caller.System with { Name = AskedBy }, over: null, stop)).Try(
-                out var conversation,
-                out var why
-            )
-        )
+        var sent = await conversations.Send(station.Mn, command, fields, Caller.System with { Name = AskedBy }, over: null, stop);
+        if (!sent.Try(out var conversation, out var why))
         {
             log.LogDebug("{Mn} was not asked for {Command}: {Why}", station.Mn, command, why.Code);
             return false;
