@@ -14,7 +14,10 @@ internal static class PublicationDues
                 one => (one.State == PublicationState.Prepared || one.State == PublicationState.Withholding) && one.PublishedAt == null,
                 one => Publication.End(one.DueOn ?? one.NotBefore),
                 PreparePublication.Clock,
-                one => one.Provisional
+                one =>
+                    one.DueOn is null ? "（最早）"
+                    : one.Provisional ? "（暂定）"
+                    : ""
             )
             .AddDue<Publication, Rulebook>(
                 "撤回期限",

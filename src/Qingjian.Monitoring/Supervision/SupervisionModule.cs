@@ -64,7 +64,7 @@ public static class SupervisionModule
             order => order.ClosedAt == null && order.State != OrderState.Upheld && order.CheckDueAt != null,
             order => order.CheckDueAt?.AddMilliseconds(-1),
             IssueOrder.SetCheckDue,
-            order => order.DueProvisional
+            order => order.DueProvisional ? "（暂定）" : ""
         );
         services
             .AddMessageKind("order.issued", "督办单下发")

@@ -16,14 +16,14 @@ public static class CountedDues
     /// <param name="runs">The things whose deadline is still to be met.</param>
     /// <param name="due">Its last instant, as the row has it.</param>
     /// <param name="count">Sets it from what the row says of its beginning. Changes nothing but the row.</param>
-    /// <param name="provisional">Where the row keeps that: whether it rests on a year without an official notice.</param>
+    /// <param name="caveat">Stands behind a day that is not sure, e.g. （暂定）. Its change counts as a move.</param>
     public static IServiceCollection AddDue<T, TBy>(
         this IServiceCollection services,
         string name,
         Expression<Func<T, bool>> runs,
         Func<T, DateTimeOffset?> due,
         Action<T, TBy> count,
-        Func<T, bool>? provisional = null
+        Func<T, string>? caveat = null
     )
         where T : class, ILiving
         where TBy : notnull
@@ -45,8 +45,7 @@ public static class CountedDues
             return Day(thing) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
         }
 
-        string Day(T thing) =>
-            due(thing) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + (provisional?.Invoke(thing) == true ? "（暂定）" : "") : "不能确定";
+        string Day(T thing) => due(thing) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(thing) : "不能确定";
     }
 
     /// <summary>Works out again what <see cref="AddDue"/> declared, in a scope of the house. Each thing that moves has a commit of its own.</summary>

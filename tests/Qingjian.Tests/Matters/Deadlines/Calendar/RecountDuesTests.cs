@@ -74,7 +74,9 @@ public abstract class RecountDuesTests(HostFixture host)
     {
         var monday = new DateOnly(2026, 3, 2);
         var (order, upheld) = (await host.Bear(OrderLife.Table, OrderState.Issued, Guessed), await host.Bear(OrderLife.Table, OrderState.Upheld, Guessed));
-        var prepared = await host.Bear(PublicationLife.Table, PublicationState.Prepared, one => one.With(nameof(one.DecidedOn), monday));
+        var prepared = await host.Bear(PublicationLife.Table, PublicationState.Prepared, one =>
+            one.With(nameof(one.DecidedOn), monday).NotBefore = new(2026, 3, 11)
+        );
         var fallen = await host.Bear(PublicationLife.Table, PublicationState.Fallen, one => (one.FellOn, one.WithdrawBy) = (monday, monday.AddDays(2)));
 
         await RunJob();
@@ -82,6 +84,7 @@ public abstract class RecountDuesTests(HostFixture host)
 
         (await Lines(order)).ShouldBe(["测试", "按现行工作日历，核查期限由2026年3月9日（暂定）重算为2026年3月9日"], ignoreOrder: true);
         (await DaysInInbox(prepared)).ShouldBe(["2026年3月11日"]);
+        (await Lines(prepared)).ShouldContain("按现行工作日历，公开期限由2026年3月11日（最早）重算为2026年3月11日");
         (await DaysInInbox(fallen)).ShouldBe(["2026年3月5日"]);
         (await Lines(upheld)).ShouldHaveSingleItem();
 
