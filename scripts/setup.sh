@@ -24,6 +24,9 @@ need_node() {
   esac
 }
 
+# What the unit of systemd sets for the program.
+as_the_service() { export $(sed -n 's/^Environment=//p' scripts/debian/qingjian.service); }
+
 build_server() {
   step "Building the server"
   quietly dotnet build src/Qingjian.Host -c Release -v q -p:OpenApiGenerateDocumentsOnBuild=true

@@ -30,7 +30,11 @@ public sealed class SoakTests(ITestOutputHelper output)
         "--Gateway:IdleWithin=7.00:00:00",
     ];
 
-    private sealed record Sample(double Hours, double Megabytes, int Handles, double P99);
+    private static readonly string[] Parts = ["objects", "sqlite", "native", "holes"];
+
+    /// <param name="Held">MB of each of the <see cref="Parts"/>, which say where to look when <paramref name="Megabytes"/> grows.</param>
+    /// <param name="Methods">Compiled so far: code grows whenever a job runs for the first time.</param>
+    private sealed record Sample(double Hours, double Megabytes, double[] Held, double Methods, int Handles, double P99);
 
     [LongFact]
     public async Task Under_a_steady_load_nothing_is_lost_and_nothing_grows()
@@ -85,8 +89,11 @@ public sealed class SoakTests(ITestOutputHelper output)
             while (waits.TryDequeue(out var wait))
                 times.Add(wait.TotalMilliseconds);
             var p99 = times.Order().Skip(times.Count * 99 / 100).FirstOrDefault(double.PositiveInfinity);
-            samples.Add(new(Stopwatch.GetElapsedTime(since).TotalHours, host.ResidentBytes() / 1e6, host.Handles(), p99));
-            output.WriteLine($"{samples[^1].Hours * 60:0.0} min: {samples[^1].Megabytes:0} MB, {samples[^1].Handles} handles, p99 {p99:0} ms");
+            var (hours, resident, handles) = (Stopwatch.GetElapsedTime(since).TotalHours, host.ResidentBytes() / 1e6, host.Handles());
+            var told = await host.Metrics();
+            var held = Array.ConvertAll(Parts, part => told[$"qingjian_memory_bytes{{part=\"{part}\"}}"] / 1e6);
+            samples.Add(new(hours, resident, held, told["dotnet_jit_compiled_methods_total{}"], handles, p99));
+            output.WriteLine($"{hours * 60:0.0} min: {resident:0.0} MB ({Say(held)}), {samples[^1].Methods} methods, {handles} handles, p99 {p99:0} ms");
         }
         return samples;
     }
@@ -98,11 +105,15 @@ public sealed class SoakTests(ITestOutputHelper output)
         var (memory, handles) = (Slope(later, each => each.Megabytes), Slope(later, each => each.Handles));
         var slower = later.Average(each => each.P99) / first.Average(each => each.P99);
         output.WriteLine($"after {warm * 60:0.0} min: {memory:0.0} MB and {handles:0.0} handles more an hour, p99 {slower:0.00} times that before");
+        var held = Parts.Select((_, part) => Slope(later, each => each.Held[part]));
+        output.WriteLine($"more an hour: {Say(held)}; {Slope(later, each => each.Methods):0} methods");
         if (length < TimeSpan.FromHours(2))
             return;
         memory.ShouldBeLessThanOrEqualTo(1, "MB more an hour");
         handles.ShouldBeLessThanOrEqualTo(5, "handles more an hour");
     }
+
+    private static string Say(IEnumerable<double> megabytes) => string.Join(", ", Parts.Zip(megabytes, (part, size) => $"{part} {size:0.0}"));
 
     // Least squares, by the hour.
     private static double Slope(List<Sample> samples, Func<Sample, double> of)

@@ -28,6 +28,7 @@ internal static class TelemetryModule
         if (!Background.Wanted || (collector is null && !options.Scraping))
             return services;
 
+        services.AddHostedService<MemoryMeters>();
         var version = typeof(House).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
         var name = new Node(Options.Create(configuration.GetSection("Cluster").Get<ClusterOptions>() ?? new())).Name;
         var telemetry = services.AddOpenTelemetry().ConfigureResource(it => it.AddService("qingjian", serviceVersion: version, serviceInstanceId: name));

@@ -12,6 +12,13 @@ internal static class Checkout
 
     public static string Program { get; } = Path.Combine(Root, "src/Qingjian.Host/bin", Built.Parent!.Name, Built.Name, "Qingjian.Host.dll");
 
+    /// <summary>The variables that the unit of systemd sets for the program.</summary>
+    public static IReadOnlyDictionary<string, string> ServiceEnvironment { get; } =
+        File.ReadLines(Path.Combine(Root, "scripts/debian/qingjian.service"))
+            .Select(line => line.Split('=', 3))
+            .Where(parts => parts[0] == "Environment")
+            .ToDictionary(parts => parts[1], parts => parts[2]);
+
     /// <summary>The registered loggers of the demo city that speak the edition of 2017.</summary>
     public static IReadOnlyList<Plant> Plants { get; } =
     [.. CityPlants.Read(Path.Combine(Root, "demo/city.json")).Where(plant => plant.Version == ProtocolVersion.V2017)];

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.RegularExpressions;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.SystemTests.Running;
@@ -75,6 +76,8 @@ internal sealed class HostProcess : IAsyncDisposable
             RedirectStandardError = true,
             WorkingDirectory = folder,
         };
+        foreach (var (name, value) in Checkout.ServiceEnvironment)
+            start.Environment[name] = value;
         var host = new HostProcess(Process.Start(start)!, gatewayPort, httpPort);
         host.Pid = below is null ? host.process.Id : 0;
         return host;
@@ -172,6 +175,17 @@ internal sealed class HostProcess : IAsyncDisposable
                 .Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
             CultureInfo.InvariantCulture
         );
+
+    /// <summary>The figures of its page for Prometheus, by name with labels.</summary>
+    public async Task<Dictionary<string, double>> Metrics()
+    {
+        using var http = new HttpClient();
+        var lines = (await http.GetStringAsync($"http://127.0.0.1:{HttpPort}/metrics")).Split('\n');
+        return lines
+            .Select(line => Regex.Match(line, @"^(\w+(?:\{.*\})?) ([-+.\dE]+)"))
+            .Where(found => found.Success)
+            .ToDictionary(found => found.Groups[1].Value, found => double.Parse(found.Groups[2].Value, CultureInfo.InvariantCulture));
+    }
 
     private void Hear(string? line)
     {

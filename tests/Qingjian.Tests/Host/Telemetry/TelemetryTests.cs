@@ -77,6 +77,25 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
     }
 
     [Fact]
+    public void Memory_is_told_by_what_holds_it()
+    {
+        const int size = 64 << 20;
+        var block = System.Runtime.InteropServices.Marshal.AllocHGlobal(size);
+        try
+        {
+            GC.Collect();
+            var own = Own();
+            own["qingjian.memory native"].ShouldBeGreaterThan(size);
+            own["qingjian.memory sqlite"].ShouldBeGreaterThan(0);
+            own["qingjian.memory objects"].ShouldBeInRange(1, GC.GetTotalAllocatedBytes());
+        }
+        finally
+        {
+            System.Runtime.InteropServices.Marshal.FreeHGlobal(block);
+        }
+    }
+
+    [Fact]
     public async Task Answers_that_were_slow_in_the_last_beat_make_the_gateway_faulty()
     {
         var (jobs, pulse) = (host.Services.GetRequiredService<Jobs>(), host.Services.GetRequiredService<Pulse>());
@@ -191,7 +210,7 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
         };
         listener.SetMeasurementEventCallback<int>((instrument, value, _, _) => seen[instrument.Name] = value);
         listener.SetMeasurementEventCallback<long>(
-            (instrument, value, tags, _) => seen[tags is [{ Key: "state" } state] ? $"{instrument.Name} {state.Value}" : instrument.Name] = value
+            (instrument, value, tags, _) => seen[tags is [{ Key: "state" or "part" } state] ? $"{instrument.Name} {state.Value}" : instrument.Name] = value
         );
         listener.Start();
         listener.RecordObservableInstruments();

@@ -1,0 +1,32 @@
+using System.Diagnostics.Metrics;
+
+namespace Qingjian.Host.Telemetry;
+
+/// <summary>Where the memory of the program lies. Resident memory alone cannot tell a leak from a cache that fills or a heap with holes.</summary>
+internal sealed class MemoryMeters(IMeterFactory meters) : IHostedService
+{
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        SQLitePCL.Batteries_V2.Init();
+        meters.Create("Qingjian.Memory").CreateObservableGauge("qingjian.memory", Parts, "By", "Memory of the program by what holds it");
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    private static IEnumerable<Measurement<long>> Parts()
+    {
+        // Only a collection of all generations knows what still lives.
+        var whole = new[] { GCKind.Background, GCKind.FullBlocking }.Select(GC.GetGCMemoryInfo).MaxBy(collection => collection.Index);
+        if (whole.Index > 0)
+            yield return Part("objects", whole.PromotedBytes);
+        var sqlite = SQLitePCL.raw.sqlite3_memory_used();
+        yield return Part("sqlite", sqlite);
+        if (Allocator.Bytes is not var (used, free))
+            yield break;
+        yield return Part("native", used - sqlite);
+        yield return Part("holes", free);
+    }
+
+    private static Measurement<long> Part(string name, long bytes) => new(bytes, KeyValuePair.Create<string, object?>("part", name));
+}
