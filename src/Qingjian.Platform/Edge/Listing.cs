@@ -1,4 +1,5 @@
 using System.Linq.Expressions;
+using System.Reflection;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Vocabulary;
 
@@ -164,7 +165,7 @@ public static class Listing
     public static Page<TView> ToPage<T, TView>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts, Func<T, TView> view) =>
         new([.. found.Skip(query.Skip).Take(query.Take).Select(view)], found.Count, Math.Max(1, query.Page), query.Take, counts);
 
-    /// <summary>Sorts by the asked order.</summary>
+    /// <summary>Sorts by the asked order. Rows without a value come last in both directions.</summary>
     public static IQueryable<T> Sorted<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders)
     {
         var sort = (string.IsNullOrEmpty(query.Sort) ? orders.Unasked : query.Sort) ?? "";
@@ -172,8 +173,21 @@ public static class Listing
         var name = sort.TrimStart('-');
         if (!orders.TryGetValue(name, out var order))
             order = orders.Values.First();
-        var sorted = descending ? rows.OrderByDescending(order) : rows.OrderBy(order);
+        var filled = Lacking(order) is { } lacking ? rows.OrderBy(lacking) : null;
+        var sorted = descending ? filled?.ThenByDescending(order) ?? rows.OrderByDescending(order) : filled?.ThenBy(order) ?? rows.OrderBy(order);
         return Ties<T>.ById is { } id ? sorted.ThenBy(id) : sorted;
+    }
+
+    // SQLite takes null for the least value and PostgreSQL for the greatest. A field that always has one is left alone, and so keeps its index.
+    private static Expression<Func<T, bool>>? Lacking<T>(Expression<Func<T, object?>> order)
+    {
+        var key = order.Body;
+        while (key is UnaryExpression { NodeType: ExpressionType.Convert } widened)
+            key = widened.Operand;
+        var mayLack = key is MemberExpression { Member: PropertyInfo field }
+            ? new NullabilityInfoContext().Create(field).ReadState == NullabilityState.Nullable
+            : Nullable.GetUnderlyingType(key.Type) is not null;
+        return mayLack ? Expression.Lambda<Func<T, bool>>(Expression.Equal(key, Expression.Constant(null, key.Type)), order.Parameters) : null;
     }
 
     // Equal rows keep one order, else a row could stand on two pages or on none.

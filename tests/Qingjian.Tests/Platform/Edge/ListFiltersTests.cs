@@ -14,7 +14,12 @@ public abstract class ListFiltersTests(HostFixture host)
 {
     private static readonly DateTimeOffset Noon = new(2026, 11, 18, 12, 0, 0, TimeSpan.FromHours(8));
 
-    private static readonly Orders<OutsideMessage> Orders = new("-number") { ["number"] = m => m.Number };
+    private static readonly Orders<OutsideMessage> Orders = new("-number")
+    {
+        ["number"] = m => m.Number,
+        ["sent"] = m => m.SentAt,
+        ["fault"] = m => m.Fault,
+    };
 
     private static readonly Tabs<OutsideMessage, MessageState> Tabs = new(m => m.State) { ["faulty"] = m => m.Fault != null };
 
@@ -56,6 +61,14 @@ public abstract class ListFiltersTests(HostFixture host)
 
     private Task<string> Numbers(Func<IQueryable<OutsideMessage>, IQueryable<OutsideMessage>> filter) =>
         Over(async rows => string.Join(' ', await filter(rows).OrderBy(m => m.MadeAt).Select(m => m.Number).ToListAsync()));
+
+    [Theory]
+    [InlineData("sent", "A_1 AB1")]
+    [InlineData("-sent", "AB1 A_1")]
+    [InlineData("fault", "d\\3 c%2")]
+    [InlineData("-fault", "c%2 d\\3")]
+    public async Task Rows_without_a_value_come_last_in_both_directions(string sort, string first) =>
+        string.Join(' ', await Over(rows => rows.Sorted(new ListQuery(Sort: sort), Orders).Take(2).Select(m => m.Number).ToListAsync())).ShouldBe(first);
 
     [Theory]
     [InlineData("A_", "A_1")]
