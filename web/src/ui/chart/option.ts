@@ -1,11 +1,10 @@
 import type { EChartsCoreOption } from 'echarts/core'
 import { minuteText, numberText } from '../words'
 import { ticksOf } from './scale'
-import { bandWords, type ChartBand, type ChartSeries, type LimitLine } from './series'
+import { bandWords, lineColour, type ChartBand, type ChartSeries, type LimitLine } from './series'
 import { hatch } from './hatch'
 
 const BEIJING = 8 * 3_600_000
-const colours = ['#1f6f5c', '#2f6fb7', '#b5651d', '#7a5ba8', '#4c8c9b', '#8a8f3c']
 const ink2 = '#55605b'
 
 /** The axis runs on a shifted clock, so that every browser shows Beijing time. */
@@ -71,7 +70,7 @@ export function describe(
       : {}),
     series: [
       ...series.map((one, index) => ({
-        type: 'line', name: nameOf(one), color: colours[index % colours.length],
+        type: 'line', name: nameOf(one), color: lineColour(index),
         yAxisIndex: Math.min(1, Math.max(0, units.indexOf(one.unit ?? ''))), connectNulls: false,
         symbol: one.substituted ? 'emptyCircle' : 'circle',
         symbolSize: (value: [number, number | null, string?]) => (value[2] ? 7 : one.reckoned || one.points.length > 200 ? 0 : 4), showAllSymbol: true,
@@ -92,7 +91,7 @@ function spreadOf({ key, spread }: ChartSeries, index: number) {
   return [
     { ...edge, data: spread.map(([at, low]) => [toAxis(at), low]) },
     {
-      ...edge, areaStyle: { color: colours[index % colours.length], opacity: 0.2 },
+      ...edge, areaStyle: { color: lineColour(index), opacity: 0.2 },
       data: spread.map(([at, low, high]) => [toAxis(at), typeof low === 'number' && typeof high === 'number' ? high - low : null]),
     },
   ]

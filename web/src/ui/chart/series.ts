@@ -15,6 +15,11 @@ export interface ChartSeries {
   farFromNought?: boolean
 }
 
+const colours = ['#1f6f5c', '#2f6fb7', '#b5651d', '#7a5ba8', '#4c8c9b', '#8a8f3c']
+
+/** The colour of a chart's line by its place, from 0. */
+export const lineColour = (place: number) => colours[place % colours.length]
+
 export interface LimitLine { value: number, label: string }
 
 /** A stretch without usable values, or a mark set by the enterprise. Each shows its word. */

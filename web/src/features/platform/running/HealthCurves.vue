@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
-import type { ChartSeries } from '@/ui/chart/series'
+import { lineColour, type ChartSeries } from '@/ui/chart/series'
 import { useLoad } from '@/ui/useLoad'
 import { toMillis } from '@/ui/words'
 import { useAgain } from './again'
@@ -60,10 +60,13 @@ const range = computed(() => load.data.value && [toMillis(load.data.value.from),
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
+        <ul v-if="charts.length && data.programs.length > 1" class="legend" aria-label="图例">
+          <li v-for="(program, place) in data.programs" :key="program.id"><i :style="{ background: lineColour(place) }" />{{ program.name }}</li>
+        </ul>
         <div v-if="charts.length" class="charts">
           <figure v-for="chart in charts" :key="chart.name">
             <figcaption>{{ chart.name }}</figcaption>
-            <SeriesChart :series="chart.series" :range="range" :height="data.programs.length > 1 ? 210 : 150" :label="`曲线图：${chart.name}`" />
+            <SeriesChart :series="chart.series" :range="range" :height="150" :label="`曲线图：${chart.name}`" />
           </figure>
         </div>
         <p v-else class="hint">这段时间没有记录。每个程序每分钟记一次，保存七天。</p>
@@ -74,6 +77,8 @@ const range = computed(() => load.data.value && [toMillis(load.data.value.from),
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: var(--gap-2); margin-bottom: var(--gap-3); }
+.legend { display: flex; flex-wrap: wrap; gap: 2px var(--gap-3); margin: 0 0 var(--gap-3); padding: 0; list-style: none; color: var(--ink-2); }
+.legend i { display: inline-block; width: 18px; height: 3px; margin-right: 6px; vertical-align: middle; }
 .charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(280px, 1fr)); gap: var(--gap-3); }
 figure { min-width: 0; margin: 0; } figcaption { font-weight: 600; }
 </style>
