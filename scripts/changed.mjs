@@ -46,5 +46,5 @@ function touched(file) {
 
 if (process.argv[2] === 'server') console.log(files.filter(file => /^src\/.*\.cs$/.test(file)).join('\n'))
 else if (process.argv[2] === 'pages') console.log(files.filter(file => /^web\/src\/.*\.(ts|vue)$/.test(file) && existsSync(file)).map(file => file.slice(4)).join('\n'))
-else console.log([...new Set(['Architecture', 'InterfaceDescriptionTests', 'AccessMatrixTests', ...files.flatMap(touched)])].map(name => `FullyQualifiedName~${name}`)
+else console.log([...new Set(['Architecture', 'InterfaceDescriptionTests', 'AccessMatrixTests', 'SameAnswerTests', ...files.flatMap(touched)])].map(name => `FullyQualifiedName~${name}`)
   .concat(files.filter(file => /^src\/.*\.cs$/.test(file)).map(file => `act=${basename(file, '.cs')}`)).join('|'))

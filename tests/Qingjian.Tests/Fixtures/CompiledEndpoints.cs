@@ -1,5 +1,7 @@
+using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Qingjian.Host.Interface;
 
 namespace Qingjian.Tests.Fixtures;
@@ -11,6 +13,7 @@ internal static class CompiledEndpoints
     private static readonly Lock Gate = new();
     private static DefaultEndpointDataSource? compiled;
     private static KeptDocument? described;
+    private static IOptions<JsonOptions>? json;
 
     /// <summary>Puts the compiled endpoints in the place of those that the host mapped.</summary>
     public static EndpointDataSource Share(IEndpointRouteBuilder host)
@@ -27,5 +30,12 @@ internal static class CompiledEndpoints
     {
         lock (Gate)
             return described ??= ActivatorUtilities.CreateInstance<KeptDocument>(host);
+    }
+
+    /// <summary>How they read and write JSON. Each set of options compiles its own access to every field of every answer.</summary>
+    public static IOptions<JsonOptions> Json(IServiceProvider host)
+    {
+        lock (Gate)
+            return json ??= Options.Create(host.GetRequiredService<IOptionsFactory<JsonOptions>>().Create(Options.DefaultName));
     }
 }

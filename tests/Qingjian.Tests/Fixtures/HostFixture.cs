@@ -12,6 +12,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
+using Qingjian.Tests.Fixtures.BothStores;
 using Xunit;
 
 namespace Qingjian.Tests.Fixtures;
@@ -84,7 +85,10 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
             builder.Services.AddSingleton<TimeProvider>(Clock);
             builder.Services.AddSingleton<EndpointDataSource>(_ => CompiledEndpoints.Share(app));
             builder.Services.AddSingleton(CompiledEndpoints.Description);
+            builder.Services.AddSingleton(CompiledEndpoints.Json);
             builder.Services.AddSingleton<IStartupFilter>(ActObserver.Start());
+            if (kind == StorageKind.Embedded)
+                AskingBoth.AddTo(builder.Services);
             builder.Logging.SetMinimumLevel(LogLevel.Warning);
         });
         CompiledEndpoints.Share(app);

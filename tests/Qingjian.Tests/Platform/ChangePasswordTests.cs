@@ -158,4 +158,5 @@ public abstract class ChangePasswordTests(HostFixture host)
 
 public sealed class ChangePasswordOnSqlite(SqliteHost host) : ChangePasswordTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ChangePasswordOnPostgres(PostgresHost host) : ChangePasswordTests(host), IClassFixture<PostgresHost>;

@@ -257,4 +257,5 @@ public abstract class SignInTests(HostFixture host)
 
 public sealed class SignInOnSqlite(SqliteHost host) : SignInTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SignInOnPostgres(PostgresHost host) : SignInTests(host), IClassFixture<PostgresHost>;

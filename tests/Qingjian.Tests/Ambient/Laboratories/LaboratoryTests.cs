@@ -325,4 +325,5 @@ public abstract partial class LaboratoryTests(HostFixture host)
 
 public sealed class LaboratoryOnSqlite(SqliteHost host) : LaboratoryTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class LaboratoryOnPostgres(PostgresHost host) : LaboratoryTests(host), IClassFixture<PostgresHost>;

@@ -377,4 +377,5 @@ public abstract class AmbientQualityTests(HostFixture host)
 
 public sealed class AmbientQualityOnSqlite(SqliteHost host) : AmbientQualityTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class AmbientQualityOnPostgres(PostgresHost host) : AmbientQualityTests(host), IClassFixture<PostgresHost>;

@@ -85,4 +85,5 @@ public abstract class DataReleaseTests(HostFixture host)
 
 public sealed class DataReleaseOnSqlite(SqliteHost host) : DataReleaseTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class DataReleaseOnPostgres(PostgresHost host) : DataReleaseTests(host), IClassFixture<PostgresHost>;

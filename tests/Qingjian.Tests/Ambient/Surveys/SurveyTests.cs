@@ -249,4 +249,5 @@ public abstract class SurveyTests(HostFixture host)
 
 public sealed class SurveyOnSqlite(SqliteHost host) : SurveyTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SurveyOnPostgres(PostgresHost host) : SurveyTests(host), IClassFixture<PostgresHost>;

@@ -248,4 +248,5 @@ public abstract class TracingTests(HostFixture host)
 
 public sealed class TracingOnSqlite(SqliteHost host) : TracingTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class TracingOnPostgres(PostgresHost host) : TracingTests(host), IClassFixture<PostgresHost>;

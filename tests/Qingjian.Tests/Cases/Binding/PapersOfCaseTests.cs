@@ -206,6 +206,7 @@ public abstract class PapersOfCaseTests(HostFixture host)
     private static async Task<string> Said(Task<HttpResponseMessage> call) => await (await call).Content.ReadAsStringAsync();
 }
 
+[Retold]
 public sealed class PapersOfCaseOnPostgres(PostgresHost host) : PapersOfCaseTests(host), IClassFixture<PostgresHost>;
 
 public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(host), IClassFixture<SqliteHost>

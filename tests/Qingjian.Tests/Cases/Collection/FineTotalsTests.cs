@@ -80,4 +80,5 @@ public abstract class FineTotalsTests(HostFixture host)
 
 public sealed class FineTotalsOnSqlite(SqliteHost host) : FineTotalsTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class FineTotalsOnPostgres(PostgresHost host) : FineTotalsTests(host), IClassFixture<PostgresHost>;

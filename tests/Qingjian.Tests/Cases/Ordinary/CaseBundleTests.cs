@@ -110,4 +110,5 @@ public abstract class CaseBundleTests(HostFixture host)
 
 public sealed class CaseBundleOnSqlite(SqliteHost host) : CaseBundleTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CaseBundleOnPostgres(PostgresHost host) : CaseBundleTests(host), IClassFixture<PostgresHost>;

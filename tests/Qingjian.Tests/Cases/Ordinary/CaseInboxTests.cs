@@ -201,4 +201,5 @@ public abstract class CaseInboxTests(HostFixture host)
 
 public sealed class CaseInboxOnSqlite(SqliteHost host) : CaseInboxTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CaseInboxOnPostgres(PostgresHost host) : CaseInboxTests(host), IClassFixture<PostgresHost>;

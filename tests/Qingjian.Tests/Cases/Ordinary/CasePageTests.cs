@@ -178,4 +178,5 @@ public abstract class CasePageTests(HostFixture host)
 
 public sealed class CasePageOnSqlite(SqliteHost host) : CasePageTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CasePageOnPostgres(PostgresHost host) : CasePageTests(host), IClassFixture<PostgresHost>;

@@ -234,4 +234,5 @@ public abstract class CasePaperTests(HostFixture host)
 
 public sealed class CasePapersOnSqlite(SqliteHost host) : CasePaperTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CasePapersOnPostgres(PostgresHost host) : CasePaperTests(host), IClassFixture<PostgresHost>;

@@ -71,4 +71,5 @@ public abstract class ClockListTests(HostFixture host)
 
 public sealed class ClockListOnSqlite(SqliteHost host) : ClockListTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ClockListOnPostgres(PostgresHost host) : ClockListTests(host), IClassFixture<PostgresHost>;

@@ -274,4 +274,5 @@ public abstract class PartyWindowTests(HostFixture host)
 
 public sealed class PartyWindowOnSqlite(SqliteHost host) : PartyWindowTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class PartyWindowOnPostgres(PostgresHost host) : PartyWindowTests(host), IClassFixture<PostgresHost>;

@@ -267,4 +267,5 @@ public abstract class OversightTests(HostFixture host)
 
 public sealed class OversightOnSqlite(SqliteHost host) : OversightTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class OversightOnPostgres(PostgresHost host) : OversightTests(host), IClassFixture<PostgresHost>;

@@ -134,6 +134,7 @@ public abstract class QualityTests(HostFixture host)
         };
 }
 
+[Retold]
 public sealed class QualityOnPostgres(PostgresHost host) : QualityTests(host), IClassFixture<PostgresHost>;
 
 public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClassFixture<SqliteHost>

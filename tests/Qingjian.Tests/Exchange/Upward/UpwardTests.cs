@@ -181,4 +181,5 @@ public abstract partial class UpwardTests(HostFixture host)
 
 public sealed class UpwardOnSqlite(SqliteHost host) : UpwardTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class UpwardOnPostgres(PostgresHost host) : UpwardTests(host), IClassFixture<PostgresHost>;

@@ -340,4 +340,5 @@ public abstract partial class EvaluationTests(HostFixture host)
 
 public sealed class EvaluationOnSqlite(SqliteHost host) : EvaluationTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class EvaluationOnPostgres(PostgresHost host) : EvaluationTests(host), IClassFixture<PostgresHost>;

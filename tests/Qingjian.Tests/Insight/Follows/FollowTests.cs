@@ -92,4 +92,5 @@ public abstract partial class FollowTests(HostFixture host) : MessageScenes(host
 
 public sealed class FollowOnSqlite(SqliteHost host) : FollowTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class FollowOnPostgres(PostgresHost host) : FollowTests(host), IClassFixture<PostgresHost>;

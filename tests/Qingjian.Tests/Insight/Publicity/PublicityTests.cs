@@ -221,4 +221,5 @@ public abstract class PublicityTests(HostFixture host)
 )]
 public sealed partial class PublicityOnSqlite(SqliteHost host) : PublicityTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class PublicityOnPostgres(PostgresHost host) : PublicityTests(host), IClassFixture<PostgresHost>;

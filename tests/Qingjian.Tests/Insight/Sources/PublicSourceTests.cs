@@ -145,4 +145,5 @@ public abstract class PublicSourceTests(HostFixture host)
 
 public sealed class PublicSourceOnSqlite(SqliteHost host) : PublicSourceTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class PublicSourceOnPostgres(PostgresHost host) : PublicSourceTests(host), IClassFixture<PostgresHost>;

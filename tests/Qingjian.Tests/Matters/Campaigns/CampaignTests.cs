@@ -228,4 +228,5 @@ public abstract class CampaignTests(HostFixture host)
 
 public sealed class CampaignOnSqlite(SqliteHost host) : CampaignTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CampaignOnPostgres(PostgresHost host) : CampaignTests(host), IClassFixture<PostgresHost>;

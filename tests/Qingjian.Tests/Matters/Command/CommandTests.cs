@@ -335,4 +335,5 @@ public abstract class CommandTests(HostFixture host)
 
 public sealed class CommandOnSqlite(SqliteHost host) : CommandTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CommandOnPostgres(PostgresHost host) : CommandTests(host), IClassFixture<PostgresHost>;

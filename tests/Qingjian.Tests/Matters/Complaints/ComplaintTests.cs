@@ -392,4 +392,5 @@ public abstract class ComplaintTests(HostFixture host)
 
 public sealed class ComplaintOnSqlite(SqliteHost host) : ComplaintTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ComplaintOnPostgres(PostgresHost host) : ComplaintTests(host), IClassFixture<PostgresHost>;

@@ -167,4 +167,5 @@ public abstract class DutyTests(HostFixture host)
 
 public sealed class DutyOnSqlite(SqliteHost host) : DutyTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class DutyOnPostgres(PostgresHost host) : DutyTests(host), IClassFixture<PostgresHost>;

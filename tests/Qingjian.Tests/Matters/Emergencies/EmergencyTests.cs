@@ -80,4 +80,5 @@ public abstract class EmergencyTests(HostFixture host)
 
 public sealed class EmergencyOnSqlite(SqliteHost host) : EmergencyTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class EmergencyOnPostgres(PostgresHost host) : EmergencyTests(host), IClassFixture<PostgresHost>;

@@ -147,4 +147,5 @@ public abstract class OwnChecklistTests(HostFixture host)
 
 public sealed class OwnChecklistOnSqlite(SqliteHost host) : OwnChecklistTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class OwnChecklistOnPostgres(PostgresHost host) : OwnChecklistTests(host), IClassFixture<PostgresHost>;

@@ -128,4 +128,5 @@ public abstract class HelpTests(HostFixture host)
 
 public sealed class HelpOnSqlite(SqliteHost host) : HelpTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class HelpOnPostgres(PostgresHost host) : HelpTests(host), IClassFixture<PostgresHost>;

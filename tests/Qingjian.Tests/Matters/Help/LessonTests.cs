@@ -62,4 +62,5 @@ public abstract class LessonTests(HostFixture host)
 
 public sealed class LessonOnSqlite(SqliteHost host) : LessonTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class LessonOnPostgres(PostgresHost host) : LessonTests(host), IClassFixture<PostgresHost>;

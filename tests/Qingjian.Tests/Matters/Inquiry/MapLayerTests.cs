@@ -102,4 +102,5 @@ public abstract class MapLayerTests(HostFixture host)
 
 public sealed class MapLayerOnSqlite(SqliteHost host) : MapLayerTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class MapLayerOnPostgres(PostgresHost host) : MapLayerTests(host), IClassFixture<PostgresHost>;

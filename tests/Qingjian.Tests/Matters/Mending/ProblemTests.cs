@@ -237,4 +237,5 @@ public abstract class ProblemTests(HostFixture host)
 
 public sealed class ProblemOnSqlite(SqliteHost host) : ProblemTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ProblemOnPostgres(PostgresHost host) : ProblemTests(host), IClassFixture<PostgresHost>;

@@ -201,4 +201,5 @@ public abstract class RecordingTests(HostFixture host)
 
 public sealed class RecordingsOnSqlite(SqliteHost host) : RecordingTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class RecordingsOnPostgres(PostgresHost host) : RecordingTests(host), IClassFixture<PostgresHost>;

@@ -219,4 +219,5 @@ public abstract class FieldSampleTests(HostFixture host)
 
 public sealed class FieldSampleOnSqlite(SqliteHost host) : FieldSampleTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class FieldSampleOnPostgres(PostgresHost host) : FieldSampleTests(host), IClassFixture<PostgresHost>;

@@ -175,4 +175,5 @@ public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(hos
 
 public sealed class ChannelSettingsOnSqlite(SqliteHost host) : ChannelSettingsTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ChannelSettingsOnPostgres(PostgresHost host) : ChannelSettingsTests(host), IClassFixture<PostgresHost>;

@@ -156,4 +156,5 @@ public abstract class ReceiptTests(HostFixture host) : MessageScenes(host)
 
 public sealed class ReceiptsOnSqlite(SqliteHost host) : ReceiptTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ReceiptsOnPostgres(PostgresHost host) : ReceiptTests(host), IClassFixture<PostgresHost>;

@@ -165,4 +165,5 @@ public abstract class RefusedMessageTests(HostFixture host) : MessageScenes(host
 
 public sealed class RefusedMessageOnSqlite(SqliteHost host) : RefusedMessageTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class RefusedMessageOnPostgres(PostgresHost host) : RefusedMessageTests(host), IClassFixture<PostgresHost>;

@@ -175,4 +175,5 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
 
 public sealed class TemplateServiceOnSqlite(SqliteHost host) : TemplateServiceTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class TemplateServiceOnPostgres(PostgresHost host) : TemplateServiceTests(host), IClassFixture<PostgresHost>;

@@ -107,4 +107,5 @@ public abstract class WeComAppTests(HostFixture host) : MessageScenes(host)
 
 public sealed class WeComAppOnSqlite(SqliteHost host) : WeComAppTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class WeComAppOnPostgres(PostgresHost host) : WeComAppTests(host), IClassFixture<PostgresHost>;

@@ -147,4 +147,5 @@ public abstract class CameraTests(HostFixture host)
 
 public sealed class CameraOnSqlite(SqliteHost host) : CameraTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CameraOnPostgres(PostgresHost host) : CameraTests(host), IClassFixture<PostgresHost>;

@@ -104,4 +104,5 @@ public abstract class CreditTests(HostFixture host)
 
 public sealed class CreditOnSqlite(SqliteHost host) : CreditTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CreditOnPostgres(PostgresHost host) : CreditTests(host), IClassFixture<PostgresHost>;

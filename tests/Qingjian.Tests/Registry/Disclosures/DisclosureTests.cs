@@ -85,4 +85,5 @@ public abstract class DisclosureTests(HostFixture host)
 
 public sealed class DisclosureOnSqlite(SqliteHost host) : DisclosureTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class DisclosureOnPostgres(PostgresHost host) : DisclosureTests(host), IClassFixture<PostgresHost>;

@@ -411,4 +411,5 @@ file static class Entering
 
 public sealed class EntryOnSqlite(SqliteHost host) : EntryTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class EntryOnPostgres(PostgresHost host) : EntryTests(host), IClassFixture<PostgresHost>;

@@ -103,4 +103,5 @@ public abstract class GridBorderTests(HostFixture host)
 
 public sealed class GridBorderOnSqlite(SqliteHost host) : GridBorderTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class GridBorderOnPostgres(PostgresHost host) : GridBorderTests(host), IClassFixture<PostgresHost>;

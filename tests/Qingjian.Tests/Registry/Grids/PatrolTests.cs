@@ -93,4 +93,5 @@ public abstract class PatrolTests(HostFixture host)
 
 public sealed class PatrolOnSqlite(SqliteHost host) : PatrolTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class PatrolOnPostgres(PostgresHost host) : PatrolTests(host), IClassFixture<PostgresHost>;

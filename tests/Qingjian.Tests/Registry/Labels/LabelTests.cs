@@ -136,4 +136,5 @@ public abstract class LabelTests(HostFixture host)
 
 public sealed class LabelOnSqlite(SqliteHost host) : LabelTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class LabelOnPostgres(PostgresHost host) : LabelTests(host), IClassFixture<PostgresHost>;

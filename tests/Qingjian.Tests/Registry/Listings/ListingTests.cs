@@ -195,4 +195,5 @@ public abstract class ListingTests(HostFixture host)
 
 public sealed class ListingOnSqlite(SqliteHost host) : ListingTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ListingOnPostgres(PostgresHost host) : ListingTests(host), IClassFixture<PostgresHost>;

@@ -52,4 +52,5 @@ public abstract class GroundTests(HostFixture host)
 
 public sealed class GroundOnSqlite(SqliteHost host) : GroundTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class GroundOnPostgres(PostgresHost host) : GroundTests(host), IClassFixture<PostgresHost>;

@@ -104,4 +104,5 @@ public abstract class OneFileTests(HostFixture host)
 
 public sealed class OneFileOnSqlite(SqliteHost host) : OneFileTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class OneFileOnPostgres(PostgresHost host) : OneFileTests(host), IClassFixture<PostgresHost>;

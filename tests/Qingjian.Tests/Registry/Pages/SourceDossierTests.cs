@@ -72,4 +72,5 @@ public abstract class SourceDossierTests(HostFixture host)
 
 public sealed class SourceDossierOnSqlite(SqliteHost host) : SourceDossierTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SourceDossierOnPostgres(PostgresHost host) : SourceDossierTests(host), IClassFixture<PostgresHost>;

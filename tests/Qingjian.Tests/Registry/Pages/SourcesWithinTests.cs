@@ -113,4 +113,5 @@ public abstract class SourcesWithinTests(HostFixture host)
 
 public sealed class SourcesWithinOnSqlite(SqliteHost host) : SourcesWithinTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SourcesWithinOnPostgres(PostgresHost host) : SourcesWithinTests(host), IClassFixture<PostgresHost>;

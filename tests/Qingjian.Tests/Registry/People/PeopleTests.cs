@@ -237,4 +237,5 @@ public abstract class PeopleTests(HostFixture host)
 
 public sealed class SqlitePeopleTests(SqliteHost host) : PeopleTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class PostgresPeopleTests(PostgresHost host) : PeopleTests(host), IClassFixture<PostgresHost>;

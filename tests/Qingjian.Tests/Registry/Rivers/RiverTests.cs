@@ -129,4 +129,5 @@ public abstract class RiverTests(HostFixture host)
 
 public sealed class RiverOnSqlite(SqliteHost host) : RiverTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class RiverOnPostgres(PostgresHost host) : RiverTests(host), IClassFixture<PostgresHost>;

@@ -90,4 +90,5 @@ public abstract class SupplyTests(HostFixture host)
 
 public sealed class SupplyOnSqlite(SqliteHost host) : SupplyTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SupplyOnPostgres(PostgresHost host) : SupplyTests(host), IClassFixture<PostgresHost>;

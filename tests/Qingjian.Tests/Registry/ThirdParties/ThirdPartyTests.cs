@@ -178,4 +178,5 @@ public abstract class ThirdPartyTests(HostFixture host)
 
 public sealed class ThirdPartyOnSqlite(SqliteHost host) : ThirdPartyTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ThirdPartyOnPostgres(PostgresHost host) : ThirdPartyTests(host), IClassFixture<PostgresHost>;

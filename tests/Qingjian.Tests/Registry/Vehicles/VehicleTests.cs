@@ -133,4 +133,5 @@ public abstract class VehicleTests(HostFixture host)
 
 public sealed class VehicleOnSqlite(SqliteHost host) : VehicleTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class VehicleOnPostgres(PostgresHost host) : VehicleTests(host), IClassFixture<PostgresHost>;

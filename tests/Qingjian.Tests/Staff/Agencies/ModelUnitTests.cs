@@ -156,4 +156,5 @@ public abstract class ModelUnitTests(HostFixture host)
 
 public sealed class ModelUnitOnSqlite(SqliteHost host) : ModelUnitTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ModelUnitOnPostgres(PostgresHost host) : ModelUnitTests(host), IClassFixture<PostgresHost>;

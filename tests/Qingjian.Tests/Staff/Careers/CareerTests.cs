@@ -334,4 +334,5 @@ public abstract class CareerTests(HostFixture host)
 
 public sealed class CareerOnSqlite(SqliteHost host) : CareerTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CareerOnPostgres(PostgresHost host) : CareerTests(host), IClassFixture<PostgresHost>;

@@ -369,4 +369,5 @@ public abstract class EquipmentTests(HostFixture host)
 
 public sealed class EquipmentOnSqlite(SqliteHost host) : EquipmentTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class EquipmentOnPostgres(PostgresHost host) : EquipmentTests(host), IClassFixture<PostgresHost>;

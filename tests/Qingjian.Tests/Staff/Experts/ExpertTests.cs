@@ -183,4 +183,5 @@ public abstract class ExpertTests(HostFixture host)
 
 public sealed class ExpertOnSqlite(SqliteHost host) : ExpertTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ExpertOnPostgres(PostgresHost host) : ExpertTests(host), IClassFixture<PostgresHost>;

@@ -215,4 +215,5 @@ public abstract class QualificationTests(HostFixture host)
 
 public sealed class QualificationOnSqlite(SqliteHost host) : QualificationTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class QualificationOnPostgres(PostgresHost host) : QualificationTests(host), IClassFixture<PostgresHost>;

@@ -230,4 +230,5 @@ public abstract class TrainingTests(HostFixture host)
 
 public sealed class TrainingOnSqlite(SqliteHost host) : TrainingTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class TrainingOnPostgres(PostgresHost host) : TrainingTests(host), IClassFixture<PostgresHost>;

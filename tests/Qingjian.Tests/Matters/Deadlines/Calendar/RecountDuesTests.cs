@@ -163,4 +163,5 @@ public abstract class RecountDuesTests(HostFixture host)
 
 public sealed class RecountDuesOnSqlite(SqliteHost host) : RecountDuesTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class RecountDuesOnPostgres(PostgresHost host) : RecountDuesTests(host), IClassFixture<PostgresHost>;

@@ -397,6 +397,7 @@ public abstract class CluePoolTests(HostFixture host)
 
 public sealed class CluePoolOnSqlite(SqliteHost host) : CluePoolTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CluePoolOnPostgres(PostgresHost host) : CluePoolTests(host), IClassFixture<PostgresHost>;
 
 public sealed class PriorityRuleTests

@@ -235,4 +235,5 @@ public abstract class ClueTests(HostFixture host)
 
 public sealed class ClueOnSqlite(SqliteHost host) : ClueTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ClueOnPostgres(PostgresHost host) : ClueTests(host), IClassFixture<PostgresHost>;

@@ -416,4 +416,5 @@ public abstract class SealedRecordTests(HostFixture host)
 
 public sealed class SealedRecordOnSqlite(SqliteHost host) : SealedRecordTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SealedRecordOnPostgres(PostgresHost host) : SealedRecordTests(host), IClassFixture<PostgresHost>;

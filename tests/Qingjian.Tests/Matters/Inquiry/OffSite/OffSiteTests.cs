@@ -108,4 +108,5 @@ public abstract class OffSiteTests(HostFixture host)
 
 public sealed class OffSiteOnSqlite(SqliteHost host) : OffSiteTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class OffSiteOnPostgres(PostgresHost host) : OffSiteTests(host), IClassFixture<PostgresHost>;

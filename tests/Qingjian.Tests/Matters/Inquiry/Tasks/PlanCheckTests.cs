@@ -51,4 +51,5 @@ public abstract class PlanCheckTests(HostFixture host)
 
 public sealed class PlanCheckOnSqlite(SqliteHost host) : PlanCheckTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class PlanCheckOnPostgres(PostgresHost host) : PlanCheckTests(host), IClassFixture<PostgresHost>;

@@ -181,4 +181,5 @@ public abstract class TeamworkTests(HostFixture host)
 
 public sealed class TeamworkOnSqlite(SqliteHost host) : TeamworkTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class TeamworkOnPostgres(PostgresHost host) : TeamworkTests(host), IClassFixture<PostgresHost>;

@@ -102,4 +102,5 @@ public abstract class VisitBudgetTests(HostFixture host)
 
 public sealed class VisitBudgetOnSqlite(SqliteHost host) : VisitBudgetTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class VisitBudgetOnPostgres(PostgresHost host) : VisitBudgetTests(host), IClassFixture<PostgresHost>;

@@ -166,4 +166,5 @@ public abstract class VisitTests(HostFixture host)
 
 public sealed class VisitOnSqlite(SqliteHost host) : VisitTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class VisitOnPostgres(PostgresHost host) : VisitTests(host), IClassFixture<PostgresHost>;

@@ -262,4 +262,5 @@ public abstract class BesideTests(HostFixture host)
 
 public sealed class BesideOnSqlite(SqliteHost host) : BesideTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class BesideOnPostgres(PostgresHost host) : BesideTests(host), IClassFixture<PostgresHost>;

@@ -249,4 +249,5 @@ public abstract class CheckTests(HostFixture host)
 
 public sealed class ChecksOnSqlite(SqliteHost host) : CheckTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ChecksOnPostgres(PostgresHost host) : CheckTests(host), IClassFixture<PostgresHost>;

@@ -248,4 +248,5 @@ public abstract class ModelLibraryTests(HostFixture host)
 
 public sealed class ModelLibraryOnSqlite(SqliteHost host) : ModelLibraryTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ModelLibraryOnPostgres(PostgresHost host) : ModelLibraryTests(host), IClassFixture<PostgresHost>;

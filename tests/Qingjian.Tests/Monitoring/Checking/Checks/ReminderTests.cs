@@ -154,4 +154,5 @@ public abstract class ReminderTests(HostFixture host)
 
 public sealed class RemindersOnSqlite(SqliteHost host) : ReminderTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class RemindersOnPostgres(PostgresHost host) : ReminderTests(host), IClassFixture<PostgresHost>;

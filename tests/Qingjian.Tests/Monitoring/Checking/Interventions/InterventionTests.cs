@@ -140,4 +140,5 @@ public abstract class InterventionTests(HostFixture host)
 
 public sealed class InterventionsOnSqlite(SqliteHost host) : InterventionTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class InterventionsOnPostgres(PostgresHost host) : InterventionTests(host), IClassFixture<PostgresHost>;

@@ -306,4 +306,5 @@ public abstract class LedgerTests(HostFixture host)
 
 public sealed class LedgersOnSqlite(SqliteHost host) : LedgerTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class LedgersOnPostgres(PostgresHost host) : LedgerTests(host), IClassFixture<PostgresHost>;

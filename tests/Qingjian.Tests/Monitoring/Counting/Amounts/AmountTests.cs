@@ -132,4 +132,5 @@ public abstract class AmountTests(HostFixture host)
 
 public sealed class AmountsOnSqlite(SqliteHost host) : AmountTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class AmountsOnPostgres(PostgresHost host) : AmountTests(host), IClassFixture<PostgresHost>;

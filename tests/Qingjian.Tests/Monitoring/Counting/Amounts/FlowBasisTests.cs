@@ -72,4 +72,5 @@ public abstract class FlowBasisTests(HostFixture host)
 
 public sealed class FlowBasisOnSqlite(SqliteHost host) : FlowBasisTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class FlowBasisOnPostgres(PostgresHost host) : FlowBasisTests(host), IClassFixture<PostgresHost>;

@@ -173,4 +173,5 @@ public abstract class MeansTests(HostFixture host)
 
 public sealed class MeansOnSqlite(SqliteHost host) : MeansTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class MeansOnPostgres(PostgresHost host) : MeansTests(host), IClassFixture<PostgresHost>;

@@ -194,4 +194,5 @@ public abstract class TransmissionTests(HostFixture host)
 
 public sealed class TransmissionOnSqlite(SqliteHost host) : TransmissionTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class TransmissionOnPostgres(PostgresHost host) : TransmissionTests(host), IClassFixture<PostgresHost>;

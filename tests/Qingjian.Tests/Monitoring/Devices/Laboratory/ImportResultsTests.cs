@@ -161,6 +161,7 @@ public abstract class ImportResultsTests(HostFixture host)
 
 public sealed class ImportResultsOnSqlite(SqliteHost host) : ImportResultsTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ImportResultsOnPostgres(PostgresHost host) : ImportResultsTests(host), IClassFixture<PostgresHost>;
 
 public sealed class ReportedValueTests

@@ -156,4 +156,5 @@ public abstract class ControlOrderTests(HostFixture host)
 
 public sealed class ControlOrdersOnSqlite(SqliteHost host) : ControlOrderTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ControlOrdersOnPostgres(PostgresHost host) : ControlOrderTests(host), IClassFixture<PostgresHost>;

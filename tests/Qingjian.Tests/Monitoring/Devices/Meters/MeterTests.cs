@@ -173,4 +173,5 @@ public abstract class MeterTests(HostFixture host)
 
 public sealed class MetersOnSqlite(SqliteHost host) : MeterTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class MetersOnPostgres(PostgresHost host) : MeterTests(host), IClassFixture<PostgresHost>;

@@ -195,4 +195,5 @@ public abstract class SamplerTests(HostFixture host)
 
 public sealed class SamplersOnSqlite(SqliteHost host) : SamplerTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class SamplersOnPostgres(PostgresHost host) : SamplerTests(host), IClassFixture<PostgresHost>;

@@ -304,4 +304,5 @@ public abstract class FurnaceDayTests(HostFixture host)
 
 public sealed class FurnaceDaysOnSqlite(SqliteHost host) : FurnaceDayTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class FurnaceDaysOnPostgres(PostgresHost host) : FurnaceDayTests(host), IClassFixture<PostgresHost>;

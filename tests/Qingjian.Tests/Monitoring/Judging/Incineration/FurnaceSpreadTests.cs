@@ -153,4 +153,5 @@ public abstract class FurnaceSpreadTests(HostFixture host)
 
 public sealed class FurnaceSpreadOnSqlite(SqliteHost host) : FurnaceSpreadTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class FurnaceSpreadOnPostgres(PostgresHost host) : FurnaceSpreadTests(host), IClassFixture<PostgresHost>;

@@ -362,4 +362,5 @@ public abstract class MarkTests(HostFixture host)
 
 public sealed class MarksOnSqlite(SqliteHost host) : MarkTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class MarksOnPostgres(PostgresHost host) : MarkTests(host), IClassFixture<PostgresHost>;

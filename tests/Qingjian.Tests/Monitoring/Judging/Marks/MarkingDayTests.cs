@@ -120,4 +120,5 @@ public abstract class MarkingDayTests(HostFixture host)
 
 public sealed class MarkingDaysOnSqlite(SqliteHost host) : MarkingDayTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class MarkingDaysOnPostgres(PostgresHost host) : MarkingDayTests(host), IClassFixture<PostgresHost>;

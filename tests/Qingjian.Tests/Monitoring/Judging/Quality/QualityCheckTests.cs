@@ -181,4 +181,5 @@ public abstract class QualityCheckTests(HostFixture host)
 
 public sealed class QualityChecksOnSqlite(SqliteHost host) : QualityCheckTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class QualityChecksOnPostgres(PostgresHost host) : QualityCheckTests(host), IClassFixture<PostgresHost>;

@@ -82,4 +82,5 @@ public abstract class ConfirmRuleTests(HostFixture host)
 
 public sealed class ConfirmRulesOnSqlite(SqliteHost host) : ConfirmRuleTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class ConfirmRulesOnPostgres(PostgresHost host) : ConfirmRuleTests(host), IClassFixture<PostgresHost>;

@@ -256,4 +256,5 @@ public abstract class RuleDraftTests(HostFixture host)
 
 public sealed class RuleDraftsOnSqlite(SqliteHost host) : RuleDraftTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class RuleDraftsOnPostgres(PostgresHost host) : RuleDraftTests(host), IClassFixture<PostgresHost>;

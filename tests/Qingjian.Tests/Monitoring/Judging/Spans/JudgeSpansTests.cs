@@ -229,4 +229,5 @@ public abstract class JudgeSpansTests(HostFixture host)
 
 public sealed class JudgeSpansOnSqlite(SqliteHost host) : JudgeSpansTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class JudgeSpansOnPostgres(PostgresHost host) : JudgeSpansTests(host), IClassFixture<PostgresHost>;

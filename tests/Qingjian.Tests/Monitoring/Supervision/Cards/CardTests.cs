@@ -149,4 +149,5 @@ public abstract class CardTests(HostFixture host)
 
 public sealed class CardsOnSqlite(SqliteHost host) : CardTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class CardsOnPostgres(PostgresHost host) : CardTests(host), IClassFixture<PostgresHost>;

@@ -193,4 +193,5 @@ public abstract class DutyDeskTests(HostFixture host)
 
 public sealed class DutyDeskOnSqlite(SqliteHost host) : DutyDeskTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class DutyDeskOnPostgres(PostgresHost host) : DutyDeskTests(host), IClassFixture<PostgresHost>;

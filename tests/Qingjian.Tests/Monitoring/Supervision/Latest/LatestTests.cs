@@ -115,4 +115,5 @@ public abstract class LatestTests(HostFixture host)
 
 public sealed class LatestOnSqlite(SqliteHost host) : LatestTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class LatestOnPostgres(PostgresHost host) : LatestTests(host), IClassFixture<PostgresHost>;

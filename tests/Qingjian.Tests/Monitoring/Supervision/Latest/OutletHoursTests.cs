@@ -46,4 +46,5 @@ public abstract class OutletHoursTests(HostFixture host)
 
 public sealed class OutletHoursOnSqlite(SqliteHost host) : OutletHoursTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class OutletHoursOnPostgres(PostgresHost host) : OutletHoursTests(host), IClassFixture<PostgresHost>;

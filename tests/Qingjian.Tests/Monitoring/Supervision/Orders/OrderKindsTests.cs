@@ -233,4 +233,5 @@ public abstract class OrderKindsTests(HostFixture host)
 
 public sealed class OrderKindsOnSqlite(SqliteHost host) : OrderKindsTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class OrderKindsOnPostgres(PostgresHost host) : OrderKindsTests(host), IClassFixture<PostgresHost>;

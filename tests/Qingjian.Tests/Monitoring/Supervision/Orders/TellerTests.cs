@@ -182,4 +182,5 @@ public abstract class TellerTests(HostFixture host)
 
 public sealed class TellersOnSqlite(SqliteHost host) : TellerTests(host), IClassFixture<SqliteHost>;
 
+[Retold]
 public sealed class TellersOnPostgres(PostgresHost host) : TellerTests(host), IClassFixture<PostgresHost>;

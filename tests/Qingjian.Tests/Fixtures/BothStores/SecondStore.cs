@@ -1,0 +1,52 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Options;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Tests.Fixtures.BothStores;
+
+/// <summary>The empty house on PostgreSQL that gets the questions of all stories, one at a time.</summary>
+internal static class SecondStore
+{
+    private static readonly Lazy<Task<HouseStore>> House = new(Open);
+    private static readonly SemaphoreSlim Free = new(1);
+    private static readonly Dictionary<Type, DbContextOptions> Known = [];
+
+    /// <summary>Waits until nobody else asks; disposing ends the turn.</summary>
+    public static async Task<IDisposable> Turn()
+    {
+        await Free.WaitAsync();
+        return new Taken();
+    }
+
+    /// <summary>What points a context of this type at it, as the program would. Within a turn.</summary>
+    public static async Task<DbContextOptions> OptionsOf(Type context)
+    {
+        if (Known.TryGetValue(context, out var known))
+            return known;
+        var builder = (DbContextOptionsBuilder)Activator.CreateInstance(typeof(DbContextOptionsBuilder<>).MakeGenericType(context))!;
+        (await House.Value).Configure(builder);
+        return Known[context] = builder.Options;
+    }
+
+    private static async Task<HouseStore> Open()
+    {
+        // Nothing is written there.
+        var folder = AppContext.BaseDirectory;
+        var database = await PreparedHouse.Copy(StorageKind.Postgres, folder);
+        return new(
+            Options.Create(
+                new HouseOptions
+                {
+                    Kind = StorageKind.Postgres,
+                    Folder = folder,
+                    ConnectionString = database,
+                }
+            )
+        );
+    }
+
+    private sealed class Taken : IDisposable
+    {
+        public void Dispose() => Free.Release();
+    }
+}
