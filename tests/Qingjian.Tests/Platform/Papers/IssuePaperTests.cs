@@ -36,7 +36,7 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
                       "kind": "documents", "id": "instruments", "title": "仪器管理文书", "issuer": "演示市生态环境局", "document": "仪器管理办法", "clause": "第五条",
                       "in_force_from": "2026-11-01", "trust": "text", "origin": "test", "examples": [],
                       "number_template": "{prefix}{kind}〔{yyyy}〕{seq}号",
-                      "documents": [{ "code": "LOAN", "name_zh": "仪器借用单", "number_word": "借", "required_fields": ["借用单位", "归还日期"], "source": "第五条" }]
+                      "documents": [{ "code": "SLIP", "name_zh": "仪器借用单", "number_word": "借", "required_fields": ["借用单位", "归还日期"], "source": "第五条" }]
                     }
                     """
                 );
@@ -54,7 +54,7 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
                 await host.InScope(async services =>
                 {
                     var (db, act) = (services.GetRequiredService<MonitoringDb>(), new Act("test.lend", "list", county, "借出"));
-                    var draft = new PaperDraft("LOAN", county, head => [head.Sign]) { Agency = new(county, "分局", "分局", county, "同环", "", "") };
+                    var draft = new PaperDraft("SLIP", county, head => [head.Sign]) { Agency = new(county, "分局", "分局", county, "同环", "", "") };
                     var paper = await services.GetRequiredService<PaperDesk>().Issue(db, draft, act, default);
                     await db.Commit(act, default);
                     return paper.Number!;
@@ -87,8 +87,8 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
             var check = await services.GetRequiredService<MonitoringDb>().Set<QualityCheck>().SingleAsync(each => each.OutletId == scene.OutletId);
             var desk = services.GetRequiredService<Desk<QualityCheck>>();
             var work = desk.Happens(check, "lend", "借出仪器", default);
-            var missing = await work.Issue("LOAN", [new("借用单位", "演示水泥厂"), new("归还日期", " ")]);
-            (await work.Issue("LOAN", [new("借用单位", "演示水泥厂"), new("归还日期", "2026年12月1日"), new("备注", "")])).ShouldBeNull();
+            var missing = await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", " ")]);
+            (await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", "2026年12月1日"), new("备注", "")])).ShouldBeNull();
             await desk.Keep(check, work);
             return (missing, work.Born.OfType<Paper>().Single());
         });
