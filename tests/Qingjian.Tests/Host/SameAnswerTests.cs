@@ -21,6 +21,7 @@ public sealed class SameAnswerTests(SqliteHost host, ITestOutputHelper output) :
     {
         output.WriteLine($"{Question.Asked.Count} queries ran on both stores, {Question.Asked.Count(each => each.Value)} of them with rows to compare");
         var differences = Question.Differences.Values.Where(each => !each.Contains(OnPurpose, StringComparison.Ordinal)).ToList();
+        differences.AddRange(LentRows.Refusals.Values.OfType<string>());
         differences.Count.ShouldBe(0, string.Join("\n\n", differences));
     }
 

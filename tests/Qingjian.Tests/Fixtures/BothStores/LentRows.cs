@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Globalization;
 using System.Text;
@@ -12,9 +13,15 @@ internal sealed partial class LentRows
 {
     private const int MostRows = 3_000;
     private readonly Dictionary<string, (string Columns, string Lines)> tables = [];
-    private bool whole = true;
 
-    public static LentRows None { get; } = new() { whole = false };
+    public static LentRows None { get; } = new() { Whole = false };
+
+    /// <summary>Of the whole run, by table: why PostgreSQL did not take its rows, or null once it has taken some. A column of the wrong type refuses them
+    /// always, a story that damages its rows on purpose only then.</summary>
+    public static ConcurrentDictionary<string, string?> Refusals { get; } = new();
+
+    /// <summary>Whether they are all that the query reads.</summary>
+    public bool Whole { get; private set; } = true;
 
     public static LentRows Read(SqliteConnection from, string sql)
     {
@@ -24,7 +31,7 @@ internal sealed partial class LentRows
     }
 
     /// <summary>Puts them in the place of what these tables hold, within the open transaction.</summary>
-    /// <returns>Whether they are all that the query reads.</returns>
+    /// <returns>Whether PostgreSQL took them.</returns>
     public bool LendTo(DbConnection postgres)
     {
         // Without foreign keys and triggers: the rows are complete as they are.
@@ -33,11 +40,24 @@ internal sealed partial class LentRows
             command.ExecuteNonQuery();
         foreach (var (table, (columns, lines)) in tables.Where(table => table.Value.Lines.Length > 0))
         {
-            using var copy = ((NpgsqlConnection)postgres).BeginTextImport($"COPY {table} ({columns}) FROM STDIN");
-            copy.Write(lines);
+            try
+            {
+                using (var copy = ((NpgsqlConnection)postgres).BeginTextImport($"COPY {table} ({columns}) FROM STDIN"))
+                    copy.Write(lines);
+                Refusals[table] = null;
+            }
+            catch (PostgresException fault)
+            {
+                if (!IsAboutNul(fault))
+                    Refusals.TryAdd(table, $"PostgreSQL does not take the rows of {table}: {fault.MessageText} ({fault.Where})");
+                return false;
+            }
         }
-        return whole;
+        return true;
     }
+
+    /// <summary>PostgreSQL keeps no U+0000 in a text, and the program says so to whoever sends one.</summary>
+    public static bool IsAboutNul(Exception fault) => fault is PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire };
 
     private void Add(SqliteConnection from, string sql)
     {
@@ -57,10 +77,8 @@ internal sealed partial class LentRows
             var (places, lines, count) = (Enumerable.Range(0, rows.FieldCount).ToList(), new StringBuilder(), 0);
             for (; rows.Read(); count++)
                 lines.AppendJoin('\t', places.Select(place => Field(rows.GetValue(place)))).Append('\n');
-            // PostgreSQL keeps no U+0000 in a text, and the program says so to whoever sends one.
-            var fit = count < MostRows && lines.ToString() is var text && !text.Contains('\0', StringComparison.Ordinal) ? text : null;
-            whole &= fit is not null;
-            tables[name] = (string.Join(", ", places.Select(place => $"\"{rows.GetName(place)}\"")), fit ?? "");
+            Whole &= count < MostRows;
+            tables[name] = (string.Join(", ", places.Select(place => $"\"{rows.GetName(place)}\"")), count < MostRows ? lines.ToString() : "");
         }
     }
 

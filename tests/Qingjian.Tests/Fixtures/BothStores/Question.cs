@@ -45,7 +45,8 @@ internal sealed class Question(Expression query, Func<QueryContext, object?> onS
         if (seen?.Answer.IsEmpty != true)
             tries[form] = Answered;
         // Off this thread, which may be one of the few that the runner has.
-        Task.Run(() => AskPostgres(asked, seen)).GetAwaiter().GetResult();
+        if (!Task.Run(() => AskPostgres(asked, seen)).GetAwaiter().GetResult())
+            tries[form] = tried;
     }
 
     private sealed record Seen(Answer Answer, string Sql, LentRows Rows);
@@ -79,7 +80,8 @@ internal sealed class Question(Expression query, Func<QueryContext, object?> onS
         }
     }
 
-    private async Task AskPostgres(QueryContext asked, Seen? seen)
+    // False when it could not be asked with these rows or parameters.
+    private async Task<bool> AskPostgres(QueryContext asked, Seen? seen)
     {
         using var turn = await SecondStore.Turn();
         try
@@ -87,17 +89,24 @@ internal sealed class Question(Expression query, Func<QueryContext, object?> onS
             await using var db = Like(asked.Context, await SecondStore.OptionsOf(asked.Context.GetType()));
             // It is never committed.
             await using var loan = await db.Database.BeginTransactionAsync();
-            var whole = (seen?.Rows ?? LentRows.None).LendTo(db.Database.GetDbConnection());
+            var rows = seen?.Rows ?? LentRows.None;
+            if (!rows.LendTo(db.Database.GetDbConnection()))
+                return false;
             onPostgres ??= compile(db, Roots.Moved(query, db));
             var answer = await Answer.Of(onPostgres(Same(asked, db)));
-            Asked[this] = Asked.GetValueOrDefault(this) || (whole && seen?.Answer.IsEmpty == false);
-            if (whole && seen?.Answer.DifferenceFrom(answer, seen.Sql) is { } difference)
+            Asked[this] = Asked.GetValueOrDefault(this) || (rows.Whole && seen?.Answer.IsEmpty == false);
+            if (rows.Whole && seen?.Answer.DifferenceFrom(answer, seen.Sql) is { } difference)
                 Differences.TryAdd(this, $"{difference}\n{seen.Sql}");
+        }
+        catch (Exception fault) when (LentRows.IsAboutNul(fault))
+        {
+            return false;
         }
         catch (Exception fault)
         {
             Differences.TryAdd(this, $"PostgreSQL fails: {fault.Message}\n{seen?.Sql ?? ExpressionPrinter.Print(query)}");
         }
+        return true;
     }
 
     private static DbContext Like(DbContext asking, IDbContextOptions options)
