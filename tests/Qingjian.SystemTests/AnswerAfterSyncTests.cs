@@ -17,6 +17,8 @@ public sealed class AnswerAfterSyncTests(ITestOutputHelper output)
     private static readonly string[] Calls =
     [
         "-f",
+        // Stops the program only at the calls that are traced.
+        "--seccomp-bpf",
         "-ttt",
         "-y",
         "-s",

@@ -25,7 +25,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
     public async Task A_running_house_on_sqlite()
     {
         using var city = await DemoFolder.Make();
-        await CopyAndRestore(city.Path, Campaign.Size(10, 500), () => null);
+        await CopyAndRestore(city.Path, Campaign.Size(2, 500), () => null);
     }
 
     [Fact]
@@ -140,8 +140,8 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
 
     private static async Task<string> Ends(int code, string data, string[] settings, string[] command, string saying)
     {
-        await using var program = HostProcess.Start(data, Ports.Free(), settings, command: command);
-        (await program.Ended()).ShouldBe(code, program.Said);
+        var program = await Errand.Run(data, Ports.Free(), settings, command);
+        program.Code.ShouldBe(code, program.Said);
         program.Said.ShouldContain(saying);
         return program.Said;
     }

@@ -57,8 +57,8 @@ public sealed class DiskFullTests(ITestOutputHelper output)
         (await host.Stop()).ShouldBe(0, host.Said);
         output.WriteLine($"{loggers.Sum(logger => logger.Answered)} answers");
         loggers.ShouldBeStoredOnceIn(folder.Path);
-        await using var check = HostProcess.Start(folder.Path, 0, command: ["check"]);
-        (await check.Ended()).ShouldBe(0, check.Said);
+        var check = await Errand.Run(folder.Path, 0, command: ["check"]);
+        check.Code.ShouldBe(0, check.Said);
     }
 
     private async Task LiveThrough(Trouble trouble, HostProcess host, string folder, List<ResendingLogger> loggers)

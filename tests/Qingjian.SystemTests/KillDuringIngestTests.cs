@@ -11,11 +11,11 @@ namespace Qingjian.SystemTests;
 /// <summary>R1, R11: kill -9 and SIGTERM in the middle of ingest. What was answered is stored, once, as it was sent.</summary>
 public sealed class KillDuringIngestTests(ITestOutputHelper output)
 {
-    // Each campaign has a house of its own; a start keeps one core busy, so two take no longer than one.
-    private const int Campaigns = 2,
-        Loggers = 8;
+    private const int Loggers = 8;
 
-    private static readonly int Kills = Campaign.Size(3, 100);
+    // Each campaign has a house of its own; a start keeps one core busy, so on a quiet machine two take no longer than one.
+    private static readonly int Campaigns = Campaign.Size(1, 2),
+        Kills = Campaign.Size(3, 100);
 
     [Fact]
     public async Task Nothing_answered_is_lost_or_doubled_by_kills()

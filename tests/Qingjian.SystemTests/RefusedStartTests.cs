@@ -20,7 +20,9 @@ public sealed class RefusedStartTests : IDisposable
     public async Task The_port_of_the_pages_is_taken()
     {
         using var other = Listening(out var port);
-        await Refused(3, [$"http://127.0.0.1:{port}", "已被占用", "--Urls"], settings: [$"--Urls=http://127.0.0.1:{port}"]);
+        // The last thing that can fail, with all else under way: only a process of its own shows that nothing cries out as it ends.
+        var host = await Errand.Apart(HostProcess.Start(folder, Ports.Free(), [$"--Urls=http://127.0.0.1:{port}"]));
+        IsRefused(host, 3, [$"http://127.0.0.1:{port}", "已被占用", "--Urls"]);
     }
 
     [Fact]
@@ -41,7 +43,7 @@ public sealed class RefusedStartTests : IDisposable
         File.SetUnixFileMode(folder, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         // Root may write everywhere, unless it is started without that one capability.
         string[]? below = Environment.UserName == "root" ? ["setpriv", "--inh-caps=-dac_override", "--bounding-set=-dac_override"] : null;
-        await Refused(4, [folder, "没有权限写数据目录", "--Storage:Folder"], below: below);
+        IsRefused(await Errand.Apart(HostProcess.Start(folder, Ports.Free(), below: below)), 4, [folder, "没有权限写数据目录", "--Storage:Folder"]);
     }
 
     [Fact]
@@ -59,7 +61,8 @@ public sealed class RefusedStartTests : IDisposable
     public async Task The_data_folder_is_in_use_by_another_house()
     {
         await using var first = HostProcess.Start(folder, Ports.Free());
-        await first.Ready();
+        // It names the folder once it holds it.
+        await Patience.Until(() => first.Said.Contains($"数据目录：{folder}", StringComparison.Ordinal), "the first holds the folder", () => first.Said);
         await Refused(4, [folder, "正由另一个清鉴使用", "--Storage:Folder"]);
         first.HasExited.ShouldBeFalse(first.Said);
     }
@@ -146,10 +149,12 @@ public sealed class RefusedStartTests : IDisposable
         return await command.ExecuteScalarAsync();
     }
 
-    private async Task Refused(int code, string[] said, string[]? settings = null, int? gatewayPort = null, string[]? below = null)
+    private async Task Refused(int code, string[] said, string[]? settings = null, int? gatewayPort = null) =>
+        IsRefused(await Errand.Run(folder, gatewayPort ?? Ports.Free(), settings), code, said);
+
+    private static void IsRefused(Errand host, int code, string[] said)
     {
-        await using var host = HostProcess.Start(folder, gatewayPort ?? Ports.Free(), settings, below);
-        (await host.Ended()).ShouldBe(code, host.Said);
+        host.Code.ShouldBe(code, host.Said);
         var lines = host.Said.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var sentence = lines.Single(line => line.StartsWith("无法启动：", StringComparison.Ordinal));
         foreach (var words in said)

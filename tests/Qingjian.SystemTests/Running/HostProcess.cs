@@ -60,15 +60,7 @@ internal sealed class HostProcess : IAsyncDisposable
             .. below ?? [],
             Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
             Checkout.Program,
-            .. command ?? [],
-            $"--Urls=http://127.0.0.1:{httpPort}",
-            "--Gateway:Address=127.0.0.1",
-            $"--Gateway:Port={gatewayPort}",
-            $"--Storage:Folder={folder}",
-            $"--Storage:LawFolder={Path.Combine(Checkout.Root, "law")}",
-            "--SignIn:PasswordRounds=1000",
-            "--Logging:LogLevel:Default=Warning",
-            .. settings ?? [],
+            .. Arguments(folder, gatewayPort, httpPort, settings, command),
         ];
         var start = new ProcessStartInfo(line[0], line[1..])
         {
@@ -82,6 +74,20 @@ internal sealed class HostProcess : IAsyncDisposable
         host.Pid = below is null ? host.process.Id : 0;
         return host;
     }
+
+    /// <summary>What stands behind the name of the program.</summary>
+    public static string[] Arguments(string folder, int gatewayPort, int httpPort, IEnumerable<string>? settings, IReadOnlyList<string>? command) =>
+        [
+            .. command ?? [],
+            $"--Urls=http://127.0.0.1:{httpPort}",
+            "--Gateway:Address=127.0.0.1",
+            $"--Gateway:Port={gatewayPort}",
+            $"--Storage:Folder={folder}",
+            $"--Storage:LawFolder={Path.Combine(Checkout.Root, "law")}",
+            "--SignIn:PasswordRounds=1000",
+            "--Logging:LogLevel:Default=Warning",
+            .. settings ?? [],
+        ];
 
     /// <summary>Waits until the gateway takes connections; the program may still be starting.</summary>
     public Task GatewayOpen() => Open(GatewayPort);
