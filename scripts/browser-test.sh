@@ -2,14 +2,18 @@
 # Starts a private demo city on free ports and walks it in real Chromium. With QINGJIAN_CLUSTER=1 a cluster serves it.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. scripts/setup.sh
 free() { node -e 'const s=require("net").createServer();s.listen(0,"127.0.0.1",()=>{console.log(s.address().port);s.close()})'; }
 port=$(free) gateway=$(free) data=$(mktemp -d)
 server=src/Qingjian.Host/bin/Release/net10.0/Qingjian.Host.dll
 simulator=tools/Qingjian.Simulator/bin/Release/net10.0/qj-simulator.dll
 started=()
 serve() { # name, port of the pages, further settings
-  dotnet "$server" --Urls="http://127.0.0.1:$2" --Gateway:MostPerAddress=20000 --Storage:Folder="$data/$1" --Demo:Enabled=true --Web:Root="$PWD/web/dist" \
-    "${@:3}" >"$data/$1.log" 2>&1 &
+  (
+    as_the_service
+    exec dotnet "$server" --Urls="http://127.0.0.1:$2" --Gateway:MostPerAddress=20000 --Storage:Folder="$data/$1" --Demo:Enabled=true \
+      --Web:Root="$PWD/web/dist" "${@:3}"
+  ) >"$data/$1.log" 2>&1 &
   started+=($!)
 }
 await() {
