@@ -16,6 +16,8 @@ const props = defineProps<{
   late?: number | null
   /** It runs into a calendar year not yet announced. */
   provisional?: boolean
+  /** Says the last day too: a list has it nowhere else. */
+  dated?: boolean
   /** The working, or how to ask for it. */
   why?: Why | (() => Promise<Why>)
 }>()
@@ -31,6 +33,7 @@ const hover = computed(() => (props.due === null || props.due === undefined
   <span class="due-clock" :class="reading.state" :title="hover">
     <i class="dot" aria-hidden="true" />
     <span>{{ reading.word }}</span>
+    <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>
     <span v-if="provisional" class="mark" title="所跨年份的节假日安排尚未公布，日期可能变化">暂定</span>
     <button v-if="why" type="button" class="as-link no-print" @click.stop="openWhy(why)">依据</button>
   </span>
@@ -43,5 +46,6 @@ const hover = computed(() => (props.due === null || props.due === undefined
 .near { color: var(--near-text); font-weight: 600; } .near .dot { background: var(--near); }
 .overdue { color: var(--overdue-text); font-weight: 600; } .overdue .dot { background: var(--overdue); }
 .paused, .done, .none { color: var(--paused-text); } .paused .dot, .done .dot { background: var(--paused); } .none .dot { display: none; }
+.day { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .mark { padding: 0 5px; border: 1px dashed var(--near); border-radius: 3px; color: var(--near-text); font-size: 12px; font-weight: 400; }
 </style>

@@ -8,18 +8,21 @@ defineProps<{ papers: readonly { id: string, title: string, number?: string | nu
 </script>
 
 <template>
-  <ul v-if="papers.length" class="papers">
-    <li v-for="paper in papers" :key="paper.id">
-      <RouterLink :to="`/papers/${paper.id}`">{{ paper.title }}</RouterLink> <span>{{ paper.number ?? '不编号' }}</span> <span class="hint">{{
-          plainText(paper.issuedByName)
-        }}
-        {{ paper.printedOn }} 制作</span>
-      <button type="button" class="as-link no-print" @click="act(() => download(`/api/papers/${paper.id}/docx`))">下载 DOCX</button>
-    </li>
-  </ul>
+  <section v-if="papers.length" class="papers">
+    <h3>文书</h3>
+    <ul>
+      <li v-for="paper in papers" :key="paper.id">
+        <RouterLink :to="`/papers/${paper.id}`">{{ paper.title }}</RouterLink>
+        <span>{{ paper.number ?? '不编号' }}</span>
+        <span class="hint">{{ plainText(paper.issuedByName) }} {{ paper.printedOn }} 制作</span>
+        <button type="button" class="as-link no-print" @click="act(() => download(`/api/papers/${paper.id}/docx`))">下载 DOCX</button>
+      </li>
+    </ul>
+  </section>
 </template>
 
 <style scoped>
-.papers { list-style: none; margin: var(--gap-3) 0 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-2); }
+.papers { margin-top: var(--gap-4); }
+ul { list-style: none; margin: var(--gap-2) 0 0; padding: 0; display: flex; flex-direction: column; gap: var(--gap-2); }
 li { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; }
 </style>

@@ -32,8 +32,8 @@ li::before {
   background: var(--surface); border: 2px solid var(--accent);
 }
 li.bad::before { border-color: var(--overdue); } li.near::before { border-color: var(--near); } li.paused::before { border-color: var(--paused); }
-.what { font-weight: 600; }
-.who { font-size: 12px; color: var(--ink-2); }
+.what { font-weight: 600; text-wrap: pretty; }
+.who { font-size: 12px; color: var(--ink-2); word-break: keep-all; overflow-wrap: anywhere; }
 .reason { font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere; }
 .ways { display: flex; gap: var(--gap-3); font-size: 13px; }
 </style>

@@ -6,9 +6,13 @@ const hours = (n: number) => now + n * 3_600_000
 
 describe('a clock', () => {
   it('is in time, near on its last day, overdue after', () => {
-    expect(readClock(hours(72), now)).toEqual({ state: 'in-time', word: '剩 3 天' })
+    expect(readClock(hours(72), now)).toEqual({ state: 'in-time', word: '剩 3 天', day: '11-24' })
     expect(readClock(hours(24), now).state).toBe('near')
     expect(readClock(hours(-1), now)).toEqual({ state: 'overdue', word: '逾期 1 小时' })
+  })
+  it('promises no hour that is not left', () => {
+    expect(readClock(hours(1.7), now).word).toBe('临近，剩 1 小时')
+    expect(readClock(hours(0.5), now).word).toBe('临近，剩 30 分钟')
   })
   it('is near in the last tenth of a long term', () => {
     expect(readClock(hours(48), now, { since: hours(-900) }).state).toBe('near')
@@ -23,6 +27,7 @@ describe('a clock', () => {
       const then = Date.UTC(2026, 11, 23, 16) + hour * 3_600_000 // 24 December in Beijing
       expect(readClock('2026-12-31', then).word).toContain('剩 7 天')
       expect(readClock('2026-12-31T15:59:59.999Z', then).word).toContain('剩 7 天')
+      for (const due of ['2026-12-31', '2026-12-31T15:59:59.999Z', '2027-01-01T00:00:00+08:00']) expect(readClock(due, then).day).toBe('12-31')
       expect(readClock('2026-12-21', then).word).toBe(`逾期 ${daysLate('2026-12-21', '2026-12-24')} 天`)
     }
   })

@@ -2,18 +2,27 @@ import { DAY, dateText, spanText, toMillis, type Instant } from './words'
 
 export type ClockState = 'in-time' | 'near' | 'overdue' | 'paused' | 'done' | 'none'
 
-export interface ClockReading { state: ClockState, word: string }
+export interface ClockReading {
+  state: ClockState
+  word: string
+  /** Month and day of the last day, in Beijing; only beside a word that counts whole days. */
+  day?: string
+}
 
 const NEAR = DAY
+const HOUR = DAY / 24
 
 /** By how many days something was done after its last day; 0 when in time or when either day is not known. */
 export const daysLate = (due: string | null | undefined, done: string | null | undefined) =>
   due && done ? Math.max(0, Math.round((toMillis(done) - toMillis(due)) / DAY)) : 0
 
 // Terms of days are counted by the calendar, the same from morning to evening: on 24 December, 31 December is 7 days away.
-function span(now: number, end: number): string {
-  if (Math.abs(end - now) < 2 * DAY) return spanText(end - now)
-  return `${Math.abs(toMillis(dateText(end - 1)) - toMillis(dateText(now))) / DAY} 天`
+function span(before: string, now: number, end: number): Omit<ClockReading, 'state'> {
+  const size = Math.abs(end - now)
+  // Whole hours only: with 1 h 40 min left nobody is promised two.
+  if (size < 2 * DAY) return { word: `${before} ${spanText(size < HOUR ? size : size - size % HOUR)}` }
+  const last = dateText(end - 1)
+  return { word: `${before} ${Math.abs(toMillis(last) - toMillis(dateText(now))) / DAY} 天`, day: last.slice(5) }
 }
 
 /**
@@ -30,9 +39,9 @@ export function readClock(
   const end = toMillis(due) + (dateOnly ? DAY : 0)
   if (Number.isNaN(end)) return { state: 'none', word: '无时限' }
   const left = end - now
-  if (left < 0) return { state: 'overdue', word: `逾期 ${span(now, end)}` }
+  if (left < 0) return { state: 'overdue', ...span('逾期', now, end) }
   const whole = how.since === null || how.since === undefined ? 0 : end - toMillis(how.since)
   return left <= Math.max(NEAR, whole / 10)
-    ? { state: 'near', word: `临近，剩 ${span(now, end)}` }
-    : { state: 'in-time', word: `剩 ${span(now, end)}` }
+    ? { state: 'near', ...span('临近，剩', now, end) }
+    : { state: 'in-time', ...span('剩', now, end) }
 }

@@ -17,7 +17,7 @@ const state = computed(() => props.column.words?.[String(value.value)] ?? { word
 </script>
 
 <template>
-  <DueClock v-if="column.kind === 'due' && !(absent && column.none)" :due="instant" :done="column.done?.(row)" />
+  <DueClock v-if="column.kind === 'due' && !(absent && column.none)" :due="instant" :done="column.done?.(row)" dated />
   <span v-else-if="absent" class="hint">{{ none }}</span>
   <DateTimeText v-else-if="column.kind === 'time'" :value="instant" form="cell" />
   <DateTimeText v-else-if="column.kind === 'date'" :value="instant" form="date" />
