@@ -49,7 +49,7 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
     public Func<T, Caller, Vocabulary.Refusal?>? Blocks { get; init; }
 
     /// <summary>What the caller has to fill in.</summary>
-    public abstract Asked Asks { get; }
+    public abstract AskKind Asks { get; }
 
     /// <summary>Whether the caller's post may do it.</summary>
     public bool Suits(Caller caller) => (Duty is { } duty && caller.May(duty)) || (Also is { } also && caller.May(also));
@@ -92,10 +92,10 @@ internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Duty? dut
     where TState : struct, Enum
     where TAct : ActOn<T, TAsk>
 {
-    public override Asked Asks { get; } =
-        typeof(TAsk) == typeof(Plain) ? Asked.Nothing
-        : typeof(TAsk) == typeof(Reasoned) ? Asked.Reason
-        : Asked.Form;
+    public override AskKind Asks { get; } =
+        typeof(TAsk) == typeof(Plain) ? AskKind.Nothing
+        : typeof(TAsk) == typeof(Reasoned) ? AskKind.Reason
+        : AskKind.Form;
 
     public override IEnumerable<object> Starts => way.Starts.Cast<object>();
 

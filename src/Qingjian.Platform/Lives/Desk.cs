@@ -17,7 +17,7 @@ namespace Qingjian.Platform.Lives;
 /// <param name="Word">Chinese word for the button.</param>
 /// <param name="Blocked">Why it cannot be done yet; null when it can.</param>
 /// <param name="Asks">What has to be filled in for it.</param>
-public sealed record NextAct(string Act, string Word, string? Blocked, Asked Asks)
+public sealed record NextAct(string Act, string Word, string? Blocked, AskKind Asks)
 {
     /// <summary>Its papers can be read before it is done.</summary>
     public bool Previews { get; init; }
@@ -27,7 +27,7 @@ public sealed record NextAct(string Act, string Word, string? Blocked, Asked Ask
 }
 
 /// <summary>What an act wants to know from whoever takes it.</summary>
-public enum Asked
+public enum AskKind
 {
     /// <summary>Nothing: a click is enough.</summary>
     Nothing,

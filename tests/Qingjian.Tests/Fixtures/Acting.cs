@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using Qingjian.Tests.Registry;
 
 namespace Qingjian.Tests.Fixtures;
 
@@ -27,11 +26,4 @@ internal static class Acting
                 .EnumerateArray()
                 .Select(item => item.GetProperty("id").GetString()!),
         ];
-
-    /// <summary>One text of each element of a list in an answer.</summary>
-    public static List<string> Each(this JsonElement answer, string list, string field) =>
-        [.. answer.GetProperty(list).EnumerateArray().Select(item => item.GetProperty(field).GetString()!)];
-
-    /// <summary>The code with which a call was refused.</summary>
-    public static async Task<string> Code(this Task<HttpResponseMessage> call) => (await call.Refused()).Problem.Text("code");
 }

@@ -1,8 +1,6 @@
 using System.Net.Http.Json;
-using System.Text.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Shouldly;
 
 namespace Qingjian.Tests.Registry;
 
@@ -88,25 +86,6 @@ internal static class RegistryHosts
             model = "",
             version,
         };
-
-    public static async Task<JsonElement> Done(this Task<HttpResponseMessage> call)
-    {
-        using var answer = await call;
-        var text = await answer.Content.ReadAsStringAsync();
-        answer.IsSuccessStatusCode.ShouldBeTrue(text);
-        return text.Length == 0 ? default : JsonDocument.Parse(text).RootElement;
-    }
-
-    public static async Task<(int Status, JsonElement Problem)> Refused(this Task<HttpResponseMessage> call)
-    {
-        using var answer = await call;
-        answer.IsSuccessStatusCode.ShouldBeFalse();
-        return ((int)answer.StatusCode, JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement);
-    }
-
-    public static string Text(this JsonElement row, string field) => row.GetProperty(field).GetString()!;
-
-    public static string Id(this JsonElement saved) => saved.GetProperty("id").GetString()!;
 
     public static async Task<string> NewEnterprise(this HttpClient engineer, string name, string division = "611002") =>
         (await engineer.PostAsJsonAsync("/api/sources", Enterprise(name, division: division)).Done()).Id();

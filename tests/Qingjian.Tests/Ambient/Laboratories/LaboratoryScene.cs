@@ -7,7 +7,6 @@ using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Staff.Equipment;
 
 namespace Qingjian.Tests.Ambient.Laboratories;

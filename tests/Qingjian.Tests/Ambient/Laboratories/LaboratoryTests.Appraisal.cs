@@ -14,7 +14,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Staff.Equipment;
 using Shouldly;
 using Xunit;

@@ -14,7 +14,6 @@ using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Qingjian.Tests.Staff.Equipment;
 using Shouldly;

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Qingjian.Ambient.Release;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Ambient.Sites.SiteDesk;

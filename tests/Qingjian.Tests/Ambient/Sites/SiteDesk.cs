@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Ambient.Sites;
 

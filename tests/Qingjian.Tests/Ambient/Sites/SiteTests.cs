@@ -9,7 +9,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Line.Gateway;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Qingjian.Vocabulary;
 using Shouldly;

@@ -12,7 +12,6 @@ using Qingjian.Platform.Lives;
 using Qingjian.Tests.Ambient.Tracing;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;
 using Xunit;

@@ -10,7 +10,6 @@ using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Ambient.Tracing.TracingScene;

@@ -8,7 +8,6 @@ using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Redress;
 using Qingjian.Tests.Cases.Summary;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;
 using Xunit;

@@ -13,7 +13,6 @@ using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using QualityStory = Qingjian.Tests.Cases.Quality.QualityStory;

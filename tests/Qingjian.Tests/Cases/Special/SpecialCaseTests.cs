@@ -9,7 +9,6 @@ using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Transfers.TransferStory;

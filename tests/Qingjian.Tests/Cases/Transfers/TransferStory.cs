@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Shouldly;
 
 namespace Qingjian.Tests.Cases.Transfers;

@@ -5,7 +5,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Transfers.TransferStory;

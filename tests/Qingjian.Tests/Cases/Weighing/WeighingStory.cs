@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Shouldly;
 
 namespace Qingjian.Tests.Cases.Weighing;

@@ -16,7 +16,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;
 using Xunit;

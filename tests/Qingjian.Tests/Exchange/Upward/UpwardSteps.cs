@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json;
 using Qingjian.Platform.Sheets;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;
 

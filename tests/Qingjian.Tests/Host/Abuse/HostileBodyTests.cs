@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Qingjian.Platform.Edge;
+using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Released;
 using Shouldly;

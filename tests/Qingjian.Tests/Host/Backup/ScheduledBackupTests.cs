@@ -13,7 +13,6 @@ using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Evidence;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

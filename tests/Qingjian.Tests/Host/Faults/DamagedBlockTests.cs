@@ -13,7 +13,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Line.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -13,7 +13,6 @@ using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.Messages;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -6,7 +6,7 @@ using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Access;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Released;
 using Shouldly;
 using Xunit;

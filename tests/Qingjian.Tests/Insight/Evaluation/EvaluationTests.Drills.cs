@@ -7,7 +7,6 @@ using Qingjian.Insight.Evaluation;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Cases.Quality;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 
 namespace Qingjian.Tests.Insight.Evaluation;

@@ -8,7 +8,6 @@ using Qingjian.Platform.Messages;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Qingjian.Tests.Platform.Messages;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

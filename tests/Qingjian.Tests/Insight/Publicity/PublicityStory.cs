@@ -9,7 +9,7 @@ using Qingjian.Matters;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Case = Qingjian.Cases.Ordinary.Case;
 

@@ -11,8 +11,8 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Redress;
+using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Cases.Ordinary;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Sheets;
 using Qingjian.Tests.Cases.Ordinary;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 

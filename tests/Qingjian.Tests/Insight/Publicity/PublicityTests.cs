@@ -10,7 +10,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -8,7 +8,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -4,7 +4,6 @@ using System.Text.Json;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -7,7 +7,6 @@ using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Qingjian.Vocabulary;
 using Shouldly;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

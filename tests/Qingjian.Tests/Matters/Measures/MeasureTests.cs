@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using Qingjian.Matters.Measures;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -4,7 +4,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Mending;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

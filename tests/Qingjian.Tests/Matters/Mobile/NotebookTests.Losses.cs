@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

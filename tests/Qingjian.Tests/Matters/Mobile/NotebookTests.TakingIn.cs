@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

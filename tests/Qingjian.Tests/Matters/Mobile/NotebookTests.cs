@@ -12,7 +12,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

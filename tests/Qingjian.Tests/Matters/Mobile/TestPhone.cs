@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Matters.Mobile;
 

@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using Qingjian.Matters.Plans;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -8,7 +8,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
 using Qingjian.Tests.Platform.Files;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -15,7 +15,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Cameras;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Cameras;
 using Shouldly;
 using Xunit;

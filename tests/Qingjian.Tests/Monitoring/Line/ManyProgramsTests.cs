@@ -20,7 +20,6 @@ using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Line.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

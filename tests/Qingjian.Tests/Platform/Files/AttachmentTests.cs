@@ -11,7 +11,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

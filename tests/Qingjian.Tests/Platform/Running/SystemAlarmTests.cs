@@ -12,7 +12,6 @@ using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.Messages;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -15,7 +15,6 @@ using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

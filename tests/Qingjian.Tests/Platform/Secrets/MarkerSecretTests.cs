@@ -8,7 +8,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -8,7 +8,6 @@ using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Staff.Agencies.ModelUnits;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -10,7 +10,6 @@ using Qingjian.Staff.Careers.Mentors;
 using Qingjian.Staff.Careers.Uniforms;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Staff.Equipment;
 using Shouldly;
 using Xunit;

@@ -8,7 +8,6 @@ using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 
 namespace Qingjian.Tests.Staff.Equipment;
 
@@ -77,8 +76,6 @@ internal static class EquipmentScene
         using var form = new MultipartFormDataContent { { new ByteArrayContent(bytes), "file", name } };
         return (await who.PostAsync("/api/files", form).Done()).Id();
     }
-
-    public static Task<JsonElement> Read(this HttpClient who, string path) => who.GetAsync(path).Done();
 
     public static long? Figure(this JsonElement row, string field) => row.GetProperty(field) is { ValueKind: JsonValueKind.Number } n ? n.GetInt64() : null;
 

@@ -11,7 +11,6 @@ using Qingjian.Staff.Equipment.Models;
 using Qingjian.Staff.Library;
 using Qingjian.Staff.Standard;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -12,7 +12,6 @@ using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Examining.Sittings;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Staff.Equipment;
 using Qingjian.Tests.Staff.Training;
 using Shouldly;

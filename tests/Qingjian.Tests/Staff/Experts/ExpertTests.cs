@@ -12,7 +12,6 @@ using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Staff.Equipment;
 using Qingjian.Tests.Staff.Training;
 using Shouldly;

@@ -8,7 +8,6 @@ using Qingjian.Staff.Practice.Runs;
 using Qingjian.Staff.Practice.Scenes;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Staff.Equipment;
 using Qingjian.Tests.Staff.Training;
 using Shouldly;

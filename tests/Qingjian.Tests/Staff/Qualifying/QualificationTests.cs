@@ -6,7 +6,6 @@ using Qingjian.Registry.Contract;
 using Qingjian.Staff.Qualifying;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

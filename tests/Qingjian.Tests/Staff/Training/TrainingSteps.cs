@@ -1,6 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using Qingjian.Tests.Registry;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Staff.Training;
 

@@ -9,7 +9,6 @@ using Qingjian.Staff.Training.Courses;
 using Qingjian.Staff.Training.Orders;
 using Qingjian.Staff.Training.Sessions;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Staff.Training.TrainingSteps;

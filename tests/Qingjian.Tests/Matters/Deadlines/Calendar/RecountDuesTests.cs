@@ -15,7 +15,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -14,7 +14,6 @@ using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

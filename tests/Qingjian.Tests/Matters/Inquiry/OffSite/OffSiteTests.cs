@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 using GatewayHosts = Qingjian.Tests.Monitoring.Line.Gateway.GatewayHosts;

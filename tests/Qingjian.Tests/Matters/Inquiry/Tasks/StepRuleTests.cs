@@ -3,7 +3,6 @@ using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -8,7 +8,6 @@ using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 

@@ -4,7 +4,6 @@ using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
-using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;
 using Xunit;

@@ -93,8 +93,6 @@ internal static class GatewayHosts
     public static void AnswerCommandsWithin(this HostFixture host, TimeSpan time) =>
         host.Services.GetRequiredService<IOptions<GatewayOptions>>().Value.CommandWithin = time;
 
-    public static string Text(this JsonElement row, string name) => row.GetProperty(name).GetString()!;
-
     public static async Task<JsonElement> Until(Func<Task<JsonElement>> look, Func<JsonElement, bool> good)
     {
         var until = Environment.TickCount64 + 15_000;
