@@ -8,7 +8,7 @@ namespace Qingjian.SystemTests.Running;
 /// <param name="Said">What it wrote, errors too.</param>
 internal sealed record Errand(int Code, string Said)
 {
-    /// <summary>Runs it in this process, where its code is compiled already: a process of its own spends seconds on that. The long campaign pays them.</summary>
+    /// <summary>Runs it in this process, where its code is compiled already; in the long campaign in one of its own.</summary>
     public static async Task<Errand> Run(string folder, int gatewayPort, IEnumerable<string>? settings = null, IReadOnlyList<string>? command = null)
     {
         if (Campaign.IsLong)
