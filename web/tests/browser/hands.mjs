@@ -6,8 +6,12 @@ import { patience, settled, visit } from './house.mjs'
 const pictures = fileURLToPath(new URL('./out/', import.meta.url))
 mkdirSync(pictures, { recursive: true })
 
-/** A picture of the station, for the eye. */
-export const picture = (page, name) => page.screenshot({ path: `${pictures}${name}.png` })
+export const keepPicture = (page, name) => page.screenshot({ path: `${pictures}${name}.png` })
+
+/** A picture of the station, for the eye: taken when walks are named, and in the long campaign. */
+export async function picture(page, name) {
+  if (process.argv.length > 2 || process.env.QINGJIAN_LONG) await keepPicture(page, name)
+}
 
 const holders = ['.el-message-box:visible', '.el-drawer.open:visible', '.el-dialog:visible']
 

@@ -1,6 +1,6 @@
 // A line of stations that hang on one another: each by the person whose desk it is, the first that fails ends the line.
 import { openWindow, patience, signIn } from './house.mjs'
-import { picture } from './hands.mjs'
+import { keepPicture } from './hands.mjs'
 
 /** Asks the API from the page; only for what a person would wait for. */
 export const ask = (page, path) => page.evaluate(async address => (await fetch(address)).json(), path)
@@ -26,6 +26,13 @@ export async function expectText(page, ...wanted) {
   throw new Error(`not on the page: ${missing.join('、')}`)
 }
 
+// As a tab behind another: it stops listening to the house, and catches up when it is shown.
+const setShown = (page, shown) => page.evaluate(state => {
+  if (document.visibilityState === state) return
+  Object.defineProperty(document, 'visibilityState', { value: state, configurable: true })
+  document.dispatchEvent(new Event('visibilitychange'))
+}, shown ? 'visible' : 'hidden')
+
 /** @param furnish What each new window is given before its person signs in. */
 export function openLine(furnish = async () => {}) {
   const windows = new Map()
@@ -39,6 +46,7 @@ export function openLine(furnish = async () => {}) {
         await signIn(window.page, name)
         windows.set(name, window)
       }
+      await setShown(windows.get(name).page, true)
       return windows.get(name).page
     },
 
@@ -52,17 +60,19 @@ export function openLine(furnish = async () => {}) {
       if (broken) return ['not reached: a station before it failed']
       try {
         const found = await station() ?? []
+        // Each looks away until his next station: else his page would load anew at every signal of the house.
+        for (const { page } of windows.values()) await setShown(page, false)
         return [...found, ...[...windows.values()].flatMap(window => window.take())]
       }
       catch (fault) {
         broken = true
         let at = 0
-        for (const { page } of windows.values()) await picture(page, `broken-${name.replaceAll(' ', '-')}-${at++}`)
+        for (const { page } of windows.values()) await keepPicture(page, `broken-${name.replaceAll(' ', '-')}-${at++}`)
         throw fault
       }
     },
 
-    /** The stations as walks. The last closes the windows: left open, they would load their lists anew at every signal of the house. */
+    /** The stations as walks. The last closes the windows. */
     walks: (stations, title) => stations.map(([name, station], at) => ({
       name: title(name, at + 1),
       async run() {
