@@ -65,7 +65,8 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
         {
             var who = door.Duty == Duty.SignedIn ? engineer : await callers.Holding(door.Duty, City);
             var field = door.Endpoint.Metadata.GetMetadata<MethodInfo>()!.GetParameters().First(each => each.ParameterType == typeof(IFormFile)).Name!;
-            foreach (var file in files)
+            // The store of files gets them all, and so does each reader in the next test.
+            foreach (var file in files.Where(file => door.Pattern == "/api/files" || HasFormula(file) || Asks(door, file)))
             {
                 var id = door.Shelf switch
                 {
@@ -84,12 +85,13 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
                     code = await Complaint();
                 if (answer.Done && door.Pattern == "/api/files")
                     sent += await Stored(engineer, file, JsonNode.Parse(answer.Text)!["id"]!.GetValue<string>());
-                if (answer.Done && door.Pattern == "/api/imports/{kind}" && file.Kind.StartsWith("formula", StringComparison.Ordinal))
+                if (answer.Done && door.Pattern == "/api/imports/{kind}" && HasFormula(file))
                     await HandedBack(engineer, file, JsonNode.Parse(answer.Text)!["id"]!.GetValue<string>());
             }
         }
-        foreach (var file in files)
+        foreach (var file in files.Where(file => Asks("calendar", file)))
         {
+            sent++;
             var year = new JsonObject
             {
                 ["provisional"] = true,
@@ -98,7 +100,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
             };
             Judged("calendar", file, await callers.Ask(await callers.Holding(Duty.ManageSettings, City), "POST", "/api/calendar", year));
         }
-        output.WriteLine($"{files.Count} files, {doors.Count} doors with a form, {sent + files.Count} requests, {taken} uploads taken");
+        output.WriteLine($"{files.Count} files, {doors.Count} doors with a form, {sent} requests, {taken} uploads taken");
         surprises.ShouldBeNone();
         handedBack.ShouldBeGreaterThan(0);
         await NothingLiesAround();
@@ -196,6 +198,10 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
         (await Kept()).ShouldBe(before);
         await NothingLiesAround();
     }
+
+    private static bool HasFormula(HostileFile file) => file.Kind.StartsWith("formula", StringComparison.Ordinal);
+
+    private static bool Asks(object door, HostileFile file) => Campaign.Asks($"{door} {file}");
 
     // Whatever it is, it says that it is a picture.
     private static MultipartFormDataContent Form(string field, HostileFile file)

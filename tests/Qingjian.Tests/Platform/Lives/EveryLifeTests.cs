@@ -168,16 +168,20 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
         var routes = Routes(life.Trail);
         foreach (var route in routes)
             await Expect(route, "unknown thing", Place, "nothing", 0, "理由", (404, "not-found"));
-        foreach (var state in Enum.GetValues<TState>())
+        var closed = new int[routes.Count];
+        foreach (var (turn, state) in Enum.GetValues<TState>().Index())
         {
             var thing = await host.Bear(life, state);
-            foreach (var route in routes)
+            foreach (var (place, route) in routes.Index())
             {
                 var open = life
                     .Acts.Where(row => $"{life.Trail}.{row.Name}" == route.Act && (row.Duty == route.Duty || row.Also == route.Duty))
                     .Any(row => row.Opens(thing));
                 if (!open)
                 {
+                    // Acts times states grow with the square: the short run asks an act in the first state that forbids it, and in every third.
+                    if (closed[place]++ > 0 && !Campaign.IsLong && (place + turn) % 3 != 0)
+                        continue;
                     await Expect(route, $"{state}", Place, thing.Id, thing.Version, "理由", (422, null));
                     await Expect(route, $"{state}, older page", Place, thing.Id, thing.Version - 1, "理由", (422, null));
                     continue;

@@ -13,14 +13,13 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 
-public abstract class GuessingTests(HostFixture host, int guesses)
+public abstract class GuessingTests(HostFixture host)
 {
-    protected static bool AtLength { get; } = Environment.GetEnvironmentVariable("QINGJIAN_LONG") is not null;
-
     /// <summary>R17, P12, T6.</summary>
     [Fact]
     public async Task Of_guesses_from_250_addresses_twenty_are_weighed_all_are_in_the_trail_and_the_owner_gets_in()
     {
+        var guesses = Campaign.Size(250, 10_000);
         host.Clock.Advance(TimeSpan.FromDays(2));
         var since = host.Clock.GetUtcNow();
         await Sum();
@@ -119,6 +118,6 @@ public abstract class GuessingTests(HostFixture host, int guesses)
         });
 }
 
-public sealed class GuessingOnSqlite(SqliteHost host) : GuessingTests(host, AtLength ? 10_000 : 1_000), IClassFixture<SqliteHost>;
+public sealed class GuessingOnSqlite(SqliteHost host) : GuessingTests(host), IClassFixture<SqliteHost>;
 
-public sealed class GuessingOnPostgres(PostgresHost host) : GuessingTests(host, AtLength ? 10_000 : 250), IClassFixture<PostgresHost>;
+public sealed class GuessingOnPostgres(PostgresHost host) : GuessingTests(host), IClassFixture<PostgresHost>;
