@@ -34,9 +34,10 @@ build_server() {
 }
 
 fetch_pages() {
-  if ! cmp -s web/package-lock.json web/node_modules/.fetched; then
+  # npm writes the first at the end of each installation, also of one by hand.
+  if [ ! web/node_modules/.package-lock.json -nt web/package-lock.json ]; then
     step "Fetching the pages' packages"
-    (cd web && quietly npm ci --no-audit --no-fund && cp package-lock.json node_modules/.fetched)
+    (cd web && quietly npm ci --no-audit --no-fund)
   fi
 }
 

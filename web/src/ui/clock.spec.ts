@@ -6,7 +6,7 @@ const hours = (n: number) => now + n * 3_600_000
 
 describe('a clock', () => {
   it('is in time, near on its last day, overdue after', () => {
-    expect(readClock(hours(72), now)).toEqual({ state: 'in-time', word: '剩 3 天', day: '11-24' })
+    expect(readClock(hours(72), now)).toEqual({ state: 'in-time', word: '剩 3 天', day: '11月24日' })
     expect(readClock(hours(24), now).state).toBe('near')
     expect(readClock(hours(-1), now)).toEqual({ state: 'overdue', word: '逾期 1 小时' })
   })
@@ -27,7 +27,7 @@ describe('a clock', () => {
       const then = Date.UTC(2026, 11, 23, 16) + hour * 3_600_000 // 24 December in Beijing
       expect(readClock('2026-12-31', then).word).toContain('剩 7 天')
       expect(readClock('2026-12-31T15:59:59.999Z', then).word).toContain('剩 7 天')
-      for (const due of ['2026-12-31', '2026-12-31T15:59:59.999Z', '2027-01-01T00:00:00+08:00']) expect(readClock(due, then).day).toBe('12-31')
+      for (const due of ['2026-12-31', '2026-12-31T15:59:59.999Z', '2027-01-01T00:00:00+08:00']) expect(readClock(due, then).day).toBe('12月31日')
       expect(readClock('2026-12-21', then).word).toBe(`逾期 ${daysLate('2026-12-21', '2026-12-24')} 天`)
     }
   })

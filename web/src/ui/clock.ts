@@ -1,4 +1,4 @@
-import { DAY, dateText, spanText, toMillis, type Instant } from './words'
+import { DAY, dateText, dayText, spanText, toMillis, type Instant } from './words'
 
 export type ClockState = 'in-time' | 'near' | 'overdue' | 'paused' | 'done' | 'none'
 
@@ -21,8 +21,8 @@ function span(before: string, now: number, end: number): Omit<ClockReading, 'sta
   const size = Math.abs(end - now)
   // Whole hours only: with 1 h 40 min left nobody is promised two.
   if (size < 2 * DAY) return { word: `${before} ${spanText(size < HOUR ? size : size - size % HOUR)}` }
-  const last = dateText(end - 1)
-  return { word: `${before} ${Math.abs(toMillis(last) - toMillis(dateText(now))) / DAY} 天`, day: last.slice(5) }
+  const days = Math.abs(toMillis(dateText(end - 1)) - toMillis(dateText(now))) / DAY
+  return { word: `${before} ${days} 天`, day: dayText(end - 1).replace(/^\d+年/, '') }
 }
 
 /**

@@ -1,4 +1,4 @@
-// Takes a picture of one page as somebody sees it: npm run picture -- zhifa1 /passes [--phone] [--post='/api/passes {…}' …] [file.png]
+// Takes a picture of one page as somebody sees it: npm run picture -- zhifa1 /passes [--phone] [--post='/api/passes {…}' --get=/api/passes …] [file.png]
 import { base, closeBrowser, openBrowser, openWindow, signIn, sizes, visit } from './house.mjs'
 
 const words = process.argv.slice(2).filter(word => !word.startsWith('--'))
@@ -7,8 +7,8 @@ if (!name || !path) throw new Error('Who looks at which page? npm run picture --
 await openBrowser()
 const { page, take } = await openWindow({ size: process.argv.includes('--phone') ? { width: 390, height: 844 } : sizes.office })
 await signIn(page, name)
-for (const [, address, data] of process.argv.map(word => /^--post=(\S+) (.+)$/s.exec(word)).filter(Boolean)) {
-  const answer = await page.request.post(base + address, { data: JSON.parse(data), headers: { 'X-Requested-With': 'qingjian' } })
+for (const [, method, address, data] of process.argv.map(word => /^--(get|post)=(\S+)(?: (.+))?$/s.exec(word)).filter(Boolean)) {
+  const answer = await page.request.fetch(base + address, { method, data: data && JSON.parse(data), headers: { 'X-Requested-With': 'qingjian' } })
   console.log(`${answer.status()} ${address}: ${await answer.text()}`)
 }
 await visit(page, path)

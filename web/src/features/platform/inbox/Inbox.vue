@@ -106,7 +106,7 @@ function step(by: number) {
               <DateTimeText :value="row.arrivedAt" none="未记录" />
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.items" label="时限" width="170" fixed="right">
-              <DueClock :due="row.dueAt" :done="past" />
+              <DueClock :due="row.dueAt" :done="past" dated />
             </TableColumn>
           </el-table>
           <el-pagination v-if="data.total > SIZE" v-model:current-page="page" :page-size="SIZE" :total="data.total" layout="total, prev, pager, next" background
