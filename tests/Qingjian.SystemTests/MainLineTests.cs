@@ -1,4 +1,6 @@
 using System.Buffers;
+using System.Text.RegularExpressions;
+using Qingjian.Host.Backup;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Simulator.Plants;
 using Qingjian.SystemTests.Running;
@@ -22,6 +24,10 @@ public sealed class MainLineTests
         await using var host = HostProcess.Start(folder.Path, Ports.Free(), ["--Demo:Enabled=true"]);
         await host.Ready();
         await SendHourOverTheLimit(host.GatewayPort);
+
+        // Only a process of its own knows its commit, of which people see eight signs.
+        using var administrator = await Desk.Of("xitong", host);
+        Text((await administrator.Get("/api/system-health"))["programs"]![0]!, "version").ShouldBe(Regex.Replace(ProgramVersions.Current, @"(\+.{8}).*", "$1"));
 
         using var officer = await Desk.Of("jianguan", host);
         var verdict = await officer.Await(

@@ -70,7 +70,7 @@ internal sealed class Pulse(
 )
 {
     public static readonly TimeSpan Silent = TimeSpan.FromMinutes(5);
-    public static readonly string Version = typeof(Pulse).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
+    public static readonly string Version = Assembly.GetEntryAssembly()!.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     private readonly DateTimeOffset startedAt = clock.GetUtcNow();
     private (long At, TimeSpan Cpu) before = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
