@@ -30,7 +30,7 @@ const hover = computed(() => (props.due === null || props.due === undefined
 </script>
 
 <template>
-  <span class="due-clock" :class="reading.state" :title="hover">
+  <span class="due-clock" :class="[reading.state, { dated }]" :title="hover">
     <i class="dot" aria-hidden="true" />
     <span>{{ reading.word }}</span>
     <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>
@@ -46,6 +46,8 @@ const hover = computed(() => (props.due === null || props.due === undefined
 .near { color: var(--near-text); font-weight: 600; } .near .dot { background: var(--near); }
 .overdue { color: var(--overdue-text); font-weight: 600; } .overdue .dot { background: var(--overdue); }
 .paused, .done, .none { color: var(--paused-text); } .paused .dot, .done .dot { background: var(--paused); } .none .dot { display: none; }
+/* In a column too narrow for both, the day drops out whole. */
+.dated { flex-wrap: wrap; max-height: 20px; line-height: 20px; overflow: hidden; vertical-align: middle; }
 .day { color: var(--ink-2); font-size: 12px; font-weight: 400; }
 .mark { padding: 0 5px; border: 1px dashed var(--near); border-radius: 3px; color: var(--near-text); font-size: 12px; font-weight: 400; }
 </style>
