@@ -1,7 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.RegularExpressions;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Qingjian.Host;
@@ -50,7 +49,7 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             // A kill that comes too late for the last migration does not count.
             for (var turn = Campaign.Size(2, 5); turn > 0 && left[^1] > 0; turn--)
             {
-                await KillAfter(house, random.Next(1, Math.Max(2, left[^1] / (turn + 1))));
+                await KillAfter(house, random.Next(1, Math.Max(2, left[^1] / turn)));
                 left.Add((await migrations.Look(default)).Waiting.Count);
                 kills += left[^1] > 0 ? 1 : 0;
             }
@@ -59,10 +58,10 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             output.WriteLine($"{kind}: migrations left before and after each kill {string.Join(' ', left)}; rows lost 0");
         } while (kills < Campaign.Size(2, 25));
 
-        await using (var program = Served(house))
+        await using (var program = HostProcess.Start(house.Folder, Ports.Free(), house.Settings))
         {
-            await program.Start();
-            await program.StopAsync();
+            await program.Ready();
+            (await program.Stop()).ShouldBe(0, program.Said);
         }
         (await CommandLine.Run(["check", .. house.Settings])).ShouldBe(0);
         (await CommandLine.Run(["can-undo", .. house.Settings])).ShouldBe(1, "the start that came to its end migrated nothing, but the killed ones did");
@@ -96,13 +95,10 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
         output.WriteLine($"move killed {kills} times; rows lost 0");
     }
 
-    private static WebApplication Served(Released house) =>
-        House.Build([.. house.Settings, "--Urls=http://127.0.0.1:0", "--Gateway:Address=127.0.0.1", "--Gateway:Port=0"]);
-
     // To the program they are what its own data are to an older one.
     private static async Task NewerDataAreRefusedUntouched(Released house)
     {
-        await using var app = Served(house);
+        await using var app = House.Build([.. house.Settings, "--Urls=http://127.0.0.1:0", "--Gateway:Address=127.0.0.1", "--Gateway:Port=0"]);
         await using (var connection = await app.Services.GetRequiredService<HouseStore>().Open(default))
         {
             await using var newer = connection.CreateCommand();
