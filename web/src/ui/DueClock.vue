@@ -31,8 +31,7 @@ const hover = computed(() => (props.due === null || props.due === undefined
 
 <template>
   <span class="due-clock" :class="[reading.state, { dated }]" :title="hover">
-    <i class="dot" aria-hidden="true" />
-    <span>{{ reading.word }}</span>
+    <span class="word"><i class="dot" aria-hidden="true" />{{ reading.word }}</span>
     <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>
     <span v-if="provisional" class="mark" title="所跨年份的节假日安排尚未公布，日期可能变化">暂定</span>
     <button v-if="why" type="button" class="as-link no-print" @click.stop="openWhy(why)">依据</button>
@@ -40,7 +39,8 @@ const hover = computed(() => (props.due === null || props.due === undefined
 </template>
 
 <style scoped>
-.due-clock { display: inline-flex; align-items: center; gap: 5px; white-space: nowrap; font-size: 13px; }
+.due-clock, .word { display: inline-flex; align-items: center; gap: 5px; white-space: nowrap; }
+.due-clock { font-size: 13px; }
 .dot { width: 8px; height: 8px; border-radius: 50%; flex: none; }
 .in-time { color: var(--in-time-text); } .in-time .dot { background: var(--in-time); }
 .near { color: var(--near-text); font-weight: 600; } .near .dot { background: var(--near); }

@@ -60,5 +60,5 @@ const outlets = computed(() => latest.data.value?.items.map(row => ({
 .place { display: flex; flex-direction: column; gap: var(--gap-2); padding: var(--gap-2) 0; border-top: 1px solid var(--line); font-size: 13px; }
 .value, .ways { display: flex; align-items: center; justify-content: space-between; gap: var(--gap-2); }
 .papers { margin: 0; }
-.papers :deep(li > span) { display: none; }
+.papers :deep(h3), .papers :deep(li > span) { display: none; }
 </style>

@@ -51,7 +51,7 @@ const columns: Column<OrderRow>[] = [
     <template #cell-title="{ row }">{{ row.title }} <StateTag v-if="row.ongoing && isWaiting(row.state)" word="持续中" tone="bad" /></template>
     <template #actions><RouterLink to="/orders/statistics" class="figures">督办统计 ›</RouterLink></template>
     <template #cell-dueAt="{ row }">
-      <DueClock v-if="isWaiting(row.state)" :due="row.dueAt" :since="row.issuedAt" />
+      <DueClock v-if="isWaiting(row.state)" :due="row.dueAt" :since="row.issuedAt" dated />
       <span v-else class="hint">{{ row.answeredAt ? '已反馈' : '不需反馈' }}</span>
     </template>
     <template #drawer="{ row, close }"><OrderCard :id="row.id" @leave="close" /></template>
