@@ -59,7 +59,7 @@ public abstract class AmbientQualityTests(HostFixture host)
         await Hours(engineer, clean, March, 31, _ => 15);
         await Hours(engineer, foreign, March.AddDays(30), 1, _ => 400);
 
-        var year = await Get(engineer, $"/api/air/year?siteId={one}");
+        var year = await engineer.Read($"/api/air/year?siteId={one}");
         // The same 70 μg/m³ on both sides of the revision.
         var days = year.GetProperty("days").EnumerateArray().Select(day => day.GetProperty("air")).ToList();
         (Number(days[0], "index"), days[0].Text("standard"), Number(days[^1], "index"), days[^1].Text("standard")).ShouldBe(
@@ -74,21 +74,21 @@ public abstract class AmbientQualityTests(HostFixture host)
 
         await KeepDays();
         (await host.InScope(scope => scope.GetRequiredService<AmbientDb>().Set<SiteDay>().CountAsync(row => row.Counted != row.Changes))).ShouldBe(0);
-        (await Get(engineer, $"/api/air/year?siteId={one}")).ToString().ShouldBe(year.ToString());
+        (await engineer.Read($"/api/air/year?siteId={one}")).ToString().ShouldBe(year.ToString());
         (await engineer.GetStringAsync($"/api/air/year/export?siteId={one}&format=csv")).ShouldContain("110,轻度污染,PM2.5,70");
-        (await Get(engineer, $"/api/air/hours?day=2026-03-31&division={Shangzhou}")).GetArrayLength().ShouldBe(24);
+        (await engineer.Read($"/api/air/hours?day=2026-03-31&division={Shangzhou}")).GetArrayLength().ShouldBe(24);
 
         // One of three stations has sent the newest hour: the city still shows the one before, (70 + 20 + 15) ÷ 3.
         await Send(engineer, clean, [(BeijingTime.StartOf(March.AddDays(31)), Values(1, 15))]);
         using var nobody = host.Anonymous();
-        var air = (await Get(nobody, "/api/public/quality")).GetProperty("air");
+        var air = (await nobody.Read("/api/public/quality")).GetProperty("air");
         var now = air.GetProperty("area").GetProperty("now");
         (now.GetProperty("until").GetDateTimeOffset(), Number(now.GetProperty("air").GetProperty("values"), "a34004")).ShouldBe(
             (BeijingTime.StartOf(March.AddDays(31)), 35m)
         );
         air.Each("stations", "name").ShouldBe(["A1", "A2", "A3"]);
-        (await Get(engineer, "/api/air/now")).GetProperty("air").GetProperty("stations").GetArrayLength().ShouldBe(4);
-        (await Get(engineer, "/api/screen/quality")).Each("air", "name").ShouldBe(["商洛市", "商州区", "洛南县"]);
+        (await engineer.Read("/api/air/now")).GetProperty("air").GetProperty("stations").GetArrayLength().ShouldBe(4);
+        (await engineer.Read("/api/screen/quality")).Each("air", "name").ShouldBe(["商洛市", "商州区", "洛南县"]);
 
         using var county = await host.As(Role.EnforcementOfficer, Luonan);
         (await county.GetAsync($"/api/air/year?siteId={one}").Code()).ShouldBe("air-station");
@@ -160,16 +160,16 @@ public abstract class AmbientQualityTests(HostFixture host)
         await Send(engineer, upper, [(day, new() { ["w01001"] = 7 })]);
         await Send(engineer, upper, [(day.AddMonths(2), new() { ["w21003"] = 0.2m, ["w21011"] = 0.05m })]);
 
-        var january = (await Get(engineer, $"/api/water/sections/{lower}?period=2026-01")).GetProperty("whole");
+        var january = (await engineer.Read($"/api/water/sections/{lower}?period=2026-01")).GetProperty("whole");
         (january.GetProperty("grade").Text("name"), january.Text("polluting")).ShouldBe(("Ⅴ类", "总磷（超标0.75倍）、氨氮（超标0.2倍）"));
         Number(january.GetProperty("parts")[0], "value").ShouldBe(6.3m);
-        var year = await Get(engineer, "/api/water/year");
+        var year = await engineer.Read("/api/water/year");
         year.Each("sections", "name").ShouldBe(["W2", "W1"]);
         year.GetProperty("months").EnumerateArray().Select(month => Number(month, "goodPercent")).ShouldBe([0m, 100m, 50m]);
         (await engineer.GetStringAsync("/api/water/year/export?format=csv")).ShouldContain("W1,Ⅴ类,Ⅲ类,Ⅳ类,Ⅳ类,总磷,");
         // One month of three is too little for a class of the year.
         year.GetProperty("sections").EnumerateArray().Select(line => line.GetProperty("year").ValueKind).ShouldBe([JsonValueKind.Null, JsonValueKind.Object]);
-        (await Get(engineer, "/api/water/now")).GetProperty("sections")[1].GetProperty("now").GetProperty("latest").Text("day").ShouldBe("2026-03-10");
+        (await engineer.Read("/api/water/now")).GetProperty("sections")[1].GetProperty("now").GetProperty("latest").Text("day").ShouldBe("2026-03-10");
         (await Counted(engineer, "water-months", "good-rate")).ShouldBe(50);
         using var county = await host.As(Role.EnforcementOfficer, Luonan);
         (await county.GetAsync($"/api/water/sections/{lower}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
@@ -198,7 +198,7 @@ public abstract class AmbientQualityTests(HostFixture host)
         (await Set(county, Shangzhou, 2, 40).Code()).ShouldBe("target-from-above");
         (await Set(county, "611000", 0, 40).Code()).ShouldBe("not-found");
 
-        var tracked = await Get(county, "/api/quality-targets");
+        var tracked = await county.Read("/api/quality-targets");
         tracked.GetProperty("air").EnumerateArray().ShouldHaveSingleItem().GetProperty("fineParticles").Text("standing").ShouldBe("tooFew");
         // (0.2 × 12 − 0.35 − 0.15 − 0.25) ÷ 9.
         var track = tracked.GetProperty("water")[0].GetProperty("level");
@@ -246,7 +246,7 @@ public abstract class AmbientQualityTests(HostFixture host)
             await db.Commit(new Act("test.amounts", "outlet", "kiln", "排放量"), default);
             return 0;
         });
-        var found = await Get(engineer, $"/api/emissions?pairing=dust&division={Shangzhou}");
+        var found = await engineer.Read($"/api/emissions?pairing=dust&division={Shangzhou}");
         var months = found.GetProperty("months");
         (Number(months[1], "tonnes"), Number(months[2], "tonnes"), Number(months[2], "days")).ShouldBe((null, 4.65m, 30m));
         Number(months[2].GetProperty("values"), "a34004").ShouldBe(30);
@@ -256,14 +256,14 @@ public abstract class AmbientQualityTests(HostFixture host)
         var relation = found.GetProperty("byDay")[0];
         (Number(relation, "coefficient"), relation.Text("say")).ShouldBe((1m, "看不出关系，也不能说明没有关系"));
         var industry = found.Each("industries", "key").ShouldHaveSingleItem();
-        Number((await Get(engineer, $"/api/emissions?pairing=dust&industry={industry}")).GetProperty("months")[2], "tonnes").ShouldBe(4.65m);
-        Number((await Get(engineer, "/api/emissions?pairing=dust&industry=00")).GetProperty("months")[2], "tonnes").ShouldBeNull();
-        (await Get(engineer, "/api/emissions?pairing=ammonia")).GetProperty("enterprises").GetArrayLength().ShouldBe(0);
+        Number((await engineer.Read($"/api/emissions?pairing=dust&industry={industry}")).GetProperty("months")[2], "tonnes").ShouldBe(4.65m);
+        Number((await engineer.Read("/api/emissions?pairing=dust&industry=00")).GetProperty("months")[2], "tonnes").ShouldBeNull();
+        (await engineer.Read("/api/emissions?pairing=ammonia")).GetProperty("enterprises").GetArrayLength().ShouldBe(0);
     }
 
     private async Task Bulletin(HttpClient engineer, string station)
     {
-        var ranks = await Get(engineer, "/api/quality-ranks?period=2026-03");
+        var ranks = await engineer.Read("/api/quality-ranks?period=2026-03");
         // A year ago 20 μg/m³ gave 5.96 by today's limits.
         ranks
             .GetProperty("air")
@@ -296,17 +296,17 @@ public abstract class AmbientQualityTests(HostFixture host)
 
         // A day that is corrected afterwards changes the ranks at once, and the bulletin never.
         await Hours(engineer, station, March, 1, _ => 320);
-        Number((await Get(engineer, "/api/quality-ranks?period=2026-03")).GetProperty("air")[1], "fineParticles").ShouldBe(35);
-        (await Get(nobody, shown)).GetProperty("figures").ToString().ShouldBe(ranks.ToString());
+        Number((await engineer.Read("/api/quality-ranks?period=2026-03")).GetProperty("air")[1], "fineParticles").ShouldBe(35);
+        (await nobody.Read(shown)).GetProperty("figures").ToString().ShouldBe(ranks.ToString());
         (await nobody.GetByteArrayAsync($"{shown}/docx")).Length.ShouldBeGreaterThan(2000);
-        var paper = (await Get(county, path)).GetProperty("papers")[0].Id();
+        var paper = (await county.Read(path)).GetProperty("papers")[0].Id();
         (await county.GetStringAsync($"/api/papers/{paper}")).ShouldContain("空气质量综合指数同比上升16.6%");
         (await county.Take(path, "withdraw", new { reason = "不服" })).IsSuccessStatusCode.ShouldBeFalse();
 
         await head.Take(path, "withdraw", new { reason = "数据已更正" }).Done();
-        (await Get(nobody, shown)).GetProperty("figures").ValueKind.ShouldBe(JsonValueKind.Null);
+        (await nobody.Read(shown)).GetProperty("figures").ValueKind.ShouldBe(JsonValueKind.Null);
         (await nobody.GetAsync($"{shown}/docx").Code()).ShouldBe("not-found");
-        (await Get(nobody, "/api/public/quality-bulletins")).EnumerateArray().ShouldHaveSingleItem().GetProperty("withdrawn").GetBoolean().ShouldBeTrue();
+        (await nobody.Read("/api/public/quality-bulletins")).EnumerateArray().ShouldHaveSingleItem().GetProperty("withdrawn").GetBoolean().ShouldBeTrue();
 
         Task<HttpResponseMessage> Draft(string period) => writer.PostAsJsonAsync(Bulletins, new { period });
     }
@@ -366,11 +366,9 @@ public abstract class AmbientQualityTests(HostFixture host)
 
     private static async Task<decimal?> Counted(HttpClient who, string dataset, string measure) =>
         Number(
-            (await Get(who, $"/api/datasets/{dataset}/table?measures={measure}&by=month&from=2026-03-01")).GetProperty("groups")[0].GetProperty("cells")[0],
+            (await who.Read($"/api/datasets/{dataset}/table?measures={measure}&by=month&from=2026-03-01")).GetProperty("groups")[0].GetProperty("cells")[0],
             "value"
         );
-
-    private static Task<JsonElement> Get(HttpClient who, string path) => who.GetAsync(path).Done();
 
     private static decimal? Number(JsonElement row, string field) => row.GetProperty(field).Deserialize<decimal?>();
 }

@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Oversight;
@@ -68,7 +67,7 @@ public abstract class OversightTests(HostFixture host)
         (await head.Take(round, "draw", new { value = "04 11" }).Code()).ShouldBe("oversight-own-agency");
         await lead.Take(round, "draw", new { value = "04　11" }).Done();
         DrawFile.Read(await head.GetStringAsync($"{round}/file")).Check().ShouldBe(new(true, true, 2, 2, 2));
-        var samples = await Get(lead, $"{round}/samples");
+        var samples = await lead.Read($"{round}/samples");
         samples.Each("samples", "kind").ShouldBe(["case", "inspection"]);
         var (ofCase, ofRecord) = (samples.Each("samples", "id")[0], samples.Each("samples", "id")[1]);
         (await lead.Take(round, "name-sample", new { number = samples.Each("samples", "number")[0] }).Code()).ShouldBe("oversight-sample-twice");
@@ -90,7 +89,7 @@ public abstract class OversightTests(HostFixture host)
         (await story.Leader.Take(round, "issue").Code()).ShouldBe("oversight-no-head");
         await ShutOutHead(false);
         await story.Leader.Take(round, "issue").Done();
-        var paper = await head.GetStringAsync($"/api/papers/{(await Get(head, round)).Each("papers", "id").Single()}");
+        var paper = await head.GetStringAsync($"/api/papers/{(await head.Read(round)).Each("papers", "id").Single()}");
         foreach (
             var words in new[]
             {
@@ -103,7 +102,7 @@ public abstract class OversightTests(HostFixture host)
         )
             paper.ShouldContain(words);
 
-        var ids = (await Get(lead, $"{round}/samples")).Each("findings", "id");
+        var ids = (await lead.Read($"{round}/samples")).Each("findings", "id");
         var (first, second) = ($"/api/oversight-findings/{ids[0]}", $"/api/oversight-findings/{ids[1]}");
         ids.ShouldBeSubsetOf(await head.Box("todo"));
         await head.Take(second, "contest", new { reason = "当天有两人在场，有录像" }).Done();
@@ -116,14 +115,14 @@ public abstract class OversightTests(HostFixture host)
         story.Day(11, 21);
         await Remind();
         await Remind();
-        (await Get(lead, first)).Each("steps", "title").Count(title => title.Contains("已催办", StringComparison.Ordinal)).ShouldBe(1);
+        (await lead.Read(first)).Each("steps", "title").Count(title => title.Contains("已催办", StringComparison.Ordinal)).ShouldBe(1);
         foreach (var reminded in new[] { story.Officer, head, lead })
             (await reminded.Box("urged")).ShouldContain(ids[0]);
-        var share = (await Get(lead, "/api/oversight-findings/spread")).GetProperty("byAgency").EnumerateArray().Single();
+        var share = (await lead.Read("/api/oversight-findings/spread")).GetProperty("byAgency").EnumerateArray().Single();
         foreach (var (name, count) in new[] { ("upheld", 1), ("accepted", 0), ("late", 1) })
         {
             share.GetProperty(name).GetProperty("value").GetInt32().ShouldBe(count);
-            (await Get(lead, $"/api{share.GetProperty(name).Text("path")}")).GetProperty("total").GetInt32().ShouldBe(count);
+            (await lead.Read($"/api{share.GetProperty(name).Text("path")}")).GetProperty("total").GetInt32().ShouldBe(count);
         }
 
         (await story.Second.Take(first, "report", new { report = "已改" }).Code()).ShouldBe("oversight-not-owner");
@@ -134,7 +133,7 @@ public abstract class OversightTests(HostFixture host)
         (await head.Box("urged")).ShouldNotContain(ids[0]);
         await head.Take(first, "report", new { report = "补充证明" }).Done();
         await lead.Take(first, "accept", new { reason = "合格" }).Done();
-        (await Get(lead, round)).GetProperty("thing").Text("state").ShouldBe("closed");
+        (await lead.Read(round)).GetProperty("thing").Text("state").ShouldBe("closed");
 
         // Directed: files are named, however their brackets are typed, and what is sealed is not found.
         var directed = $"/api/oversights/{(await Plan(lead, "directed").Done()).Id()}";
@@ -142,7 +141,7 @@ public abstract class OversightTests(HostFixture host)
         await lead.Take(directed, "name-sample", new { number = typed[1] }).Done();
         var overtaken = $"/api/oversights/{(await Plan(lead, "directed").Done()).Id()}";
         await lead.Take(overtaken, "name-sample", new { number = typed[0] }).Done();
-        await Find(lead, overtaken, (await Get(lead, $"{overtaken}/samples")).Each("samples", "id").Single()).Done();
+        await Find(lead, overtaken, (await lead.Read($"{overtaken}/samples")).Each("samples", "id").Single()).Done();
         await lead.Take(overtaken, "conclude", opinion).Done();
         await QualityStory.Meanwhile<MattersDb>(story, db => db.AddAsync(
                     new CaseSeal
@@ -154,7 +153,7 @@ public abstract class OversightTests(HostFixture host)
                 )
                 .AsTask());
         (await lead.Take(directed, "name-sample", new { number = typed[0] }).Code()).ShouldBe("oversight-sample-unknown");
-        (await Get(head, $"{round}/samples")).Each("samples", "kind").ShouldBe(["inspection"]);
+        (await head.Read($"{round}/samples")).Each("samples", "kind").ShouldBe(["inspection"]);
         (await head.GetAsync(first).Code()).ShouldBe("not-found");
         (await head.GetStringAsync(round)).ShouldNotContain(samples.Each("samples", "number")[0]);
         // The paper would tell the agency of a case that was sealed after it was examined, whether its signer reads that case or not.
@@ -163,7 +162,7 @@ public abstract class OversightTests(HostFixture host)
             (await signer.Take(overtaken, "issue").Code()).ShouldBe("oversight-sealed");
         await Find(lead, directed, null).Done();
         await lead.Take(directed, "void", new { reason = "并入省厅的稽查" }).Done();
-        (await Get(lead, $"{directed}/samples")).Each("findings", "state").ShouldBe(["dropped"]);
+        (await lead.Read($"{directed}/samples")).Each("findings", "state").ShouldBe(["dropped"]);
 
         Task<HttpResponseMessage> Assign(HttpClient who, string ownerId, string dueOn) =>
             who.Take(
@@ -177,8 +176,6 @@ public abstract class OversightTests(HostFixture host)
                 }
             );
     }
-
-    private static Task<JsonElement> Get(HttpClient who, string path) => who.GetAsync(path).Done();
 
     private static Task<HttpResponseMessage> Find(HttpClient who, string round, string? sampleId) =>
         who.Take(

@@ -36,29 +36,27 @@ internal static class PublicityStory
     public static async Task<HttpResponseMessage> Send(this CaseStory story, HttpClient who, string thing, string act, object? body = null)
     {
         var json = JsonSerializer.SerializeToNode(body ?? new { })!.AsObject();
-        json["version"] = (await story.Legal.Get(thing)).GetProperty("version").GetInt64();
+        json["version"] = (await story.Legal.Read(thing)).GetProperty("version").GetInt64();
         return await who.PostAsJsonAsync($"{thing}/{act}", json);
     }
-
-    public static Task<JsonElement> Get(this HttpClient who, string path) => who.GetAsync(path).Done();
 
     public static List<JsonElement> Rows(this JsonElement answer, string field = "items") => [.. answer.GetProperty(field).EnumerateArray()];
 
     public static string Last(this string path) => path[(path.LastIndexOf('/') + 1)..];
 
-    public static async Task<JsonElement> Thing(this CaseStory story, string path) => (await story.Legal.Get(path)).GetProperty("thing");
+    public static async Task<JsonElement> Thing(this CaseStory story, string path) => (await story.Legal.Read(path)).GetProperty("thing");
 
-    public static async Task<string> State(this CaseStory story, string publication) => (await story.Legal.Get(publication)).GetProperty("head").Text("state");
+    public static async Task<string> State(this CaseStory story, string publication) => (await story.Legal.Read(publication)).GetProperty("head").Text("state");
 
     public static async Task<JsonElement> Public(this CaseStory story, string path)
     {
         using var anybody = story.Host.Anonymous();
-        return await anybody.Get($"/api/public/{path}");
+        return await anybody.Read($"/api/public/{path}");
     }
 
     /// <summary>When the thing at a path is due in somebody's inbox; fails where it does not lie there.</summary>
     public static async Task<string> DueFor(this string thing, HttpClient who, string kind) =>
-        (await who.Get($"/api/inbox?size=200&kind={kind}"))
+        (await who.Read($"/api/inbox?size=200&kind={kind}"))
             .Rows()
             .Single(row => row.Id() == thing.Last())
             .GetProperty("dueAt")
@@ -69,7 +67,7 @@ internal static class PublicityStory
     /// <summary>Addresses of the things of one kind that the page of the case names, oldest first.</summary>
     public static async Task<List<string>> Things(this CaseStory story, string kind) =>
         [
-            .. (await story.Legal.Get($"/api/case-publicity/{story.Case}"))
+            .. (await story.Legal.Read($"/api/case-publicity/{story.Case}"))
                 .Rows("lines")
                 .Where(line => line.Text("kind") == kind)
                 .Select(line => "/api" + line.Text("path").Replace("/publication/", "/publications/", StringComparison.Ordinal)),

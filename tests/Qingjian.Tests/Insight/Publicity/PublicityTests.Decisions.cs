@@ -52,11 +52,11 @@ public sealed partial class PublicityOnSqlite
         await story.Legal.PostAsJsonAsync($"{publication}/letters", letter).Refusal("letter-not-shown");
         await story.Close();
 
-        (await story.Leader.Get($"/api/cases/{story.Case}")).Rows("steps").ShouldContain(step => step.Text("title") == "决定书不公开：可能危及国家安全");
+        (await story.Leader.Read($"/api/cases/{story.Case}")).Rows("steps").ShouldContain(step => step.Text("title") == "决定书不公开：可能危及国家安全");
         using var anybody = Host.Anonymous();
         (await anybody.GetAsync($"/api/public/decisions/{publication.Last()}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await story.Things("信用报送")).ShouldBeEmpty();
-        (await story.Party.Get("/api/my/penalties")).Rows().ShouldBeEmpty();
+        (await story.Party.Read("/api/my/penalties")).Rows().ShouldBeEmpty();
         (await story.Officer.GetAsync(publication)).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
     }
 
@@ -106,12 +106,12 @@ public sealed partial class PublicityOnSqlite
         row.ShouldContain(",罚款,罚款200000元,20,,");
 
         async Task<IEnumerable<string>> Due() =>
-            from clock in (await story.Officer.Get("/api/clocks?size=200&q=公开")).Rows()
+            from clock in (await story.Officer.Read("/api/clocks?size=200&q=公开")).Rows()
             where clock.Text("path").EndsWith(story.Case, StringComparison.Ordinal)
             select $"{clock.Text("name")} {clock.GetProperty("clock").Text("dueOn")}";
 
         async Task<IEnumerable<string>> Next() =>
-            from line in (await story.Officer.Get($"/api/case-publicity/{story.Case}")).Rows("lines")
+            from line in (await story.Officer.Read($"/api/case-publicity/{story.Case}")).Rows("lines")
             where line.GetProperty("next").ValueKind == JsonValueKind.Object
             select line.GetProperty("next").Text("step");
     }

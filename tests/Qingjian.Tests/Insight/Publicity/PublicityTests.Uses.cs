@@ -23,7 +23,7 @@ public sealed partial class PublicityOnSqlite
         await story.Take(story.Legal, publication, "publish", new { compared = true });
         // The register of enterprises takes no natural person.
         var batch = (await story.Things("信用报送")).Single();
-        var line = (await story.Legal.Get($"{batch}/entries")).EnumerateArray().Single(each => each.Text("publicationId") == publication.Last());
+        var line = (await story.Legal.Read($"{batch}/entries")).EnumerateArray().Single(each => each.Text("publicationId") == publication.Last());
         line.Text("dueOn").ShouldBe("2026-11-03");
         line.Rows("gaps").ConvertAll(gap => gap.GetString()).ShouldBe(["处罚机关统一社会信用代码", "数据来源单位统一社会信用代码"]);
         line.ToString().ShouldNotContain(identity);
@@ -79,7 +79,7 @@ public sealed partial class PublicityOnSqlite
         var publication = await story.ToPublished();
         await story.Take(story.Leader, await story.Letter(publication, signed: false), "drop", new { reason = "措施没有依据" });
         var letter = await story.Letter(publication);
-        var paper = (await story.Legal.Get(letter)).Rows("papers").Single();
+        var paper = (await story.Legal.Read(letter)).Rows("papers").Single();
         paper.Text("title").ShouldBe("联合惩戒建议函");
         paper.Text("number").ShouldStartWith("演环惩函〔2026〕");
         var words = await story.Words(paper);

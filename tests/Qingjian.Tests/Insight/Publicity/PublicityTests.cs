@@ -38,7 +38,7 @@ public abstract class PublicityTests(HostFixture host)
         await story.Falls(12, 4, "确认违法");
         const string reason = "该决定已于2026年12月4日被演示市人民政府依法确认违法（违反法定程序）。";
         (await story.State(publication), await publication.DueFor(story.Legal, "决定公开")).ShouldBe(("fallen", "2026-12-09"));
-        (await story.Legal.Get(publication)).Text("fallReason").ShouldBe(reason);
+        (await story.Legal.Read(publication)).Text("fallReason").ShouldBe(reason);
         await story.Take(story.Legal, publication, "withdraw", new { reason = reason + "联系人电话13800138000。" });
 
         var page = await story.Public($"decisions/{publication.Last()}");
@@ -67,14 +67,14 @@ public abstract class PublicityTests(HostFixture host)
 
         ((await story.Thing(draft)).Text("state"), await letter.DueFor(story.Legal, "联合惩戒")).ShouldBe(("dropped", "2026-12-09"));
         await story.Take(story.Legal, letter, "recall");
-        var papers = (await story.Legal.Get(letter)).Rows("papers");
+        var papers = (await story.Legal.Read(letter)).Rows("papers");
         var recall = await story.Words(papers.Single(paper => paper.Text("title") == "停止联合惩戒通知函"));
         recall.ShouldContain(reason);
         recall.ShouldContain((await story.Thing(letter)).Text("number"));
 
         var takeDown = (await story.Things("信用报送"))[2..];
         takeDown.Count.ShouldBe(2);
-        var line = (await story.Legal.Get($"{takeDown[0]}/entries")).EnumerateArray().Single(each => each.Text("publicationId") == publication.Last());
+        var line = (await story.Legal.Read($"{takeDown[0]}/entries")).EnumerateArray().Single(each => each.Text("publicationId") == publication.Last());
         (line.Text("remark"), line.Text("dueOn")).ShouldBe((reason, "2026-12-09"));
         await story.Report("2026-12-04");
     }
@@ -90,7 +90,7 @@ public abstract class PublicityTests(HostFixture host)
         var order = await story.Act(story.Officer, "order-rectification", new { content = "达标排放", due = "2026-11-03" });
         await story.Serve(story.Officer, order["paperId"]!.GetValue<string>(), new(2026, 10, 26));
 
-        var row = (await story.Party.Get("/api/my/penalties")).Rows().Single();
+        var row = (await story.Party.Read("/api/my/penalties")).Rows().Single();
         (row.Text("repairFrom"), row.Text("shownUntil")).ShouldBe(("2027-01-24", "2027-10-23"));
         (await Met()).ShouldBe([false, false, false, true]);
         var why = await story.Party.PostAsJsonAsync($"{own}/repair", Application).Refusal("repair-unmet");
@@ -119,13 +119,15 @@ public abstract class PublicityTests(HostFixture host)
         var first = $"/api/credit-repairs/{(await story.Legal.PostAsJsonAsync($"{publication}/repair", Application).Done()).Id()}";
         await story.Party.PostAsJsonAsync($"{own}/repair", Application).Refusal("repair-pending");
         await story.Take(story.Legal, first, "refuse", new { reason = "书面申请没有盖章" });
-        (await story.Party.Get(own)).Rows("applications").Single().Text("answer").ShouldBe("书面申请没有盖章");
+        (await story.Party.Read(own)).Rows("applications").Single().Text("answer").ShouldBe("书面申请没有盖章");
 
         // What a clerk fills in waits for whoever signs for the enterprise.
         using var clerk = await host.As(Role.EnterpriseClerk, CaseStory.County, story.EnterpriseId, "办事员");
         var submission = $"/api/submissions/{(await clerk.PostAsJsonAsync($"{own}/repair", Application).Done()).Text("submissionId")}";
         (await story.Things("信用修复")).Count.ShouldBe(1);
-        await story.Party.PostAsJsonAsync($"{submission}/sign", new { version = (await story.Party.Get(submission)).GetProperty("version").GetInt64() }).Done();
+        await story
+            .Party.PostAsJsonAsync($"{submission}/sign", new { version = (await story.Party.Read(submission)).GetProperty("version").GetInt64() })
+            .Done();
         var repair = (await story.Things("信用修复")).Single(each => each != first);
         (await repair.DueFor(story.Legal, "信用修复")).ShouldStartWith("2027-02-");
         await story.Take(story.Legal, repair, "grant");
@@ -139,7 +141,7 @@ public abstract class PublicityTests(HostFixture host)
         await story.Report("2027-01-25");
         (await story.Read(story.Leader))["case"]!["publishedOn"]!.GetValue<string>().ShouldBe("2026-10-26");
 
-        async Task<List<bool>> Met() => (await story.Party.Get(own)).Rows("conditions").ConvertAll(each => each.GetProperty("met").GetBoolean());
+        async Task<List<bool>> Met() => (await story.Party.Read(own)).Rows("conditions").ConvertAll(each => each.GetProperty("met").GetBoolean());
     }
 
     [Fact]
@@ -178,7 +180,7 @@ public abstract class PublicityTests(HostFixture host)
         story.Day(11, 12, 0);
         (await Shown()).ShouldBeEmpty();
         await story.Sweep(2026, 11, 12);
-        (await story.Officer.Get("/api/inbox?kind=公告")).Rows().Single().Id().ShouldBe(notice.Last());
+        (await story.Officer.Read("/api/inbox?kind=公告")).Rows().Single().Id().ShouldBe(notice.Last());
         await story.Act(
             story.Officer,
             $"papers/{paper}/serve",

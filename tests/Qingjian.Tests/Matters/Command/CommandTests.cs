@@ -49,7 +49,7 @@ public abstract class CommandTests(HostFixture host)
         );
         matter.GetProperty("since").GetDateTimeOffset().ShouldBe(host.Clock.GetUtcNow().AddHours(-2));
         matter.GetProperty("site").GetProperty("longitude").GetDouble().ShouldBe(109.94);
-        (await Get(elsewhere, "/api/screen/pressing")).Each("matters", "id").ShouldBeEmpty();
+        (await elsewhere.Read("/api/screen/pressing")).Each("matters", "id").ShouldBeEmpty();
         (await elsewhere.GetAsync($"/api/command/pairs?enterpriseId={scene.EnterpriseId}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
 
         // Of the two whose certificates hold, only Wang can sign in.
@@ -59,14 +59,14 @@ public abstract class CommandTests(HostFixture host)
         var task = await scene.TaskFor(lead, clue);
         var path = $"/api/tasks/{task}";
         (await Matter(lead, scene)).Text("word").ShouldBe("没派人");
-        var board = await Get(lead, "/api/command/board");
+        var board = await lead.Read("/api/command/board");
         board.Each("tasks", "id").ShouldContain(task);
         board.Each("units", "id").ShouldContain(scene.Bureau);
 
         await lead.Take(path, "triage", new { priority = "urgent", alert = false }).Done();
         host.Clock.Advance(TimeSpan.FromMinutes(1));
         await lead.Take(path, "transfer", new { organisationId = scene.Bureau, reason = "由市局办理" }).Done();
-        (await Get(lead, path)).GetProperty("stepSince").GetDateTimeOffset().ShouldBe(host.Clock.GetUtcNow());
+        (await lead.Read(path)).GetProperty("stepSince").GetDateTimeOffset().ShouldBe(host.Clock.GetUtcNow());
         await lead.Take(
                 path,
                 "dispatch",
@@ -81,17 +81,17 @@ public abstract class CommandTests(HostFixture host)
         matter = await Matter(lead, scene);
         (matter.Text("attention"), matter.Text("word"), matter.GetProperty("sendable").GetBoolean()).ShouldBe(("coming", "已派王执法、李执法", false));
         (await Pairs(lead, $"taskId={task}")).ShouldNotContain((scene.Wang, scene.Li));
-        (await Get(lead, "/api/command/board")).Each("units", "id").ShouldNotContain(scene.Bureau);
+        (await lead.Read("/api/command/board")).Each("units", "id").ShouldNotContain(scene.Bureau);
 
-        host.Clock.Advance((await Get(lead, path)).GetProperty("stepDue").GetDateTimeOffset().AddMinutes(1) - host.Clock.GetUtcNow());
+        host.Clock.Advance((await lead.Read(path)).GetProperty("stepDue").GetDateTimeOffset().AddMinutes(1) - host.Clock.GetUtcNow());
         matter = await Matter(lead, scene);
         (matter.Text("attention"), matter.Text("word"), matter.GetProperty("sendable").GetBoolean()).ShouldBe(("nobody", "没人接", true));
-        var cards = (await Get(lead, "/api/overview")).GetProperty("cards").EnumerateArray().ToDictionary(card => card.Text("key"));
+        var cards = (await lead.Read("/api/overview")).GetProperty("cards").EnumerateArray().ToDictionary(card => card.Text("key"));
         foreach (var (block, figure, card) in new[] { ("supervision", "unanswered", "duty-alarms"), ("matters", "late", "tasks-late") })
         {
-            var shown = (await Get(lead, $"/api/screen/{block}")).GetProperty(figure);
+            var shown = (await lead.Read($"/api/screen/{block}")).GetProperty(figure);
             (shown.Text("path"), shown.GetProperty("value").GetInt32()).ShouldBe((cards[card].Text("path"), cards[card].GetProperty("value").GetInt32()));
-            var inCounty = await Get(lead, $"/api{shown.Text("path")}&division=611002");
+            var inCounty = await lead.Read($"/api{shown.Text("path")}&division=611002");
             shown.GetProperty("parts").GetProperty("611002").GetInt32().ShouldBe(inCounty.GetProperty("total").GetInt32());
         }
 
@@ -127,8 +127,8 @@ public abstract class CommandTests(HostFixture host)
         await wang.Take(path, "accept").Done();
         await scene.Arrived(wang, task);
         (await Matter(lead, scene)).Text("attention").ShouldBe("there");
-        (await Get(lead, "/api/screen/matters")).Each("crews", "taskId").ShouldBe([task]);
-        (await Get(lead, "/api/tasks?out=true")).Each("items", "id").ShouldBe([task]);
+        (await lead.Read("/api/screen/matters")).Each("crews", "taskId").ShouldBe([task]);
+        (await lead.Read("/api/tasks?out=true")).Each("items", "id").ShouldBe([task]);
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public abstract class CommandTests(HostFixture host)
 
         (await Tasks(wall)).ShouldBe(known - 1, "a sealed task is not for the room");
         host.Clock.Advance(TimeSpan.FromDays(2));
-        (await Get(wall, "/api/screen/area")).Each("parts", "code").ShouldContain("611002");
+        (await wall.Read("/api/screen/area")).Each("parts", "code").ShouldContain("611002");
         var secret = cookie.Split('=')[1];
         using var asToken = With("Authorization", $"Bearer {secret}");
         using var asSession = With("Cookie", $"qj_session={secret}");
@@ -158,12 +158,12 @@ public abstract class CommandTests(HostFixture host)
         (await wall.GetAsync("/api/screen/area")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
 
         using var again = With("Cookie", await Hang(lead));
-        (await Get(lead, "/api/tokens")).EnumerateArray().Count(key => key.Text("kind") == "screen").ShouldBe(1);
+        (await lead.Read("/api/tokens")).EnumerateArray().Count(key => key.Text("kind") == "screen").ShouldBe(1);
         await lead.DeleteAsync("/api/screen/key").Done();
         (await again.GetAsync("/api/screen/area")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
         (await lead.PostAsJsonAsync(Sessions, Session([scene.Wang], task)).Code()).ShouldBe("session-sealed");
 
-        static async Task<int> Tasks(HttpClient who) => (await Get(who, "/api/screen/matters")).GetProperty("tasks").GetProperty("value").GetInt32();
+        static async Task<int> Tasks(HttpClient who) => (await who.Read("/api/screen/matters")).GetProperty("tasks").GetProperty("value").GetInt32();
 
         static async Task<string> Hang(HttpClient who) =>
             (await who.PostAsJsonAsync("/api/screen/key", new { days = 3 })).Headers.GetValues("Set-Cookie").Single().Split(';')[0];
@@ -201,10 +201,10 @@ public abstract class CommandTests(HostFixture host)
         await Decide("调取中控记录", scene.Li, 2).Done();
         await Decide("夜间突击检查", scene.Wang, 3, visit: true).Done();
         await Decide("再查一次台账", scene.Wang, 4, visit: true).Done();
-        (await Get(lead, $"{path}/progress")).GetArrayLength().ShouldBe(0);
+        (await lead.Read($"{path}/progress")).GetArrayLength().ShouldBe(0);
         await lead.Take(path, "conclude").Done();
 
-        var file = await Get(li, path);
+        var file = await li.Read(path);
         file.Each("papers", "number").ShouldBe([file.GetProperty("thing").Text("number")]);
         (await stranger.GetAsync($"{path}/progress")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         var given = await Motions();
@@ -226,11 +226,11 @@ public abstract class CommandTests(HostFixture host)
             .Done();
         await lead.Take(ledger, "drop", new { reason = "并入夜查" }).Done();
 
-        var progress = (await Get(lead, $"{path}/progress")).EnumerateArray().ToDictionary(each => each.Text("id"));
+        var progress = (await lead.Read($"{path}/progress")).EnumerateArray().ToDictionary(each => each.Text("id"));
         given.ConvertAll(each => progress[each].Text("state")).ShouldBe(["done", "open", "dropped"]);
         progress[given[1]].Text("visit").ShouldBe("triaged");
         progress[given[1]].Text("taskNumber").ShouldNotBe(progress[given[2]].Text("taskNumber"));
-        (await Get(lead, $"/api/tasks/{progress[given[1]].Text("taskId")}")).Text("facts").ShouldBe("夜间突击检查");
+        (await lead.Read($"/api/tasks/{progress[given[1]].Text("taskId")}")).Text("facts").ShouldBe("夜间突击检查");
         host.Clock.Advance(TimeSpan.FromDays(1));
         (await li.Box("urged")).ShouldBe([given[1]]);
 
@@ -253,7 +253,7 @@ public abstract class CommandTests(HostFixture host)
                 }
             );
 
-        async Task<List<string>> Motions() => (await Get(lead, path)).GetProperty("thing").Each("motions", "id");
+        async Task<List<string>> Motions() => (await lead.Read(path)).GetProperty("thing").Each("motions", "id");
     }
 
     private object Session(string[] people, string? taskId) =>
@@ -265,8 +265,6 @@ public abstract class CommandTests(HostFixture host)
             people,
             taskId,
         };
-
-    private static Task<JsonElement> Get(HttpClient who, string path) => who.GetAsync(path).Done();
 
     private static async Task<string> Plan(HttpClient lead, MattersScene scene) =>
         (
@@ -283,11 +281,11 @@ public abstract class CommandTests(HostFixture host)
         ).Text("id");
 
     private static async Task<JsonElement> Matter(HttpClient who, MattersScene scene) =>
-        (await Get(who, "/api/screen/pressing")).GetProperty("matters").EnumerateArray().Single(each => each.Text("id") == scene.EnterpriseId);
+        (await who.Read("/api/screen/pressing")).GetProperty("matters").EnumerateArray().Single(each => each.Text("id") == scene.EnterpriseId);
 
     private static async Task<List<(string, string)>> Pairs(HttpClient who, string asked) =>
         [
-            .. (await Get(who, $"/api/command/pairs?{asked}"))
+            .. (await who.Read($"/api/command/pairs?{asked}"))
                 .EnumerateArray()
                 .Select(pair => (pair.GetProperty("lead").Text("personId"), pair.GetProperty("second").Text("personId"))),
         ];

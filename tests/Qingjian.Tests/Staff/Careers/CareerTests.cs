@@ -58,13 +58,13 @@ public abstract class CareerTests(HostFixture host)
         (await Import(later)).ShouldBe((0, 1));
         (await Import(later, changes: true)).ShouldBe((1, 0));
         (await File(1)).ShouldBe("established monitoring college  2020");
-        (await Get(lead, $"/api/staff-files/{team}0/exams")).GetProperty("results").GetArrayLength().ShouldBe(0);
-        (await Get(colleague, $"/api/staff-files/{team}0/exams")).GetProperty("results").ValueKind.ShouldBe(JsonValueKind.Null);
+        (await lead.Read($"/api/staff-files/{team}0/exams")).GetProperty("results").GetArrayLength().ShouldBe(0);
+        (await colleague.Read($"/api/staff-files/{team}0/exams")).GetProperty("results").ValueKind.ShouldBe(JsonValueKind.Null);
 
         async Task<string> File(int person) =>
             string.Join(
                 ' ',
-                (await Get(lead, $"/api/staff-files/{team}{person}"))
+                (await lead.Read($"/api/staff-files/{team}{person}"))
                     .GetProperty("file")
                     .EnumerateObject()
                     .Where(field => field.Name is not ("version" or "majorField"))
@@ -104,22 +104,22 @@ public abstract class CareerTests(HostFixture host)
         await lead.PostAsJsonAsync(file, facts).Done();
         (await lead.PostAsJsonAsync(file, facts).Code()).ShouldBe("changed-by-other");
         (await county.GetAsync(file).Code()).ShouldBe("not-found");
-        (await Get(wang, "/api/staff-files/mine")).Text("personId").ShouldBe(scene.Wang);
+        (await wang.Read("/api/staff-files/mine")).Text("personId").ShouldBe(scene.Wang);
 
         var lent = (await Note(lead, scene.Wang, "lent", "省厅", "2026-11-01").Done()).Id();
         (await Note(lead, scene.Wang, "borrowed", "县局", "2027-01-01").Code()).ShouldBe("secondment-twice");
         var checkup = (await Note(lead, scene.Wang, "checkup", "血压复查", "2026-09-01").Done()).Id();
-        (await Get(wang, file)).Each("notes", "kind").ShouldBe(["lent", "checkup"]);
-        var seen = await Get(li, file);
+        (await wang.Read(file)).Each("notes", "kind").ShouldBe(["lent", "checkup"]);
+        var seen = await li.Read(file);
         seen.Each("notes", "kind").ShouldBe(["lent"]);
         seen.GetProperty("notes")[0].GetProperty("days").GetInt32().ShouldBe(18);
-        (await Get(li, $"/api/people/{scene.Wang}")).Each("history", "title").ShouldAllBe(title => !title.Contains("血压"));
+        (await li.Read($"/api/people/{scene.Wang}")).Each("history", "title").ShouldAllBe(title => !title.Contains("血压"));
         (await MayBeSent(scene.Wang)).ShouldBeFalse();
 
         await lead.PostAsJsonAsync($"{file}/notes/{lent}/end", new { lastDay = "2026-11-17" }).Done();
         (await MayBeSent(scene.Wang)).ShouldBeTrue();
         await lead.DeleteAsync($"{file}/notes/{checkup}").Done();
-        (await Get(lead, file)).GetProperty("notes").EnumerateArray().Single().GetProperty("days").GetInt32().ShouldBe(17);
+        (await lead.Read(file)).GetProperty("notes").EnumerateArray().Single().GetProperty("days").GetInt32().ShouldBe(17);
     }
 
     [Fact]
@@ -141,18 +141,18 @@ public abstract class CareerTests(HostFixture host)
             );
         await Issue(scene.Wang, "southTemperate", "2022-11-18").Done();
         await Issue(scene.Li, "northTemperate", "2022-11-18").Done();
-        (await Get(lead, $"/api/uniforms?person={scene.Wang}&state=worn")).Each("items", "garment").ShouldBe(["winter-cap"]);
-        (await Get(lead, $"/api/uniforms?person={scene.Li}&state=worn")).Each("items", "garment").ShouldBe(["cap", "summer-cap", "winter-cap"]);
+        (await lead.Read($"/api/uniforms?person={scene.Wang}&state=worn")).Each("items", "garment").ShouldBe(["winter-cap"]);
+        (await lead.Read($"/api/uniforms?person={scene.Li}&state=worn")).Each("items", "garment").ShouldBe(["cap", "summer-cap", "winter-cap"]);
         (await Issue(scene.Li, "hot", "2026-11-18", "winter-cap").Code()).ShouldBe("uniform-garment");
         (await Issue(scene.Li, "northTemperate", "2026-11-18", "cap").Code()).ShouldBe("uniform-early");
         await Issue(scene.Li, "northTemperate", "2026-11-18", "cap", "因公损坏").Done();
 
         await Issue(scene.Wang, "southTemperate", "2026-11-18").Done();
         (await Issue(scene.Wang, "southTemperate", "2026-11-18").Code()).ShouldBe("uniform-none-due");
-        var duty = (await Get(lead, $"/api/uniforms?person={scene.Wang}&q=春秋")).GetProperty("items").EnumerateArray().ToList();
+        var duty = (await lead.Read($"/api/uniforms?person={scene.Wang}&q=春秋")).GetProperty("items").EnumerateArray().ToList();
         duty.Select(row => (row.Text("state"), row.GetProperty("pieces").GetInt32())).ShouldBe([("worn", 1), ("replaced", 2)]);
         await lead.DeleteAsync($"/api/uniforms/{duty[0].Id()}").Done();
-        (await Get(lead, $"/api/uniforms?person={scene.Wang}&state=due")).Each("items", "garment").ShouldBe(["spring-duty"]);
+        (await lead.Read($"/api/uniforms?person={scene.Wang}&state=due")).Each("items", "garment").ShouldBe(["spring-duty"]);
     }
 
     [Fact]
@@ -230,7 +230,7 @@ public abstract class CareerTests(HostFixture host)
         await Quota(branch, 5, combined: true).Done();
         await Quota(town, 2).Done();
 
-        List<JsonElement> line = [(await Get(lead, "/api/establishments")).EnumerateArray().Single()];
+        List<JsonElement> line = [(await lead.Read("/api/establishments")).EnumerateArray().Single()];
         while (line[^1].GetProperty("below").GetArrayLength() > 0)
             line.Add(line[^1].GetProperty("below").EnumerateArray().Single());
         line.Select(node => node.Text("level")).ShouldBe(["province", "city", "county", "township"]);
@@ -244,7 +244,7 @@ public abstract class CareerTests(HostFixture host)
             .Select(figure => $"{figure.Text("title")}{figure.GetProperty("value")}")
             .ShouldBe(["在编2", "在岗4", "借出1", "借入1", "持证0", "缺证2", "培训超期0", "未建档1", "行政管理0", "综合执法2", "环境监测1"]);
         foreach (var figure in figures)
-            (await Get(lead, $"/api{figure.Text("path")}")).GetProperty("total").GetInt32().ShouldBe(figure.GetProperty("value").GetInt32());
+            (await lead.Read($"/api{figure.Text("path")}")).GetProperty("total").GetInt32().ShouldBe(figure.GetProperty("value").GetInt32());
         line.Select(node => (node.Text("issuesAs"), node.GetProperty("ownPowers").GetArrayLength()))
             .ShouldBe([("省厅", 0), ("市局", 0), ("市局", 5), ("市局", 0)]);
     }
@@ -286,7 +286,7 @@ public abstract class CareerTests(HostFixture host)
         await legal.Take($"/api/mentorings/{second}", "reach", new { goal = "做笔录", shown = "审过三份" }).Done();
         await legal.Take($"/api/mentorings/{second}", "sum-up", new { summary = "徒弟将调离" }).Done();
         await lead.Take($"/api/mentorings/{second}", "dissolve", new { reason = "调离" }).Done();
-        (await Get(li, $"/api/staff-files/{scene.Uncertified}")).Each("mentorings", "state").ShouldBe(["passed", "dissolved"], ignoreOrder: true);
+        (await li.Read($"/api/staff-files/{scene.Uncertified}")).Each("mentorings", "state").ShouldBe(["passed", "dissolved"], ignoreOrder: true);
     }
 
     [Fact]
@@ -302,17 +302,15 @@ public abstract class CareerTests(HostFixture host)
         var id = await Apply();
         var plea = $"/api/exemptions/{id}";
         (await li.GetAsync(plea).Code()).ShouldBe("not-found");
-        (await Get(li, $"/api/staff-files/{scene.Wang}")).Each("exemptions", "id").ShouldBeEmpty();
+        (await li.Read($"/api/staff-files/{scene.Wang}")).Each("exemptions", "id").ShouldBeEmpty();
         (await legal.Box("todo")).ShouldContain(id);
         await legal.Take(plea, "review", new { findings = "记录齐全", advice = "exempt" }).Done();
         var finding = new { result = "lessen", grounds = "基本尽责" };
         (await same.Take(plea, "decide", finding).Code()).ShouldBe("own-exemption");
         await leader.Take(plea, "decide", finding).Done();
         await wang.Take($"/api/exemptions/{await Apply()}", "withdraw").Done();
-        (await Get(wang, "/api/exemptions")).Each("items", "state").ShouldBe(["lessened", "withdrawn"], ignoreOrder: true);
+        (await wang.Read("/api/exemptions")).Each("items", "state").ShouldBe(["lessened", "withdrawn"], ignoreOrder: true);
     }
-
-    private static Task<JsonElement> Get(HttpClient who, string path) => who.GetAsync(path).Done();
 
     private static Task<HttpResponseMessage> Note(HttpClient who, string person, string kind, string title, string firstDay) =>
         who.PostAsJsonAsync(
