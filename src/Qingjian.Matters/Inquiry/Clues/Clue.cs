@@ -183,6 +183,9 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles
             "线索",
             $"{Number} {Target}",
             OrderNumber is not null ? $"督办单 {OrderNumber}"
+                : SourceSubcode == "model" && RegisteredByName == Caller.System.Name
+                    ? BreachKind is null ? "数据异常筛查"
+                        : "用电监控"
                 : RegisteredByName == Caller.System.Name ? Content.Split('，', '：')[0]
                 : RegisteredByName,
             State.InChinese(),

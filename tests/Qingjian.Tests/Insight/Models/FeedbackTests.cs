@@ -55,6 +55,7 @@ public abstract class FeedbackTests(HostFixture host)
         using var lead = await host.As(Role.EnforcementLead, "610400");
         using var supervisor = await host.As(Role.SupervisionOfficer, "610400");
         (await Lines(lead, "model"))["P07"].GetProperty("precision").GetProperty("band").ValueKind.ShouldBe(JsonValueKind.Null);
+        (await lead.Read("/api/inbox?box=todo")).Each("items", "from").Distinct().ShouldBe(["数据异常筛查", "用电监控"], ignoreOrder: true);
 
         foreach (var firm in kilns.Concat(mills.Take(2)))
             await Inspected(lead, firm, kilns.Contains(firm));

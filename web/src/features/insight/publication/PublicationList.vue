@@ -22,6 +22,6 @@ const columns: Column<PublicationRow>[] = [
   <ListPage name="publications" title="决定公开" path="/api/publications" topic="publications" :columns="columns" :states="states"
     :row-path="row => `/publication/${row.id}`" search-for="案由、文号" :empty="{ title: '没有待公开的决定', detail: '作出处罚决定后，系统自动准备脱敏文本，请在公开期限内核对公开。' }">
     <template #above><PublicityLinks here="/publication" /></template>
-    <template #cell-dueOn="{ row }"><DueClock v-bind="dueOf(row)" :provisional="row.provisional" /></template>
+    <template #cell-dueOn="{ row }"><DueClock v-bind="dueOf(row)" :provisional="row.provisional" dated /></template>
   </ListPage>
 </template>
