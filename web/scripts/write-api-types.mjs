@@ -1,4 +1,4 @@
-// Writes src/api/schema.d.ts and src/api/words.ts from src/api/openapi.json, which the server build leaves there, and src/api/refusals.ts from its source.
+// Writes types, words, forms and shown fields into src/api from the openapi.json that the server build leaves there, and refusals.ts from its source.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import openapiTS, { astToString } from 'openapi-typescript'
@@ -32,7 +32,7 @@ export const attachments: { readonly most: number, readonly endings: readonly st
 // A body that people fill in is described by its fields: the page makes the form from them.
 const schemaOf = one => (one?.$ref ? document.components.schemas[one.$ref.split('/').at(-1)] : one) ?? {}
 const partOf = one => (one.oneOf ?? one.anyOf ?? [one]).find(part => part.type !== 'null') ?? one
-function fieldOf([key, { label, optional, most, hint, example }], schema) {
+function fieldOf([key, { label, optional, most, hint, example, past, daysAhead }], schema) {
   const part = partOf(schema.properties[key])
   const named = part.$ref?.split('/').at(-1)
   const { type, format, ['x-words']: choices } = schemaOf(part)
@@ -40,7 +40,8 @@ function fieldOf([key, { label, optional, most, hint, example }], schema) {
   const kind = choices ? 'choice' : part.items?.$ref?.endsWith('/ReviewItem') ? 'ticks' : key === 'enterpriseId' ? 'firm' : key === 'division' ? 'county'
     : is('boolean') ? 'flag' : is('array') ? 'files' : format === 'date' ? 'day' : format === 'date-time' ? 'moment'
       : is('integer') || is('number') ? 'number' : most > 200 ? 'long' : 'text'
-  return { key, label, kind, required: !optional, most, hint, example, ...(choices && { words: named }) }
+  const days = { past: past || undefined, daysAhead: daysAhead || undefined }
+  return { key, label, kind, required: !optional, most, hint, example, ...days, ...(choices && { words: named }) }
 }
 const forms = {}
 for (const [path, operations] of Object.entries(document.paths)) {
@@ -61,9 +62,45 @@ export interface AskedField {
   example: string
   /** States or kinds to choose from. */
   words?: keyof typeof words
+  /** A day that is today or earlier. */
+  past?: boolean
+  /** A day from today up to so many days later. */
+  daysAhead?: number
 }
 
 export const forms: Readonly<Record<string, readonly AskedField[]>> = ${JSON.stringify(forms, undefined, 2)}
+`
+
+// So are the fields of a row that people read: list and page of one thing are made from them.
+function shownOf({ due, none, ...field }, row) {
+  const part = partOf(row.properties[field.key])
+  const { type, format, ['x-words']: choices } = schemaOf(part)
+  const is = name => [type].flat().includes(name)
+  const kind = due ? 'due' : field.key === 'state' ? 'state' : is('boolean') ? 'flag' : format === 'date' ? 'date' : format === 'date-time' ? 'time'
+    : is('integer') || is('number') ? 'number' : 'text'
+  return { ...field, kind, ...(none && { none }), ...(choices && { words: part.$ref.split('/').at(-1) }) }
+}
+const lists = Object.fromEntries(Object.entries(document.paths).filter(([, { get }]) => get?.['x-shown']).map(([path, { get }]) => {
+  const row = schemaOf(schemaOf(get.responses[200].content['application/json'].schema).properties.items.items)
+  return [path, { topic: get['x-shown'].topic, fields: get['x-shown'].fields.map(field => shownOf(field, row)) }]
+}))
+const shown = `// Made from the interface document: what people read of a thing, by the path of its list.
+import type { words } from './words'
+
+export interface ShownField {
+  key: string
+  label: string
+  kind: 'text' | 'number' | 'time' | 'date' | 'due' | 'state' | 'flag'
+  paragraph: boolean
+  hidden: boolean
+  sorts: boolean
+  none?: string
+  words?: keyof typeof words
+}
+
+export type ShownPath = ${Object.keys(lists).map(path => `'${path}'`).join(' | ')}
+
+export const shown: Readonly<Record<ShownPath, { topic: string, fields: readonly ShownField[] }>> = ${JSON.stringify(lists, undefined, 2)}
 `
 
 const refused = `// Made from the source of the server: every code of a refusal with what is said under it.
@@ -72,7 +109,8 @@ export interface RefusalWords { code: string, room: string, says: readonly strin
 export const refusals: readonly RefusalWords[] = ${JSON.stringify(refusals(), undefined, 1)}
 `
 
-for (const [name, text] of [['schema.d.ts', astToString(await openapiTS(description))], ['words.ts', words], ['forms.ts', asked], ['refusals.ts', refused]]) {
+const files = { 'schema.d.ts': astToString(await openapiTS(description)), 'words.ts': words, 'forms.ts': asked, 'shown.ts': shown, 'refusals.ts': refused }
+for (const [name, text] of Object.entries(files)) {
   const target = at(name)
   if (!existsSync(target) || readFileSync(target, 'utf8') !== text) writeFileSync(target, text)
   console.log(fileURLToPath(target))

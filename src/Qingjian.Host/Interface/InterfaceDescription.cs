@@ -8,6 +8,7 @@ using Microsoft.OpenApi;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Interface;
@@ -35,6 +36,7 @@ internal static class InterfaceDescription
                         return Task.CompletedTask;
                     }
                 );
+                options.AddOperationTransformer(DescribeShown);
                 options.AddSchemaTransformer(
                     (schema, context, _) =>
                     {
@@ -67,6 +69,8 @@ internal static class InterfaceDescription
                                         field.Asks.Most,
                                         field.Asks.Hint,
                                         field.Asks.Example,
+                                        field.Asks.Past,
+                                        field.Asks.DaysAhead,
                                     }
                                 )
                             );
@@ -121,6 +125,30 @@ internal static class InterfaceDescription
         app.MapGet("/openapi/v1.json", (KeptDocument document, HttpContext http) => document.Serve(http.Request, http.Response))
             .ExcludeFromDescription()
             .Open();
+
+    private static Task DescribeShown(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken stop)
+    {
+        if (context.Description.ActionDescriptor.EndpointMetadata.OfType<ShownList>().FirstOrDefault() is { Fields.Count: > 0 } list)
+            Add(
+                operation.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
+                "x-shown",
+                new
+                {
+                    list.Topic,
+                    Fields = list.Fields.Select(field => new
+                    {
+                        field.Key,
+                        field.Shows.Label,
+                        field.Shows.Due,
+                        field.Shows.Paragraph,
+                        field.Shows.Hidden,
+                        field.Shows.None,
+                        Sorts = list.Sorts(field.Key),
+                    }),
+                }
+            );
+        return Task.CompletedTask;
+    }
 
     // Words of states and kinds for people; the pages show these and keep no list of their own.
     private static void Add(IDictionary<string, IOpenApiExtension> to, string name, object words) =>

@@ -9,7 +9,6 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.AuditDesk;
 
@@ -122,7 +121,7 @@ internal static class AuditEndpoints
             .Being(r => r.ObjectType, filter.ObjectType)
             .Being(r => r.ObjectId, filter.ObjectId)
             .Being(r => r.Kind, filter.Kind)
-            .Between(Bounded(query, filter.Days, BeijingTime.DayOf(db.Now)), r => r.At);
+            .Between(Bounded(query, filter.Days, db.Today), r => r.At);
     }
 
     // SQLite takes the index of times only for days that have both ends; with one it reads every record.

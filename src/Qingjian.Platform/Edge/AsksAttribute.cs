@@ -26,6 +26,12 @@ public sealed class AsksAttribute(string label) : Attribute
     /// <summary>Greatest value of a number. Without it any is taken.</summary>
     public double To { get; set; } = double.NaN;
 
+    /// <summary>A day that is today or earlier, in Beijing.</summary>
+    public bool Past { get; set; }
+
+    /// <summary>A day from today, in Beijing, up to so many days later. Without it and <see cref="Past"/> any is taken.</summary>
+    public int DaysAhead { get; set; }
+
     /// <summary>Must be a telephone, as <see cref="Typed.Phone"/> reads it.</summary>
     public bool Phone { get; set; }
 
@@ -56,11 +62,14 @@ public static class AskedFields
         );
 
     /// <summary>What is missing, too long or out of bounds, each beside its field; null when nothing is.</summary>
-    public static Refusal? Fault(object request)
+    /// <param name="request">What was sent.</param>
+    /// <param name="today">The day in Beijing; needed when the request has a day with bounds.</param>
+    /// <exception cref="ArgumentNullException">It has such a day, and today was not given.</exception>
+    public static Refusal? Fault(object request, DateOnly? today = null)
     {
         ArgumentNullException.ThrowIfNull(request);
         var faults = Of(request.GetType())
-            .Select(field => (field.Asks, field.Property.Name, Why: Why(field.Asks, field.Property.GetValue(request))))
+            .Select(field => (field.Asks, field.Property.Name, Why: Why(field.Asks, field.Property.GetValue(request), today)))
             .Where(field => field.Why is not null)
             .ToList();
         return faults.Count == 0
@@ -72,7 +81,7 @@ public static class AskedFields
             );
     }
 
-    private static string? Why(AsksAttribute asks, object? value) =>
+    private static string? Why(AsksAttribute asks, object? value, DateOnly? today) =>
         value switch
         {
             string text when Typed.Text(text) is { Length: > 0 } typed => typed.Length > asks.Most
@@ -85,6 +94,16 @@ public static class AskedFields
             && number <= asks.To
                 ? null
                 : $"{asks.Label}应在{asks.From}到{asks.To}之间，请改正。",
+            DateOnly day when asks.Past || asks.DaysAhead > 0 => OutOfBounds(asks, day, today ?? throw new ArgumentNullException(nameof(today))),
             _ => null,
         };
+
+    private static string? OutOfBounds(AsksAttribute asks, DateOnly day, DateOnly today) =>
+        asks.Past
+            ? day > today
+                ? $"{asks.Label}不能晚于今天，请改正。"
+                : null
+            : day < today || day > today.AddDays(asks.DaysAhead)
+                ? $"{asks.Label}应在今天到{BeijingTime.InChinese(today.AddDays(asks.DaysAhead))}之间，请改正。"
+                : null;
 }

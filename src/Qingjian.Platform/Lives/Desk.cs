@@ -298,7 +298,7 @@ public sealed class Desk<T>
         }
         if (await row.Not(services, thing, work) is { } blocked)
             return blocked;
-        if (AskedFields.Fault(ask) is { } unfit)
+        if (AskedFields.Fault(ask, work.Today) is { } unfit)
             return unfit;
         var was = life.StateOf(thing);
         if (await row.Do(services, thing, ask, work) is { } refused)

@@ -78,7 +78,9 @@ public static class LivesModule
     {
         ArgumentNullException.ThrowIfNull(register);
         group.MapRegister(life, register);
-        group.MapFile(register.Reads, register.View);
+        // Compiled when the first is opened: the start would pay for every kind.
+        var view = new Lazy<Func<T, TRow>>(register.View.Compile);
+        group.MapFile(register.Reads, (T thing) => view.Value(thing));
         group.MapLife(life);
     }
 

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Storage;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Secrets;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Storage;
 
@@ -32,6 +33,9 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
 
     /// <summary>The present instant.</summary>
     public DateTimeOffset Now => clock.GetUtcNow();
+
+    /// <summary>The present day in Beijing.</summary>
+    public DateOnly Today => BeijingTime.DayOf(Now);
 
     /// <summary>The row must still have the version the page was shown; else the commit fails with 409.</summary>
     public void Expect<T>(T row, long version)

@@ -19,12 +19,7 @@ internal static class ListSubmissions
         SubmissionState State
     );
 
-    public static readonly Register<Submission, Row> Register = new(
-        "报送件",
-        Duty.AnswerOrders,
-        s => s.FilledAt,
-        s => new Row(s.Id, s.EnterpriseId, s.Title, s.Content, s.FilledBy, s.FilledAt, s.DueAt, s.SignedBy, s.DecidedAt, s.State)
-    )
+    public static readonly Register<Submission, Row> Register = new("报送件", Duty.AnswerOrders, s => s.FilledAt)
     {
         ["title"] = new("事项", row => row.Title, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

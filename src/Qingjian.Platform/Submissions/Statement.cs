@@ -30,7 +30,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
         var submission = Signs is null ? null : await db.Set<Submission>().SingleAsync(each => each.Id == Signs, stop);
         if (submission is not null)
             End(db, submission);
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var agency = await agencies.For(division, stop);
         var number = $"{agency?.DocumentPrefix}回执〔{today.Year}〕{await db.NextNumber("receipt", agency?.Division ?? "", today.Year, stop)}号";
         var content = new PaperContent(

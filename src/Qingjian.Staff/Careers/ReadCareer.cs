@@ -6,7 +6,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Staff.Careers.Exemptions;
 using Qingjian.Staff.Careers.Mentors;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Careers;
 
@@ -47,7 +46,7 @@ internal static class ReadCareer
     {
         if (await personnel.Find(id, stop) is null)
             return Problems.NotFound();
-        var (today, seesPrivate) = (BeijingTime.DayOf(db.Now), id == db.Caller.PersonId || db.Caller.May(Duty.KeepStaffFiles));
+        var (today, seesPrivate) = (db.Today, id == db.Caller.PersonId || db.Caller.May(Duty.KeepStaffFiles));
         var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(stop);
         return TypedResults.Ok(
             new View(
@@ -66,7 +65,7 @@ internal static class ReadCareer
                     .OrderByDescending(m => m.BegunAt)
                     .Select(ListMentorings.View)
                     .ToListAsync(stop),
-                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.View).ToListAsync(stop)
+                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Register.View).ToListAsync(stop)
             )
         );
     }

@@ -6,7 +6,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import ActDialog from './ActDialog.vue'
 import AskedInput from './AskedInput.vue'
-import { blank, faultsOf, fieldsOf, fitted, toSend, type Filled, type Fit } from './asked'
+import { blank, faultsOf, fieldsOf, fitted, isOutOfBounds, toSend, type Filled, type Fit } from './asked'
 import FormField from './FormField.vue'
 import PaperPreview from './PaperPreview.vue'
 import TickList from './TickList.vue'
@@ -59,6 +59,7 @@ const choicesOf = (name: keyof typeof words) =>
     <template v-for="{ kind, ...field } in fields" :key="field.key">
       <FormField v-if="kind !== 'ticks'" v-slot="{ id }" :field="field.key" :label="field.label" :required="field.required" :hint="field.hint || undefined">
         <AskedInput :id="id" v-model="model[field.key]" :kind="kind" :required="field.required" :most="field.most" :example="field.example"
+          :unfit="day => isOutOfBounds(field, day)"
           :choices="field.choices ? Object.entries(field.choices) : field.words && choicesOf(field.words)" />
       </FormField>
     </template>

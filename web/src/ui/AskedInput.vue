@@ -5,6 +5,7 @@ import CountyPicker from './CountyPicker.vue'
 import FileUpload from './FileUpload.vue'
 import FirmPicker from './FirmPicker.vue'
 import MomentPicker from './MomentPicker.vue'
+import { dayOfCell } from './words'
 
 /** The control of one field, by the kind of what it holds. */
 defineProps<{
@@ -14,6 +15,8 @@ defineProps<{
   /** Most characters of a text. */
   most?: number
   example?: string
+  /** Whether a day is out of bounds. It is only greyed: a picker drops a typed day that it forbids, and the server refuses in words. */
+  unfit?: (day: string) => boolean
   /** Stands behind a text. */
   unit?: string | null
   choices?: readonly (readonly [key: string, word: string])[]
@@ -33,6 +36,7 @@ const value = defineModel<unknown>({ required: true })
   <el-input-number v-else-if="kind === 'number'" :id="id" :model-value="(value as number | null)" :controls="false"
     @update:model-value="number => { value = number ?? null }" />
   <el-date-picker v-else-if="kind === 'day'" :id="id" :model-value="(value as string)" value-format="YYYY-MM-DD"
+    :cell-class-name="(cell: Date) => (unfit?.(dayOfCell(cell)) ? 'unfit-day' : '')"
     @update:model-value="(day: string | null) => { value = day }" />
   <MomentPicker v-else-if="kind === 'moment'" :id="id" :model-value="(value as string)" @update:model-value="moment => { value = moment ?? null }" />
   <el-select v-else-if="kind === 'choice'" :id="id" :model-value="(value as string)" :clearable="!required" :disabled="disabled" placeholder="请选择"

@@ -1,4 +1,5 @@
 import { forms, type AskedField } from '@/api/forms'
+import { today } from './words'
 
 /** The fields of what is sent to a path, as the server describes them; undefined where the page has a form of its own. */
 export function fieldsOf(path: string): readonly AskedField[] | undefined {
@@ -31,6 +32,10 @@ export const blank = (fields: readonly AskedField[], given: Filled = {}): Filled
     [key, kind === 'text' || kind === 'long' ? '' : kind === 'flag' ? false : kind === 'files' || kind === 'ticks' ? [] : null])),
   ...given,
 })
+
+/** Whether the server would refuse this day, as far as the field alone says. */
+export const isOutOfBounds = ({ past, daysAhead }: Pick<AskedField, 'past' | 'daysAhead'>, day: string) =>
+  (past ? day > today() : daysAhead !== undefined && (day < today() || day > today(daysAhead)))
 
 const isEmpty = (value: unknown) => value === null || value === '' || (typeof value === 'string' && !value.trim()) || (Array.isArray(value) && !value.length)
 

@@ -11,7 +11,7 @@ internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalog
     // Set from their record whenever they are asked for: a template would change earlier ones.
     private static readonly string[] OfRecords = ["DOC04", "DOC05", "DOC06", "DOC07", "DOC48", "REPORT"];
 
-    public DateOnly Today => BeijingTime.DayOf(db.Now);
+    public DateOnly Today => db.Today;
     public IReadOnlyList<PaperKind> Papers => catalogue.PapersOn(Today);
 
     public Task<Agency?> Find(CancellationToken stop) => agencies.For(db.Caller.DivisionCode, stop);

@@ -16,6 +16,25 @@ public sealed class AskedFieldsTests
 
     private sealed record Counted([Asks("份数", Optional = true, From = 1, To = 50)] double? Copies, [Asks("差额")] int Unbounded = -1);
 
+    private sealed record Dated([Asks("发现日期", Past = true)] DateOnly Found, [Asks("期限", Optional = true, DaysAhead = 30)] DateOnly? Due);
+
+    [Theory]
+    [InlineData(0, 0, null)]
+    [InlineData(-9000, 30, null)]
+    [InlineData(0, null, null)]
+    [InlineData(1, null, "发现日期不能晚于今天，请改正。")]
+    [InlineData(0, -1, "期限应在今天到2026年12月18日之间，请改正。")]
+    [InlineData(0, 31, "期限应在今天到2026年12月18日之间，请改正。")]
+    public void A_day_keeps_its_bounds(int found, int? due, string? said)
+    {
+        var today = new DateOnly(2026, 11, 18);
+        (AskedFields.Fault(new Dated(today.AddDays(found), due is { } later ? today.AddDays(later) : null), today)?.Message).ShouldBe(said);
+    }
+
+    [Fact]
+    public void Bounds_of_a_day_are_not_passed_over_for_want_of_today() =>
+        Should.Throw<ArgumentNullException>(() => AskedFields.Fault(new Dated(default, null)));
+
     [Theory]
     [InlineData(null, true)]
     [InlineData(1.0, true)]

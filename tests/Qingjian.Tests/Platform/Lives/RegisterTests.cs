@@ -1,0 +1,58 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Platform.Lives;
+
+/// <summary>The record of a row says all that list and export show.</summary>
+public sealed class RegisterTests
+{
+    private enum PassState
+    {
+        [Says("在用")]
+        Issued,
+    }
+
+    private sealed class Pass : ILiving<PassState>
+    {
+        public string Id { get; init; } = "1";
+        public string Division { get; init; } = "611002";
+        public string Visitor { get; init; } = "王五";
+        public Money Deposit { get; init; } = new(12.5m);
+        public DateTimeOffset? ReturnedAt { get; init; }
+        public PassState State { get; set; }
+        public long Version { get; set; }
+
+        public Standing Standing() => new("pass", "来访", Visitor, "", State.InChinese(), "/", []);
+    }
+
+    private sealed record Row(
+        string Id,
+        [Shows("来访人")] string Visitor,
+        [Shows("状态")] PassState State,
+        [Shows("押金（元）")] Money Deposit,
+        [Shows("交回")] DateTimeOffset? ReturnedAt
+    );
+
+    private sealed record Misspelled(string Id, string Guest);
+
+    [Fact]
+    public void Fields_are_taken_by_name_and_exported_in_words()
+    {
+        var register = new Register<Pass, Row>("来访证", Duty.ReadClues, pass => pass.ReturnedAt);
+        var row = register.View.Compile()(new Pass());
+        register
+            .Chosen(null)
+            .Select(column => (column.Title, column.Value(row)))
+            .ShouldBe([("来访人", "王五"), ("状态", "在用"), ("押金（元）", 12.5m), ("交回", null)]);
+        register.Chosen("state,visitor").Select(column => column.Title).ShouldBe(["状态", "来访人"]);
+    }
+
+    [Fact]
+    public void A_field_that_the_thing_lacks_is_named() =>
+        Should
+            .Throw<ArgumentException>(() => new Register<Pass, Misspelled>("来访证", Duty.ReadClues, pass => pass.ReturnedAt))
+            .Message.ShouldContain("Pass has no Guest");
+}

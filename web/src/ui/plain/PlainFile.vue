@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import type { Component } from 'vue'
+import { shown, type ShownPath } from '@/api/shown'
+import { usePage } from '@/frame/usePage'
+import LifePage from '../LifePage.vue'
+import { plainText } from '../words'
+import type { PlainPages } from './plainRoutes'
+import { textOf, wordsOf, type ShownRow } from './shownFields'
+
+/** The page of one thing whose server says what is shown of it. `path` is that of its list. */
+const props = defineProps<{ path: ShownPath, hint?: string, looks?: PlainPages['looks'] }>()
+
+// Path and fields come from one document, so there is nothing for types to hold against each other.
+const AnyLife = LifePage as unknown as Component
+const id = usePage().param('id')
+const { topic, fields } = shown[props.path]
+const states = wordsOf(fields.find(field => field.kind === 'state'))
+const due = fields.find(field => field.kind === 'due')
+const facts = fields.filter(field => field.kind !== 'state' && !field.paragraph)
+const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph && thing[field.key])
+</script>
+
+<template>
+  <AnyLife v-slot="{ thing }" :path="`${path}/${id}`" :topic="topic" :looks="looks" :title="(it: ShownRow) => textOf(fields[0]!, it)"
+    :state="(it: ShownRow) => states[it.state as string]" :due="due && ((it: ShownRow) => it[due!.key])"
+    :facts="(it: ShownRow) => facts.map(field => [field.label, textOf(field, it)])">
+    <template v-for="field in paragraphs(thing)" :key="field.key">
+      <h3>{{ field.label }}</h3>
+      <p class="paragraph">{{ plainText(textOf(field, thing)) }}</p>
+    </template>
+    <p v-if="hint" class="hint">{{ hint }}</p>
+  </AnyLife>
+</template>
+
+<style scoped>
+h3 { margin: var(--gap-4) 0 var(--gap-1); font-size: var(--text); }
+.paragraph { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
+</style>
