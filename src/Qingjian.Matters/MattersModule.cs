@@ -78,7 +78,6 @@ public static class MattersModule
         app.MapRecordings();
         app.MapTracks();
         app.MapCommand();
-
         app.MapHelp();
         app.MapDeadlines();
     }

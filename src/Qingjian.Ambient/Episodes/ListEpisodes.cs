@@ -22,12 +22,7 @@ internal static class ListEpisodes
         EpisodeState State
     );
 
-    public static readonly Register<Episode, Row> Register = new(
-        "重污染天气应急",
-        Duty.ReadReports,
-        e => e.FromAt,
-        e => new Row(e.Id, e.Number, e.Division, e.AreaName, e.Level, e.FromAt, e.UntilAt, e.Recorded, e.Reason, e.ForecastSaid, e.ProposedBy, e.State)
-    )
+    public static readonly Register<Episode, Row> Register = new("重污染天气应急", Duty.ReadReports, e => e.FromAt)
     {
         ["number"] = new("编号", row => row.Number, 22),
         ["areaName"] = new("地区", row => row.AreaName, 12),

@@ -54,7 +54,7 @@ internal static class ProposeEpisode
             .FirstOrDefaultAsync(stop);
         if ((request.Level ?? forecast?.Level) is not { } level || !Enum.IsDefined(level))
             return Refusal.OfField("episode-level", "level", "没有达到预警条件的预报；按会商意见提请的，请选择预警级别。").ToProblem();
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var year = db.Today.Year;
         // With the number taken others wait, so no two find the same time free.
         var episode = new Episode
         {

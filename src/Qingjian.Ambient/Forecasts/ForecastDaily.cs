@@ -26,7 +26,7 @@ internal sealed class ForecastDaily(AmbientDb db, ForecastOffice office, ISiteCh
 
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (db.Now < BeijingTime.StartOf(today) + Settle)
             return;
         try

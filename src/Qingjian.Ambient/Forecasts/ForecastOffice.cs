@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 
@@ -12,7 +11,7 @@ internal sealed class ForecastOffice(AmbientDb db, ISites sites, IDivisions divi
     /// <summary>So many days after the last of a forecast, late and corrected values still count.</summary>
     private const int SettleDays = 2;
 
-    private DateOnly Today => BeijingTime.DayOf(db.Now);
+    private DateOnly Today => db.Today;
 
     /// <param name="Replaces">A row of that day says that there was too little to go by.</param>
     internal sealed record Owed(ForecastSubject Subject, DateOnly Day, bool Replaces);

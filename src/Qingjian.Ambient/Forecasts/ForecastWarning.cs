@@ -80,12 +80,7 @@ internal static class ForecastWarningLife
         "预报提醒"
     ).Act<Reasoned>("weigh", "研判", Duty.ReviewData, Way.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed));
 
-    public static readonly Register<ForecastWarning, Row> Register = new(
-        "预报提醒",
-        Duty.ReadReports,
-        w => w.RaisedAt,
-        w => new Row(w.Id, w.Division, w.ForecastId, w.Kind, w.Title, w.Detail, w.Level, w.RaisedAt, w.State)
-    )
+    public static readonly Register<ForecastWarning, Row> Register = new("预报提醒", Duty.ReadReports, w => w.RaisedAt)
     {
         ["title"] = new("提醒", row => row.Title, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

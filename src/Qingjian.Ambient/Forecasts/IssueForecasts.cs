@@ -34,7 +34,7 @@ internal static class IssueForecasts
     )
     {
         var (first, last) = (request.From, request.To ?? request.From);
-        if (Fault(first, last, BeijingTime.DayOf(db.Now)) is { } fault)
+        if (Fault(first, last, db.Today) is { } fault)
             return fault.ToProblem();
         var owed = await office.Missing(first, last, stop);
         if (owed.Count == 0)

@@ -40,7 +40,7 @@ internal static class ReadForecast
     {
         if (await db.Forecasts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } forecast)
             return Problems.NotFound();
-        var (first, today) = (forecast.Day.AddDays(-DaysBefore), BeijingTime.DayOf(db.Now));
+        var (first, today) = (forecast.Day.AddDays(-DaysBefore), db.Today);
         var table = await new SiteHours(sites, first, forecast.Day.AddDays(Forecaster.Days)).Of(forecast.SiteIds, stop);
         var tallies = forecast
             .Checks.SelectMany(check => check.Tallies.Select(tally => (check.Lead, tally)))

@@ -35,12 +35,7 @@ internal static class ListBulletins
         RankSheet Figures
     );
 
-    private static readonly Register<QualityBulletin, Row> Register = new(
-        "环境质量通报",
-        Duty.ReadReports,
-        b => b.DraftedAt,
-        b => new Row(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.DraftedAt, b.IssuedAt)
-    )
+    private static readonly Register<QualityBulletin, Row> Register = new("环境质量通报", Duty.ReadReports, b => b.DraftedAt)
     {
         ["title"] = new("通报", row => row.Title, 36),
         ["number"] = new("文号", row => row.Number, 24),

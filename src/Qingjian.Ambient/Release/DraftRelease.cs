@@ -26,7 +26,7 @@ internal static class DraftRelease
         CancellationToken stop
     )
     {
-        var (month, today, division) = (request.Month.AddDays(1 - request.Month.Day), BeijingTime.DayOf(db.Now), db.Caller.DivisionCode);
+        var (month, today, division) = (request.Month.AddDays(1 - request.Month.Day), db.Today, db.Caller.DivisionCode);
         if (month.Year < DaySpan.FirstYear || month >= today.AddDays(1 - today.Day))
             return Refusal.OfField("release-month", "month", "请选择已经结束的月份。").ToProblem();
         if (

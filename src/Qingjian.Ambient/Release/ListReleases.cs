@@ -25,12 +25,7 @@ internal static class ListReleases
         DateTimeOffset? ReleasedAt
     );
 
-    public static readonly Register<DataRelease, Row> Register = new(
-        "统一发布",
-        Duty.ReadReports,
-        each => each.DraftedAt,
-        each => new Row(each.Id, each.Division, each.Title, each.Month, each.State, each.DraftedBy, each.DraftedAt, each.ReleasedBy, each.ReleasedAt)
-    )
+    public static readonly Register<DataRelease, Row> Register = new("统一发布", Duty.ReadReports, each => each.DraftedAt)
     {
         ["title"] = new("名称", row => row.Title, 36),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Standards;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 
@@ -32,7 +31,7 @@ internal static class ShowSite
             where factor.Units().Count > 1
             select new Sent(factor.Code, factor.Name, standard, site.SentIn.GetValueOrDefault(factor.Code, standard), factor.Units()),
         ];
-        var (row, rule) = (await asked.Select(ListSites.View(db)).FirstAsync(stop), standards.RuleOf(site.Shown(), BeijingTime.DayOf(db.Now)));
+        var (row, rule) = (await asked.Select(ListSites.View(db)).FirstAsync(stop), standards.RuleOf(site.Shown(), db.Today));
         return TypedResults.Ok(new View(row, site.Version, rule, network.SystemType, site.LabelsEnd, sending));
     }
 }

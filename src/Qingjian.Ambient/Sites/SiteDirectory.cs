@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 
@@ -31,5 +30,5 @@ internal sealed class SiteDirectory(AmbientDb db, AmbientLaw law) : ISites
         return found.FindAll(reading => reading.Values.Count > 0);
     }
 
-    public IReadOnlyList<SiteFactor> FactorsOf(SiteKind kind) => law.Factors(kind, BeijingTime.DayOf(db.Now));
+    public IReadOnlyList<SiteFactor> FactorsOf(SiteKind kind) => law.Factors(kind, db.Today);
 }

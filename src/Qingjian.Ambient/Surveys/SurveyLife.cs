@@ -31,12 +31,7 @@ internal static class SurveyLife
         SurveyState State
     );
 
-    public static readonly Register<Survey, Row> Register = new(
-        "走航",
-        Duty.ReadReports,
-        s => s.FromAt,
-        s => new Row(s.Id, s.Name, s.Division, s.Craft, s.Device, s.ByName, s.FromAt, s.UntilAt, s.Points, s.Metres, s.Factors, s.SpotCount, s.FileId, s.State)
-    )
+    public static readonly Register<Survey, Row> Register = new("走航", Duty.ReadReports, s => s.FromAt)
     {
         ["name"] = new("名称", row => row.Name, 30),
         ["craft"] = new("方式", row => row.Craft.InChinese(), 10),

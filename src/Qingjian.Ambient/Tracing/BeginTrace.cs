@@ -56,7 +56,7 @@ internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceS
     {
         if (!(await TraceSources.AsHouse(scopes, asked, stop)).Try(out var report, out var why))
             return why;
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var year = db.Today.Year;
         var trace = new SourceTrace
         {
             Id = NewId.Make(),

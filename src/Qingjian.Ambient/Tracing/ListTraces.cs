@@ -26,29 +26,7 @@ internal static class ListTraces
         TraceState State
     );
 
-    public static readonly Register<SourceTrace, Row> Register = new(
-        "溯源",
-        Duty.ReadReports,
-        t => t.FromAt,
-        t => new Row(
-            t.Id,
-            t.Number,
-            t.Division,
-            t.SiteId,
-            t.SiteName,
-            t.FactorName,
-            t.Unit,
-            t.FromAt,
-            t.UntilAt,
-            t.Peak,
-            t.Extent,
-            t.Foremost,
-            t.ByName,
-            t.TracedAt,
-            t.Conclusion,
-            t.State
-        )
-    )
+    public static readonly Register<SourceTrace, Row> Register = new("溯源", Duty.ReadReports, t => t.FromAt)
     {
         ["siteName"] = new("站点", row => row.SiteName, 20),
         ["factorName"] = new("因子", row => row.FactorName, 14),

@@ -87,7 +87,7 @@ internal sealed partial class Bindery(
         var line = ProvedSteps.Docx(file, await Line(file, sign: true, stop), db.Now);
         items.Insert(
             items.Count(item => !item.Side),
-            new(DossierPart.Other, ProvedSteps.Title, null, file.Agency.Name, BeijingTime.DayOf(db.Now)) { Docx = () => Task.FromResult(line) }
+            new(DossierPart.Other, ProvedSteps.Title, null, file.Agency.Name, db.Today) { Docx = () => Task.FromResult(line) }
         );
         return items;
     }

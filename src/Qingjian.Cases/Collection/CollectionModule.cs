@@ -46,7 +46,7 @@ internal static class CollectionModule
 
     public static IServiceCollection AddCollection(this IServiceCollection services)
     {
-        services.AddSingleton(new MoreMatters(Map));
+        services.AddRows(Map);
         services.AddScoped<FineLedger>().AddScoped<IFineLedger>(all => all.GetRequiredService<FineLedger>());
         services.AddScoped<IImportKind, ImportPayments>().AddScoped<IPayable, PayableCases>();
         return services.AddRecurring<CatchUpLedger>(TimeSpan.FromHours(1));

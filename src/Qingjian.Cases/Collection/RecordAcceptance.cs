@@ -11,7 +11,7 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
 {
     internal sealed record Request(
         long Version,
-        [Asks("受理日期")] DateOnly On,
+        [Asks("受理日期", Past = true, Code = "court-day")] DateOnly On,
         [Asks("案号", Most = 60)] string Number,
         [Asks("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
     ) : IAsk;
@@ -29,7 +29,7 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (request.On < (file.Execution!.AppliedToCourtOn ?? file.Decision!.On) || request.On > work.Today)
+        if (request.On < (file.Execution!.AppliedToCourtOn ?? file.Decision!.On))
             return Refusal.OfField("court-day", "on", "受理日期应在申请之后、今天之前。");
         file.Execution = file.Execution with { CourtAcceptedOn = request.On, CourtNumber = request.Number.Trim() };
         await work.End("court_accept", "已受理", request.On);

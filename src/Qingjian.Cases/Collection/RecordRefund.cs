@@ -11,7 +11,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
 {
     internal sealed record Request(
         long Version,
-        [Asks("退款日期", Hint = "登记的是应退的全部款项，数额见“执行”")] DateOnly On,
+        [Asks("退款日期", Hint = "登记的是应退的全部款项，数额见“执行”", Past = true, Code = "refund-day")] DateOnly On,
         [Asks("退库凭证号", Most = 60)] string VoucherNo
     ) : IAsk;
 
@@ -27,7 +27,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
         var amount = book.On(work.Today).ToRefund;
         if (amount == 0)
             return Refusal.Of("nothing-to-refund", "没有应当退还的款项。");
-        if (request.On > work.Today || book.On(request.On).ToRefund < amount)
+        if (book.On(request.On).ToRefund < amount)
             return Refusal.OfField("refund-day", "on", "退款日期应在应退之日以后、今天之前。");
         var refund = new Refund(request.On, amount, request.VoucherNo.Trim(), work.Caller.Name);
         work.Case.Refunds = [.. work.Case.Refunds, refund];

@@ -8,7 +8,11 @@ namespace Qingjian.Cases.Collection;
 /// <summary>登记不予受理 (强制法 art 56): the time to apply runs again as it did, so that a mended application can follow.</summary>
 internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCase<RecordRejection.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("裁定日期")] DateOnly On, [Asks("不予受理的理由", Most = 1000)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(
+        long Version,
+        [Asks("裁定日期", Past = true, Code = "court-day")] DateOnly On,
+        [Asks("不予受理的理由", Most = 1000)] string Reason
+    ) : IAsk, IReasoned;
 
     protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
 
@@ -18,7 +22,7 @@ internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCas
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (request.On < file.Execution!.AppliedToCourtOn || request.On > work.Today)
+        if (request.On < file.Execution!.AppliedToCourtOn)
             return Refusal.OfField("court-day", "on", "裁定日期应在申请之后、今天之前。");
         file.Execution = file.Execution with { AppliedToCourtOn = null, CourtPaperId = null };
         await work.End("court_accept", "不予受理", request.On);

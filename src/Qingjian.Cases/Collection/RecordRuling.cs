@@ -14,7 +14,7 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
     internal sealed record Request(
         long Version,
         [Asks("裁定结果", Hint = "不予执行、终结执行的，未缴的款项自裁定之日起核销；请在裁定不再申请复议后登记")] RulingResult Result,
-        [Asks("裁定日期")] DateOnly On,
+        [Asks("裁定日期", Past = true, Code = "court-day")] DateOnly On,
         [Asks("裁定书文号", Most = 60)] string Number,
         [Asks("裁定的理由", Most = 1000)] string Reason,
         [Asks("裁定书")] IReadOnlyList<string> FileIds
@@ -40,7 +40,7 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
                     ? "请先登记是否准予执行的裁定（行政强制法第五十七条、第五十八条）。"
                     : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
             );
-        if (request.On < (first ? execution.CourtAcceptedOn : execution.Rulings[^1].On) || request.On > work.Today)
+        if (request.On < (first ? execution.CourtAcceptedOn : execution.Rulings[^1].On))
             return Refusal.OfField("court-day", "on", "裁定日期应在受理和前一份裁定之后、今天之前。");
         if (await files.Lacking(request.FileIds, work.Stop) is { } why)
             return why;

@@ -5,7 +5,6 @@ using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Measures;
 
@@ -26,7 +25,7 @@ internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservatio
         where T : Measure
         where TAct : ActOn<T, TimeUp>
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var over = await db.Set<DeadlineInstance>()
             .Where(clock => clock.Key == key && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => new { clock.OwnerId, clock.DueOn })

@@ -201,7 +201,7 @@ internal sealed class CaseOrigin(MattersDb db, FileStore files, ISources sources
     // Review, suit and payment go where those of its bureau go, unless it has named its own.
     private async Task<Agency?> Branch(string division, CancellationToken stop)
     {
-        if (!powers.BranchMayPunish(BeijingTime.DayOf(db.Now)) || await officers.OrganisationFor(division, OrganisationKind.Branch, stop) is not { } branch)
+        if (!powers.BranchMayPunish(db.Today) || await officers.OrganisationFor(division, OrganisationKind.Branch, stop) is not { } branch)
             return null;
         var bureau = await agencies.For(division, stop);
         return new(branch.Id, branch.Name, branch.ShortName, branch.Division, branch.DocumentPrefix, branch.Address, branch.Phone)

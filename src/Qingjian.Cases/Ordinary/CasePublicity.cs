@@ -7,7 +7,6 @@ using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 
@@ -46,7 +45,7 @@ internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, 
     {
         if (await Find(caseId, stop) is not { Decision: { } decision } file)
             return null;
-        var debt = await debts.Of(file, BeijingTime.DayOf(db.Now), stop);
+        var debt = await debts.Of(file, db.Today, stop);
         return new(
             decision.ReceivedOn is not null,
             debt?.Total.Yuan ?? decision.Penalty.Fine ?? 0,

@@ -33,7 +33,7 @@ internal static class OrdinaryModule
 {
     public static IServiceCollection AddOrdinary(this IServiceCollection services)
     {
-        services.AddSingleton(new MoreMatters(CaseTables.Map)).AddScoped<SideTracks>().AddSingleton<ElementLaw>();
+        services.AddRows(CaseTables.Map).AddScoped<SideTracks>().AddSingleton<ElementLaw>();
         services.AddScoped<IOverviewSource, CasesOverview>().AddScoped<IStageSource, FilingStage>();
         services.AddScoped<ISourceHappenings, CaseHappenings>().AddScoped<IConduct, CaseConduct>().AddScoped<CourtWindow>();
         services.AddScoped<CaseOffice>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();

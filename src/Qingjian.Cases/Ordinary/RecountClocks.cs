@@ -4,7 +4,6 @@ using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 
@@ -13,7 +12,7 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
 {
     public async Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var clocks = await db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null).OrderBy(c => c.OpenedAt).ToListAsync(stop);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
         // One that is paused is worked out when it goes on.

@@ -28,32 +28,7 @@ internal static class ListOversights
         DateTimeOffset PlannedAt
     );
 
-    public static readonly Register<OversightRound, Row> Register = new(
-        "执法稽查",
-        Duty.ReadCases,
-        r => r.PlannedAt,
-        r => new Row(
-            r.Id,
-            r.Division,
-            r.State,
-            r.Number,
-            r.Kind,
-            r.OrganisationName,
-            r.Units,
-            r.PeriodFrom,
-            r.PeriodTo,
-            r.Subject,
-            r.Keyword,
-            r.Team,
-            r.FinishBy,
-            r.Draw,
-            r.Findings,
-            r.Unmended,
-            r.Opinion,
-            r.MendBy,
-            r.PlannedAt
-        )
-    )
+    public static readonly Register<OversightRound, Row> Register = new("执法稽查", Duty.ReadCases, r => r.PlannedAt)
     {
         ["number"] = new("编号", row => row.Number, 20),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

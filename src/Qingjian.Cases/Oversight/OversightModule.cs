@@ -18,7 +18,7 @@ internal static class OversightModule
 {
     public static void AddOversight(this IServiceCollection services)
     {
-        services.AddSingleton(new MoreMatters(Tables)).AddScoped<AgencyWork>().AddRecurring<WatchFindings>(TimeSpan.FromHours(1));
+        services.AddRows(Tables).AddScoped<AgencyWork>().AddRecurring<WatchFindings>(TimeSpan.FromHours(1));
         services
             .AddLife<MattersDb, OversightRound>(OversightLives.OfRound)
             .AddLife<MattersDb, OversightFinding>(OversightLives.OfFinding)

@@ -48,7 +48,7 @@ internal static class PlanOversight
         CancellationToken stop
     )
     {
-        var (caller, today) = (db.Caller, BeijingTime.DayOf(db.Now));
+        var (caller, today) = (db.Caller, db.Today);
         if ((AskedFields.Fault(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
             return fault.ToProblem();
         var all = (await personnel.Employers(stop)).Select(each => each.Card).ToList();

@@ -26,7 +26,7 @@ internal static class QualityModule
 
     public static IServiceCollection AddQuality(this IServiceCollection services)
     {
-        services.AddSingleton(new MoreMatters(Tables)).AddSingleton<ScoringLaw>();
+        services.AddRows(Tables).AddSingleton<ScoringLaw>();
         services.AddScoped<FileReader>().AddScoped<VisitReader>().AddScoped<QualityFigures>();
         services.AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
         services.AddScoped<IDataset, KindSet>().AddScoped<IDataset, FineSet>().AddScoped<IDataset, RemedySet>();

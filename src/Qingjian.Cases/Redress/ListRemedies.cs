@@ -37,39 +37,7 @@ internal static class ListRemedies
         bool OnTheSpot
     );
 
-    public static readonly Register<Remedy, Row> Register = new(
-        "行政复议和行政诉讼",
-        Duty.ReadCases,
-        r => r.BegunAt,
-        r => new Row(
-            r.Id,
-            r.Version,
-            r.Division,
-            r.CaseId,
-            r.CaseNumber,
-            r.PartyName,
-            r.DecisionNumber,
-            r.Kind,
-            r.State,
-            r.Body,
-            r.Number,
-            r.Claim,
-            r.AppliedOn,
-            r.CopyReceivedOn,
-            r.LateReason,
-            r.FileIds,
-            r.AnsweredOn,
-            r.StayedOn,
-            r.AppealedOn,
-            r.EndedOn,
-            r.Outcome,
-            r.Ground,
-            r.OutcomeNumber,
-            r.Reason,
-            r.DueAt,
-            r.OnTheSpot
-        )
-    )
+    public static readonly Register<Remedy, Row> Register = new("行政复议和行政诉讼", Duty.ReadCases, r => r.BegunAt)
     {
         ["decisionNumber"] = new("决定书文号", row => row.DecisionNumber, 24),
         ["partyName"] = new("当事人", row => row.PartyName, 32),

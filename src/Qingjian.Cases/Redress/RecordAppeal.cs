@@ -11,7 +11,7 @@ internal sealed class RecordAppeal(CaseOffice office) : ActOnTrack<Remedy, Recor
 {
     internal sealed record Request(
         long Version,
-        [Asks("上诉日期")] DateOnly On,
+        [Asks("上诉日期", Past = true, Code = "remedy-day")] DateOnly On,
         [Asks("二审法院", Most = 100)] string Body,
         [Asks("二审案号", Most = 60)] string Number,
         [Asks("一审结果和上诉人", Most = 500)] string Reason
@@ -26,7 +26,7 @@ internal sealed class RecordAppeal(CaseOffice office) : ActOnTrack<Remedy, Recor
 
     protected override Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
     {
-        if (request.On < track.AnsweredOn || request.On > work.Today)
+        if (request.On < track.AnsweredOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "上诉日期应在答辩之后、今天之前。"));
         work.Say($"{track.Body}一审（{track.Number}）后上诉至{request.Body.Trim()}");
         (track.AppealedOn, track.Body, track.Number) = (request.On, request.Body.Trim(), request.Number.Trim());

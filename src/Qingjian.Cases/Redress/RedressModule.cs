@@ -37,7 +37,7 @@ internal static class RedressModule
     }
 
     public static IServiceCollection AddRedress(this IServiceCollection services) =>
-        services.AddSingleton(new MoreMatters(model => model.Entity<Remedy>().Property(r => r.FileIds).AsJson())).AddScoped<Undoing>().AddTrack(Life);
+        services.AddRows(model => model.Entity<Remedy>().Property(r => r.FileIds).AsJson()).AddScoped<Undoing>().AddTrack(Life);
 
     public static void MapRedress(this IEndpointRouteBuilder app) => app.MapGroup("/api/remedies").WithTags("cases").MapLife(Life, ListRemedies.Register);
 }

@@ -9,9 +9,11 @@ namespace Qingjian.Cases.Redress;
 /// <summary>登记停止执行 (行政复议法 art 42, 行政诉讼法 art 56): no demand goes out until the review or suit is over.</summary>
 internal sealed class StayExecution(CaseOffice office) : ActOnTrack<Remedy, StayExecution.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("停止执行的日期")] DateOnly On, [Asks("决定或者裁定的文号和理由", Most = 500)] string Reason)
-        : IAsk,
-            IReasoned;
+    internal sealed record Request(
+        long Version,
+        [Asks("停止执行的日期", Past = true, Code = "remedy-day")] DateOnly On,
+        [Asks("决定或者裁定的文号和理由", Most = 500)] string Reason
+    ) : IAsk, IReasoned;
 
     protected override Task<bool> Useful(Remedy track, CaseWork work) => Task.FromResult(track.StayedOn is null);
 
@@ -20,7 +22,7 @@ internal sealed class StayExecution(CaseOffice office) : ActOnTrack<Remedy, Stay
 
     protected override Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
     {
-        if (request.On < track.AppliedOn || request.On > work.Today)
+        if (request.On < track.AppliedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "日期应在申请之后、今天之前。"));
         track.StayedOn = request.On;
         work.Case.Note(track, contest => contest with { Stayed = true });

@@ -23,27 +23,7 @@ internal static class ListSpecialCases
         IReadOnlyList<SpecialTask> Tasks
     );
 
-    public static readonly Register<SpecialCase, Row> Register = new(
-        "专案",
-        Duty.ReadCases,
-        s => s.BegunAt,
-        s => new Row(
-            s.Id,
-            s.Version,
-            s.CaseId,
-            s.CaseNumber,
-            s.PartyName,
-            s.Division,
-            s.State,
-            s.Name,
-            s.Aim,
-            s.IsSealed,
-            s.Result,
-            s.BegunAt,
-            s.Members,
-            s.Tasks
-        )
-    )
+    public static readonly Register<SpecialCase, Row> Register = new("专案", Duty.ReadCases, s => s.BegunAt)
     {
         ["name"] = new("专案", row => row.Name, 28),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

@@ -9,7 +9,12 @@ namespace Qingjian.Cases.Special;
 /// <summary>安排任务: a member gives a member something to do by a day.</summary>
 internal sealed class PlanSpecialTask(CaseOffice office) : ActOnTrack<SpecialCase, PlanSpecialTask.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("任务")] string What, [Asks("负责人")] string PersonId, [Asks("完成期限")] DateOnly DueOn) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("任务")] string What,
+        [Asks("负责人")] string PersonId,
+        [Asks("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
+    ) : IAsk;
 
     protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
 
@@ -17,8 +22,6 @@ internal sealed class PlanSpecialTask(CaseOffice office) : ActOnTrack<SpecialCas
     {
         if (track.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
             return Task.FromResult<Refusal?>(Refusal.OfField("member-unknown", "personId", "任务只能交给专案组成员。"));
-        if (request.DueOn < work.Today || request.DueOn > work.Today.AddYears(1))
-            return Task.FromResult<Refusal?>(Refusal.OfField("task-due", "dueOn", "完成期限应在今天以后的一年之内。"));
         track.Tasks = [.. track.Tasks, new(track.Tasks.Count + 1, request.What.Trim(), member.PersonId, member.Name, work.Today, request.DueOn)];
         work.Say($"安排{member.Name}于{BeijingTime.InChinese(request.DueOn)}前{request.What.Trim()}");
         return Task.FromResult<Refusal?>(null);

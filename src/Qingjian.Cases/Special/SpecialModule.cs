@@ -25,7 +25,7 @@ internal static class SpecialModule
         .Act<UnsealCase, Reasoned>("unseal", "解除保密", Duty.DecideCases, From(Working))
         .Act<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Duty.DecideCases, From(Working).To(Ended));
 
-    public static IServiceCollection AddSpecial(this IServiceCollection services) => services.AddSingleton(new MoreMatters(Map)).AddTrack(Life);
+    public static IServiceCollection AddSpecial(this IServiceCollection services) => services.AddRows(Map).AddTrack(Life);
 
     public static void Acts(Life<Case, CaseState> life) =>
         life.Act<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Duty.DecideCases, From(Sealing.Open));

@@ -8,7 +8,11 @@ namespace Qingjian.Cases.Summary;
 /// <summary>罚款缴付银行 (处罚法 art 71).</summary>
 internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Request>(clocks)
 {
-    internal sealed record Request(long Version, [Asks("缴付日期")] DateOnly On, [Asks("银行凭证号", Most = 60)] string VoucherNo) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("缴付日期", Past = true, Code = "cash-day")] DateOnly On,
+        [Asks("银行凭证号", Most = 60)] string VoucherNo
+    ) : IAsk;
 
     public override async Task<bool> Useful(SpotPenalty thing, Work work) => await Not(thing, work) is null;
 
@@ -21,7 +25,7 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
 
     protected override async Task<Refusal?> Change(SpotPenalty spot, Request ask, Work work)
     {
-        if (ask.On < spot.Cash!.HandedInOn || ask.On > work.Today)
+        if (ask.On < spot.Cash!.HandedInOn)
             return Refusal.OfField("cash-day", "on", "日期应在交到机关之后、今天之前。");
         spot.Cash = spot.Cash with { BankedOn = ask.On };
         await Clocks.End(spot.Id, "cash_bank", ask.On, "已缴付银行", work.Stop);

@@ -115,7 +115,7 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, stop) is not { } found)
             return Problems.NotFound();
-        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), stop), summary.On(BeijingTime.DayOf(db.Now)));
+        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), stop), summary.On(db.Today));
         var others = (await officers.Qualified(found.Division, db.Now, stop)).Where(each => each.PersonId != db.Caller.PersonId);
         return TypedResults.Ok(
             new Draft(
@@ -131,13 +131,13 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
     // Nobody can have a rule confirmed on the spot, nor work out a cost or an investment there.
     private IEnumerable<LawCandidate> Bases(CaseDraft draft) =>
         draft
-            .Causes.SelectMany(cause => law.Candidates(cause.Code, draft.ActTo, BeijingTime.DayOf(db.Now)))
+            .Causes.SelectMany(cause => law.Candidates(cause.Code, draft.ActTo, db.Today))
             .Where(each => each.Trust != "memory" && each.ViolatedLaw.Length > 0 && each.Range(null) is not null)
             .DistinctBy(each => each.Key);
 
     private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken stop)
     {
-        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), stop), BeijingTime.DayOf(db.Now));
+        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), stop), db.Today);
         var party = ask.Person is { } one ? new Party(PartyKind.Person, one.Name.Trim(), one.IdNumber.Trim(), null, one.Address.Trim(), null) : draft.Party;
         var limits = summary.On(today);
         if (draft.Agency is null)
@@ -285,7 +285,7 @@ internal sealed class DecideOnSpot(MattersDb db, CaseOrigin origin, CaseLaw law,
                 return why with { Message = $"{why.Message}（行政处罚法第四十二条）" };
             if (recused.ContainsKey(id))
                 return Refusal.OfField("withdrawal", "secondOfficerId", $"{officer.Name}已申报对当事人回避，不能作出处罚（行政处罚法第四十三条）。");
-            pair.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, BeijingTime.DayOf(db.Now)));
+            pair.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, db.Today));
         }
         return pair;
     }

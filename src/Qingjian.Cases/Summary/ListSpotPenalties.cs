@@ -33,33 +33,7 @@ internal static class ListSpotPenalties
         DateTimeOffset? DueAt
     );
 
-    public static readonly Register<SpotPenalty, Row> Register = new(
-        "当场处罚",
-        Duty.ReadCases,
-        s => s.DecidedAt,
-        s => new Row(
-            s.Id,
-            s.Division,
-            s.Number,
-            s.PartyName,
-            s.State,
-            s.ClueId,
-            s.ClueNumber,
-            s.Place,
-            s.Facts,
-            s.Violated,
-            s.Basis,
-            s.Warning,
-            s.Fine,
-            s.Officers,
-            s.Statement,
-            s.DecidedAt,
-            s.Cash,
-            s.FiledOn,
-            s.Ground,
-            s.DueAt
-        )
-    )
+    public static readonly Register<SpotPenalty, Row> Register = new("当场处罚", Duty.ReadCases, s => s.DecidedAt)
     {
         ["number"] = new("决定书文号", row => row.Number, 24),
         ["partyName"] = new("当事人", row => row.PartyName, 32),

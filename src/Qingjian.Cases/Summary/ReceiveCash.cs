@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Summary;
 /// <summary>收到交来的罚款 (处罚法 art 71): somebody else than the two officers confirms that the agency has the cash.</summary>
 internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.Request>(clocks)
 {
-    internal sealed record Request(long Version, [Asks("交到机关的日期")] DateOnly On) : IAsk;
+    internal sealed record Request(long Version, [Asks("交到机关的日期", Past = true, Code = "cash-day")] DateOnly On) : IAsk;
 
     public override Task<bool> Useful(SpotPenalty thing, Work work) => Task.FromResult(thing.Cash is { HandedInOn: null });
 
@@ -21,7 +21,7 @@ internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.
 
     protected override async Task<Refusal?> Change(SpotPenalty spot, Request ask, Work work)
     {
-        if (ask.On < BeijingTime.DayOf(spot.DecidedAt) || ask.On > work.Today)
+        if (ask.On < BeijingTime.DayOf(spot.DecidedAt))
             return Refusal.OfField("cash-day", "on", "日期应在收缴之后、今天之前。");
         spot.Cash = spot.Cash! with { HandedInOn = ask.On };
         await Clocks.End(spot.Id, "cash_handover", ask.On, "已交至机关", work.Stop);

@@ -77,7 +77,7 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             (spot.Fine, spot.Payments) = (decision.Penalty.Fine, [.. standIn.Execution?.Payments ?? []]);
         else
             (spot.RevokedOn, spot.Ground) = (standIn.Undone[^1].On, standIn.Undone[^1].Ground);
-        var balance = (await debts.Book(standIn, stop)).On(BeijingTime.DayOf(db.Now));
+        var balance = (await debts.Book(standIn, stop)).On(db.Today);
         (spot.Unsettled, spot.Overpaid) = (balance is { Outstanding: > 0 } or { ToRefund: > 0 }, balance.ToRefund > 0);
         spot.Acted(db.Now, await clocks.Running(spot.Id, stop));
     }

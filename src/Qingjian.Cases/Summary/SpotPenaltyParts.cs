@@ -14,7 +14,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Summary;
 
@@ -64,7 +63,7 @@ internal static class SpotPenaltyParts
             return Problems.NotFound();
         if (await cases.Of(spot, stop) is not { } file)
             return SpotCases.NoAgency.ToProblem();
-        var account = await ReadAccount.Of(file, BeijingTime.DayOf(db.Now), mayDefer: false, debts, stop);
+        var account = await ReadAccount.Of(file, db.Today, mayDefer: false, debts, stop);
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OrderBy(each => each.IssuedAt).ToListAsync(stop))
             papers.Add(ReadCase.View(paper) with { Next = await desk.Next(spot, paper, stop) });

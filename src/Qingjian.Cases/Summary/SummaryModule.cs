@@ -55,7 +55,7 @@ internal static class SummaryModule
 
     public static IServiceCollection AddSummary(this IServiceCollection services)
     {
-        services.AddSingleton(new MoreMatters(Map)).AddSingleton<SummaryLaw>().AddLife<MattersDb, SpotPenalty>(Life);
+        services.AddRows(Map).AddSingleton<SummaryLaw>().AddLife<MattersDb, SpotPenalty>(Life);
         services.AddScoped<SpotCases>().AddScoped<IStandIns>(all => all.GetRequiredService<SpotCases>()).AddScoped<IFollowsOnTheSpot, FollowsOnTheSpot>();
         services.AddRecurring<CatchUpSpotPenalties>(TimeSpan.FromHours(1)).AddScoped<IPayable, PayableSpotPenalties>().AddScoped<DecideOnSpot>();
         return services.AddScoped<ISourceHappenings, SpotHappenings>().AddScoped<IConduct, SpotConduct>();

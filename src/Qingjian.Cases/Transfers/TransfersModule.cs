@@ -26,7 +26,7 @@ internal static class TransfersModule
 {
     public static IServiceCollection AddTransfers(this IServiceCollection services) =>
         services
-            .AddSingleton(new MoreMatters(Map))
+            .AddRows(Map)
             .AddSingleton<TransferLaw>()
             .AddScoped<Materials>()
             .AddScoped<HintsOfCase>()

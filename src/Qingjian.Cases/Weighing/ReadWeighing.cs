@@ -9,7 +9,6 @@ using Qingjian.Cases.Weighing.Lists;
 using Qingjian.Judgement;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing;
 
@@ -64,7 +63,7 @@ internal static class ReadWeighing
             .OrderBy(each => each.At)
             .ToListAsync(stop);
         var shown = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
-        var items = ItemFit.Of(book, file, one, known, BeijingTime.DayOf(db.Now));
+        var items = ItemFit.Of(book, file, one, known, db.Today);
         return TypedResults.Ok(new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) });
     }
 

@@ -13,7 +13,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
 {
     public async Task<IReadOnlyList<DiscretionTable>> Tables(Case file, Violation one, CancellationToken stop)
     {
-        DateOnly[] days = [one.ActTo, BeijingTime.DayOf(db.Now)];
+        DateOnly[] days = [one.ActTo, db.Today];
         string[] causes = [one.CauseCode, one.Law?.Chosen.Code ?? one.CauseCode];
         var around = Enumerable.Range(0, 4).Select(levels => file.Division[..(2 * levels)].PadRight(6, '0')).ToList();
         // The place of the act decides, whoever asks.
@@ -40,7 +40,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         if (tables.FirstOrDefault(table => table.Rule.Id == id) is { } found)
             return found;
         // An example binds nobody, so any may be tried; but none takes the place of a table that does.
-        return tables.All(table => table.ExampleOnly) && book.Discretion(id, BeijingTime.DayOf(db.Now)) is { ExampleOnly: true } example
+        return tables.All(table => table.ExampleOnly) && book.Discretion(id, db.Today) is { ExampleOnly: true } example
             ? Fitted(example, one)
             : Refusal.OfField("no-table", "tableId", "没有找到适用于本案的这张裁量表，请刷新后再选。");
     }

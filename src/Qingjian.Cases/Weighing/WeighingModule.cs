@@ -21,7 +21,7 @@ internal static class WeighingModule
 {
     public static IServiceCollection AddWeighing(this IServiceCollection services) =>
         services
-            .AddSingleton(new MoreMatters(Map))
+            .AddRows(Map)
             .AddScoped<IWeighing, Scales>()
             .AddScoped<GatherKnown>()
             .AddScoped<LikeCases>()

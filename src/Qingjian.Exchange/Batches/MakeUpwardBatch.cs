@@ -49,7 +49,7 @@ internal static class MakeUpwardBatch
         if (batch.Count + batch.Held == 0)
             return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用上报。").ToProblem();
         // Only now: others wait for a number until the commit.
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var year = db.Today.Year;
         batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchLife.Type, "", year, stop)}号";
         await desk.Keep(batch, desk.Begin(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", stop));
         return TypedResults.Ok(new Made(batch.Id));

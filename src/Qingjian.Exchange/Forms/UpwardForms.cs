@@ -4,7 +4,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Law;
 using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Forms;
 
@@ -41,13 +40,7 @@ internal sealed class UpwardForms(ExchangeDb db, ShippedForms shipped, IEnumerab
     public async Task<IReadOnlyList<UpwardForm>> All(CancellationToken stop)
     {
         var own = await db.OwnForms.AsNoTracking().OrderBy(one => one.Name).ThenByDescending(one => one.Edition).ToListAsync(stop);
-        return
-        [
-            .. own.Where(one => Shares(DivisionScope.Prefix(one.Area)))
-                .Select(one => one.Form)
-                .Concat(shipped.On(BeijingTime.DayOf(db.Now)))
-                .DistinctBy(form => form.Name),
-        ];
+        return [.. own.Where(one => Shares(DivisionScope.Prefix(one.Area))).Select(one => one.Form).Concat(shipped.On(db.Today)).DistinctBy(form => form.Name)];
     }
 
     public async Task<UpwardForm?> Named(string name, CancellationToken stop) => (await All(stop)).FirstOrDefault(form => form.Name == name);

@@ -33,12 +33,7 @@ internal static class ReadParcels
     /// <param name="Imports">Its rows can be taken into the register of sources.</param>
     internal sealed record Contents(IReadOnlyList<string> Headings, bool Imports, Page<ParcelRow> Rows);
 
-    public static readonly Register<Parcel, Row> Register = new(
-        "交换包",
-        Duty.ReadReports,
-        one => one.ReceivedAt,
-        one => new Row(one.Id, one.Sender, one.FormName, one.Subject, one.Number, one.Batch, one.Count, one.Sha256, one.PackedAt, one.ReceivedAt, one.State)
-    )
+    public static readonly Register<Parcel, Row> Register = new("交换包", Duty.ReadReports, one => one.ReceivedAt)
     {
         ["sender"] = new("发送方", row => row.Sender, 28),
         ["formName"] = new("报表", row => row.FormName, 28),

@@ -33,7 +33,7 @@ internal sealed class WatchAnnouncements(InsightDb db, Desk<Announcement> desk, 
 
     private async Task<EndAnnouncement.Why?> Why(Announcement notice, CancellationToken stop)
     {
-        var (file, over) = (await cases.Announceable(notice.CaseId, stop), notice.LastDay < BeijingTime.DayOf(db.Now));
+        var (file, over) = (await cases.Announceable(notice.CaseId, stop), notice.LastDay < db.Today);
         var hearing = notice.Kind == AnnouncementKind.Hearing;
         var wanted = hearing ? file?.Hearing?.PaperId == notice.PaperId : file?.Unserved.Any(paper => paper.PaperId == notice.PaperId) == true;
         if (!over && await db.Publications.Withholding(notice.CaseId).AnyAsync(stop))

@@ -61,7 +61,7 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
             return Problems.NotFound();
         if (file.Unserved.FirstOrDefault(each => each.PaperId == paperId) is not { } paper)
             return Refusal.Of("not-for-service", "这份文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点“公告”。").ToProblem();
-        if (paper.AnnouncedOn > BeijingTime.DayOf(db.Now))
+        if (paper.AnnouncedOn > db.Today)
             return Refusal.Of("announce-day", $"送达公告定于{BeijingTime.InChinese(paper.AnnouncedOn)}刊登，请到那一天再发布。").ToProblem();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();

@@ -34,12 +34,7 @@ internal static class ReadAnnouncements
         string Sha256
     );
 
-    public static readonly Register<Announcement, Row> Register = new(
-        "公告",
-        Duty.ReadCases,
-        a => a.PostedAt,
-        a => new Row(a.Id, a.CaseId, a.Division, a.Kind, a.Title, a.Text, a.PostedAt, a.LastDay, a.State)
-    )
+    public static readonly Register<Announcement, Row> Register = new("公告", Duty.ReadCases, a => a.PostedAt)
     {
         ["title"] = new("标题", row => row.Title, 50),
         ["kind"] = new("种类", row => row.Kind.InChinese(), 10),
@@ -57,7 +52,7 @@ internal static class ReadAnnouncements
     /// <summary>The day decides, not the job that ends them: none is shown a minute too long.</summary>
     public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         return TypedResults.Ok(
             await db.Set<Announcement>()
                 .IgnoreQueryFilters()

@@ -51,7 +51,7 @@ internal static class KeepSchedules
             PersonId = db.Caller.PersonId,
             PostId = post,
             Site = $"{http.Request.Scheme}://{http.Request.Host}",
-            DueOn = request.Rhythm.Around(BeijingTime.DayOf(db.Now)).From,
+            DueOn = request.Rhythm.Around(db.Today).From,
         };
         db.Add(schedule);
         return await issue.Of(schedule, stop) is { } why ? why.ToProblem() : TypedResults.Ok(Show(schedule));

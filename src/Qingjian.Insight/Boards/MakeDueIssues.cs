@@ -17,7 +17,7 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
 
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         foreach (var schedule in await db.Set<BoardSchedule>().AsNoTracking().Where(each => each.DueOn <= today).ToListAsync(stop))
             try
             {

@@ -33,7 +33,7 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
     {
         if (await db.FindBoard(id, stop) is not { } board)
             return Problems.NotFound();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (
             !AnalysisDays.Of(asked.Period?.Value ?? board.Period, asked.From, asked.To, today, today).Try(out var days, out var why)
             || !(await output.Of(board, days, asked.Division, null, stop)).Try(out var file, out why)

@@ -42,7 +42,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
 
     private async Task<Outcome<Asked>> Ask(Request request, CancellationToken stop)
     {
-        var (own, today) = (db.Caller.DivisionCode, BeijingTime.DayOf(db.Now));
+        var (own, today) = (db.Caller.DivisionCode, db.Today);
         var below = divisions.PartsOf(own);
         if (below.Count == 0 || request.Areas.Except(below.Select(area => area.Code)).Any())
             return Refusal.OfField("canvass-areas", "areas", "调度表由省、市发给本辖区的下一级，请从列表中选择。");

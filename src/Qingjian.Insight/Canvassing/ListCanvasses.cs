@@ -31,12 +31,7 @@ internal static class ListCanvasses
         DateTimeOffset DueAt
     );
 
-    public static readonly Register<Canvass, Row> Register = new(
-        "调度表",
-        Duty.ReadReports,
-        one => one.AskedAt,
-        one => new Row(one.Id, one.Number, one.Title, one.Note, one.State, one.FromDay, one.ToDay, one.AskerName, one.AskedAt, one.DueAt)
-    )
+    public static readonly Register<Canvass, Row> Register = new("调度表", Duty.ReadReports, one => one.AskedAt)
     {
         ["title"] = new("调度表", row => row.Title, 40),
         ["number"] = new("编号", row => row.Number, 20),

@@ -22,7 +22,7 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
         var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
         if (publication.NoPenalty)
             return;
-        foreach (var format in formats.On(BeijingTime.DayOf(db.Now)))
+        foreach (var format in formats.On(db.Today))
         {
             var last = await Last(publication, format, stop);
             var shown = publication.State is PublicationState.Published or PublicationState.Expired && publication.FellOn is null;
@@ -39,7 +39,7 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
     {
         if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == fact.RowId, stop) is not { } refused)
             return;
-        var (today, told) = (BeijingTime.DayOf(db.Now), await db.Set<CreditBatch>().SingleAsync(b => b.Id == refused.BatchId, stop));
+        var (today, told) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refused.BatchId, stop));
         var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refused.PublicationId, stop), formats.Of(told, today));
         if ((await Last(publication, format, stop))?.Id != refused.Id || (refused.Purpose == CreditPurpose.Show && refused.Sha256 != publication.Sha256))
             return;
@@ -87,7 +87,7 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
         var told = await db.Set<CreditBatch>().SingleAsync(b => b.Id == last.BatchId, stop);
         var batch = await Collecting(format, CreditPurpose.TakeDown, told.AgencyId, told.Agency, told.Division, stop);
         var remark = publication.FallReason ?? (publication.State == PublicationState.Repaired ? "已完成信用修复。" : "原公开信息已撤回。");
-        return await Add(batch, publication, last, last.Facts with { Remark = remark }, publication.UndoBy(book, BeijingTime.DayOf(db.Now)), stop);
+        return await Add(batch, publication, last, last.Facts with { Remark = remark }, publication.UndoBy(book, db.Today), stop);
     }
 
     private async Task<CreditBatch> Collecting(

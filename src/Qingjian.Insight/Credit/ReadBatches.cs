@@ -38,12 +38,7 @@ internal static class ReadBatches
 
     private sealed record Filled(CreditEntry Entry, string? AgencyCode, string? Identity);
 
-    public static readonly Register<CreditBatch, Row> Register = new(
-        "信用报送",
-        Duty.ReadPublicity,
-        b => b.OpenedAt,
-        b => new Row(b.Id, b.Division, b.Agency, b.FormatName, b.Purpose, b.Count, b.DueOn, b.OpenedAt, b.SentOn, b.Receipt, b.State)
-    )
+    public static readonly Register<CreditBatch, Row> Register = new("信用报送", Duty.ReadPublicity, b => b.OpenedAt)
     {
         ["formatName"] = new("报送到", row => row.FormatName, 30),
         ["purpose"] = new("事项", row => row.Purpose.InChinese(), 8),
@@ -73,7 +68,7 @@ internal static class ReadBatches
     {
         if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, stop) is not { } batch)
             return Problems.NotFound();
-        var format = formats.Of(batch, BeijingTime.DayOf(db.Now));
+        var format = formats.Of(batch, db.Today);
         var code = batch.SealedOn is null ? (await people.Organisation(batch.AgencyId, stop))?.CreditCode : batch.AgencyCode;
         return TypedResults.Ok<IReadOnlyList<Line>>([
             .. from row in await Fill(batch, code, db, cases, stop)

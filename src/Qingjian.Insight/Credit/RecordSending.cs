@@ -7,12 +7,15 @@ namespace Qingjian.Insight.Credit;
 /// <summary>登记报送: a person has uploaded the file to the platform, which lies on another network.</summary>
 internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
 {
-    internal sealed record Request(long Version, [Asks("报送日期")] DateOnly SentOn, [Asks("平台回执", Example = "例如：批次号、入库条数")] string Receipt)
-        : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("报送日期", Past = true, Code = "sent-day")] DateOnly SentOn,
+        [Asks("平台回执", Example = "例如：批次号、入库条数")] string Receipt
+    ) : IAsk;
 
     public override Task<Refusal?> Do(CreditBatch thing, Request ask, Work work)
     {
-        if (ask.SentOn < thing.SealedOn || ask.SentOn > work.Today)
+        if (ask.SentOn < thing.SealedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("sent-day", "sentOn", "报送日期不能早于封批之日，也不能晚于今天。"));
         (thing.SentOn, thing.Receipt) = (ask.SentOn, ask.Receipt.Trim());
         work.Say(thing.DueOn is { } due && ask.SentOn > due ? $"登记报送，逾期{ask.SentOn.DayNumber - due.DayNumber}日" : "登记报送");

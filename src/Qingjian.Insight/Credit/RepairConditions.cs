@@ -32,7 +32,7 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
         return
         [
             publication.RepairFrom is { } from
-                ? new("最短公示期届满", BeijingTime.DayOf(db.Now) >= from, $"{BeijingTime.InChinese(from)}起可以申请")
+                ? new("最短公示期届满", db.Today >= from, $"{BeijingTime.InChinese(from)}起可以申请")
                 : new("最短公示期届满", false, "公示期尚未确定，请稍后再看"),
             new("履行处罚决定", done is { Served: true, Owed: <= 0, Open.Count: 0 }, Performed(done)),
             new(

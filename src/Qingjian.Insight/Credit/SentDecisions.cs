@@ -10,7 +10,7 @@ internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISent
 {
     public Task<IReadOnlyList<SentForm>> Forms(CancellationToken stop) =>
         Task.FromResult<IReadOnlyList<SentForm>>([
-            .. from format in formats.On(BeijingTime.DayOf(db.Now))
+            .. from format in formats.On(db.Today)
             from key in format.Columns.Where(column => column.Value == CreditValue.Number).Take(1)
             select new SentForm(format.Name, key.Name, key.Code),
         ]);

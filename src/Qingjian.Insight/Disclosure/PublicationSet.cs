@@ -26,7 +26,7 @@ internal sealed class PublicationSet(InsightDb db) : IDataset
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         return db
             .Publications.Where(one => one.PublishedAt != null || one.State == PublicationState.Prepared || one.State == PublicationState.Withholding)
             .In(slice.Division)

@@ -16,7 +16,7 @@ internal sealed class TakeDownInTime(InsightDb db, Desk<Publication> desk, IDeci
     public async Task Run(CancellationToken stop)
     {
         await GiveTerms(stop);
-        var (today, soon) = (BeijingTime.DayOf(db.Now), BeijingTime.DayOf(db.Now.AddHours(1)));
+        var (today, soon) = (db.Today, BeijingTime.DayOf(db.Now.AddHours(1)));
         var fallen = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < soon).Select(p => p.Id).ToListAsync(stop);
         await desk.Each<WithdrawDecision, Reasoned>(fallen, p => new(p.Version, p.FallReason!), stop);
         var over = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(stop);

@@ -29,7 +29,7 @@ internal sealed record AskedExtent(string? Division = null, DateOnly? From = nul
     /// <summary>Never more than the caller's area, nor days that have not come.</summary>
     public Outcome<Extent> Settle(ModuleDb db, IDivisions divisions)
     {
-        var (today, own) = (BeijingTime.DayOf(db.Now), db.Caller.Division);
+        var (today, own) = (db.Today, db.Caller.Division);
         var to = To < today ? To.Value : today;
         var from = From ?? new(to.Year, 1, 1);
         if (from > to || from.Year < 2000)

@@ -42,7 +42,7 @@ internal static class DraftLetter
             return Problems.NotFound();
         if ((Unfounded(publication) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
-        if (request.ReplyBy <= BeijingTime.DayOf(db.Now) || request.ReplyBy > publication.ShownUntil)
+        if (request.ReplyBy <= db.Today || request.ReplyBy > publication.ShownUntil)
             return Refusal.OfField("reply-day", "replyBy", "回复期限应在今天之后、公示期满之前。").ToProblem();
         var letter = new JointLetter
         {

@@ -46,6 +46,6 @@ internal sealed class WatchLetters(InsightDb db, Desk<JointLetter> desk, Ruleboo
             .Where(l => l.PublicationId == publication.Id && l.RecallReason == null && l.State != JointLetterState.Dropped)
             .ToListAsync(stop);
         foreach (var letter in standing)
-            await desk.Take<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, BeijingTime.DayOf(db.Now))), stop);
+            await desk.Take<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, db.Today)), stop);
     }
 }

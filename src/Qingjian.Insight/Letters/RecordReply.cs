@@ -10,14 +10,14 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
 {
     internal sealed record Request(
         long Version,
-        [Asks("回复日期")] DateOnly RepliedOn,
+        [Asks("回复日期", Past = true, Code = "reply-day")] DateOnly RepliedOn,
         [Asks("对方采取的措施", Most = 1000, Hint = "没有采取的，写明对方的理由。")] string Reply,
         [Asks("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
     public override async Task<Refusal?> Do(JointLetter thing, Request ask, Work work)
     {
-        if (ask.RepliedOn < BeijingTime.DayOf(thing.DraftedAt) || ask.RepliedOn > work.Today)
+        if (ask.RepliedOn < BeijingTime.DayOf(thing.DraftedAt))
             return Refusal.OfField("reply-day", "repliedOn", "回复日期不能早于去函，也不能晚于今天。");
         IReadOnlyList<string> proofs = [.. (ask.FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, work.Stop)).Count < proofs.Count)

@@ -6,7 +6,6 @@ using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Reports;
 
@@ -71,7 +70,7 @@ internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<
 {
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         foreach (var division in options.Value.Divisions)
         foreach (var kind in Enum.GetValues<ReportKind>())
         {

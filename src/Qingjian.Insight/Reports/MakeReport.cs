@@ -36,7 +36,7 @@ internal static class MakeReport
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("area-outside", "division", "只能为本岗位管辖范围内的区划编制报告。").ToProblem();
         var (from, _) = ReportPeriod.Of(request.Kind, request.Day);
-        if (from > BeijingTime.DayOf(db.Now))
+        if (from > db.Today)
             return Refusal.OfField("period-ahead", "day", "这一期还没有开始，没有数据可报。").ToProblem();
         if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, stop) is { } there)
             return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。").ToProblem();

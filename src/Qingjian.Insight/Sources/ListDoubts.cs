@@ -21,12 +21,7 @@ internal static class ListDoubts
         string Shown
     );
 
-    public static readonly Register<FigureDoubt, Row> Register = new(
-        "公众质疑",
-        Duty.ReadClues,
-        d => d.RaisedAt,
-        d => new Row(d.Id, d.Division, d.EnterpriseId, d.EnterpriseName, d.Figure, d.Text, d.RaisedAt, d.DueAt, d.Answer, d.State, d.Shown)
-    )
+    public static readonly Register<FigureDoubt, Row> Register = new("公众质疑", Duty.ReadClues, d => d.RaisedAt)
     {
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 30),
         ["figure"] = new("数据", row => row.Figure, 30),

@@ -21,12 +21,7 @@ internal static class ListTypical
 
     internal sealed record Text(string Id, string PublicationId, string Title, string Number, IReadOnlyList<PublicField> Fields, TypicalCaseState State);
 
-    private static readonly Register<TypicalCase, Row> Register = new(
-        "典型案例",
-        Duty.ReadPublicity,
-        t => t.BegunAt,
-        t => new Row(t.Id, t.Division, t.Title, t.Number, t.BegunAt, t.PublishedAt, t.State)
-    )
+    private static readonly Register<TypicalCase, Row> Register = new("典型案例", Duty.ReadPublicity, t => t.BegunAt)
     {
         ["title"] = new("标题", row => row.Title, 40),
         ["number"] = new("决定书文号", row => row.Number, 24),

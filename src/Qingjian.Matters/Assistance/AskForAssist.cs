@@ -21,7 +21,7 @@ internal static class AskForAssist
         string ClueId,
         [Asks("请哪个单位协助", Most = 60, Hint = "本系统中的分局写名称即可，例如：丹凤分局；它会收到待办")] string Helper,
         [Asks("协助事项", Most = 2000, Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
-        [Asks("期限")] DateOnly DueOn,
+        [Asks("期限", DaysAhead = 365, Code = "assist-due")] DateOnly DueOn,
         [Asks("联系人和电话", Most = 60)] string Contact
     );
 
@@ -37,13 +37,11 @@ internal static class AskForAssist
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, stop) is not { } clue)
             return Problems.NotFound();
-        var today = BeijingTime.DayOf(db.Now);
-        if (request.DueOn < today)
-            return Refusal.OfField("assist-due", "dueOn", "期限已经过去，请改正。").ToProblem();
+        var today = db.Today;
         var (agencies, name) = (await officers.Agencies(stop), Typed.NameKey(request.Helper));
         var helper = agencies.FirstOrDefault(each => Typed.NameKey(each.Name) == name || Typed.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)

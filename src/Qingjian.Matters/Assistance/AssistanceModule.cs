@@ -65,7 +65,8 @@ internal static class AssistanceModule
         ["dueOn"] = new("期限", row => row.DueOn, 12),
     };
 
-    public static IServiceCollection AddAssistance(this IServiceCollection services) => services.AddLife<MattersDb, AssistRequest>(AssistLife.Table);
+    public static IServiceCollection AddAssistance(this IServiceCollection services) =>
+        services.AddRows(Map).AddLife<MattersDb, AssistRequest>(AssistLife.Table);
 
     public static void MapAssistance(this IEndpointRouteBuilder app)
     {
@@ -75,7 +76,7 @@ internal static class AssistanceModule
         requests.MapLife(AssistLife.Table, Register);
     }
 
-    public static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();
+    private static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
         string id,

@@ -56,7 +56,7 @@ internal static class BeginCampaign
             return fault.ToProblem();
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。").ToProblem();
-        var catalogue = law.Matters(BeijingTime.DayOf(db.Now)).Body.Matters;
+        var catalogue = law.Matters(db.Today).Body.Matters;
         var matters = Typed
             .Narrow(request.Matters ?? "")
             .Split(['、', ',', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

@@ -16,6 +16,7 @@ internal static class CampaignsModule
 {
     public static IServiceCollection AddCampaigns(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddScoped<CampaignProgress>()
             .AddScoped<IAfterVisit, AfterVisit>()
             .Hears<SourcesMerged, DropDoubledPoints>()
@@ -34,7 +35,7 @@ internal static class CampaignsModule
         points.MapLife(CampaignLife.Points);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<Campaign>().Property(campaign => campaign.Groups).AsJson();
         model.Entity<Campaign>().Property(campaign => campaign.Matters).AsJson();

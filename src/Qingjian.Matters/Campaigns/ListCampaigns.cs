@@ -32,12 +32,7 @@ internal static class ListCampaigns
         CampaignState State
     );
 
-    public static readonly Register<Campaign, Row> Register = new(
-        "专项行动",
-        Duty.ReadCases,
-        c => c.BegunAt,
-        c => new Row(c.Id, c.Division, c.Kind, c.Presence, c.Title, c.Scheme, c.Hours, c.From, c.Until, c.Groups, c.BegunBy, c.BegunAt, c.Summary, c.State)
-    )
+    public static readonly Register<Campaign, Row> Register = new("专项行动", Duty.ReadCases, c => c.BegunAt)
     {
         ["title"] = new("名称", row => row.Title, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

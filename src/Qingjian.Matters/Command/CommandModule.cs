@@ -16,6 +16,7 @@ internal static class CommandModule
 {
     public static IServiceCollection AddCommand(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddScoped<Sites>()
             .AddScoped<FreeOfficers>()
             .AddScoped<Attendees>()
@@ -37,7 +38,7 @@ internal static class CommandModule
         app.MapGroup("/api/resolutions").WithTags("joint-sessions").MapLife(ResolutionLife.Table, ListResolutions.Register);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<JointSession>(session =>
         {

@@ -21,6 +21,7 @@ internal static class ComplaintsModule
 {
     public static IServiceCollection AddComplaints(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<RewardLaw>()
             .AddScoped<ReceiveComplaint>()
             .AddScoped<IDataset, ComplaintSet>()
@@ -47,7 +48,7 @@ internal static class ComplaintsModule
         FollowComplaint.Map(open);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<Complaint>().Property(complaint => complaint.FileIds).AsJson();
         model.Entity<Complaint>().Property(complaint => complaint.Appeals).AsJson();

@@ -11,7 +11,7 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
         long Version,
         [Asks("结论")] AppealResult Result,
         [Asks("意见", Most = 2000, Hint = "举报人凭查询码看到全文")] string Opinion,
-        [Asks("举报人收到的日期")] DateOnly ToldOn
+        [Asks("举报人收到的日期", Past = true, Code = "complaint-appeal-day")] DateOnly ToldOn
     ) : IAsk;
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.OpenAppeal is not null);
@@ -22,7 +22,7 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
     public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
         var open = thing.OpenAppeal!;
-        if (ask.ToldOn < open.AskedOn || ask.ToldOn > work.Today)
+        if (ask.ToldOn < open.AskedOn)
             return Task.FromResult<Refusal?>(
                 Refusal.OfField("complaint-appeal-day", "toldOn", $"请填写{BeijingTime.InChinese(open.AskedOn)}至今天之间的日期。")
             );

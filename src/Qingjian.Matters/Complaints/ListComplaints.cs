@@ -79,41 +79,7 @@ internal static class ListComplaints
     /// <param name="Count">Complaints about the same enterprise or place.</param>
     internal sealed record Spot(string Name, int Count, string? EnterpriseId);
 
-    public static readonly Register<Complaint, Row> Register = new(
-        "信访举报",
-        Duty.ReadCases,
-        c => c.ReceivedAt,
-        c => new Row(
-            c.Id,
-            c.Number,
-            c.Division,
-            c.Channel,
-            c.OuterNumber,
-            c.OuterDueAt,
-            c.Kind,
-            c.Lasting,
-            c.Place,
-            c.Longitude,
-            c.Latitude,
-            c.Text,
-            c.Named,
-            c.ReceivedAt,
-            c.AcceptedAt,
-            c.DueAt,
-            c.Extended,
-            c.EnterpriseId,
-            c.EnterpriseName,
-            c.ClueId,
-            c.ForwardedTo,
-            c.Reply,
-            c.RepliedAt,
-            c.Satisfaction,
-            c.Remark,
-            c.CalledBack,
-            c.Appeals,
-            c.State
-        )
-    )
+    public static readonly Register<Complaint, Row> Register = new("信访举报", Duty.ReadCases, c => c.ReceivedAt)
     {
         ["number"] = new("编号", row => row.Number, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 12),

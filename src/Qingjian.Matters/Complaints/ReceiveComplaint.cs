@@ -54,7 +54,7 @@ internal sealed class ReceiveComplaint(MattersDb db, IOfficers officers, IDivisi
     {
         var bureau = await DeskOf(what.Division, stop);
         var series = bureau?.Division ?? what.Division;
-        var (received, year) = (what.ReceivedAt ?? db.Now, BeijingTime.DayOf(db.Now).Year);
+        var (received, year) = (what.ReceivedAt ?? db.Now, db.Today.Year);
         var acceptBy = Last("complaint_accept", BeijingTime.DayOf(received)) ?? received;
         var id = NewId.Make();
         var named = what.Name.Length + what.Phone.Length > 0;

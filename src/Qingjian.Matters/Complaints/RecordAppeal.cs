@@ -9,7 +9,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 {
     internal sealed record Request(
         long Version,
-        [Asks("收到请求的日期")] DateOnly On,
+        [Asks("收到请求的日期", Past = true, Code = "complaint-appeal-day")] DateOnly On,
         [Asks("受理机关", Most = 60, Hint = "作出答复或者复查意见的机关的上一级机关")] string Body,
         [Asks("请求的理由", Most = 1000)] string Reason
     ) : IAsk, IReasoned;
@@ -28,7 +28,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
     private Refusal? Record(Complaint thing, Request ask, Work work)
     {
         var (stage, from) = thing.NextAppeal!.Value;
-        if (ask.On < from || ask.On > work.Today)
+        if (ask.On < from)
             return Refusal.OfField("complaint-appeal-day", "on", $"请填写{BeijingTime.InChinese(from)}至今天之间的日期。");
         if (receive.AppealBy(thing) is { } last && ask.On > last)
             return Refusal.OfField(

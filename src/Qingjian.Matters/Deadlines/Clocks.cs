@@ -46,7 +46,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
             LawOn = lawOn,
             OpenedAt = db.Now,
         };
-        Compute(clock, book, BeijingTime.DayOf(db.Now));
+        Compute(clock, book, db.Today);
         db.Add(clock);
     }
 
@@ -134,7 +134,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     {
         if (await Running(ownerId, key, stop) is not { } clock)
             return Refusal.Of("no-clock", "没有正在计算的期限，无须延长。");
-        var question = Question(clock, BeijingTime.DayOf(db.Now));
+        var question = Question(clock, db.Today);
         var extended = question with { Extensions = [.. question.Extensions, new(clock.Extensions.Count + 1, on)] };
         if (book.Deadlines.Compute(extended) is DeadlineAnswer.Refused(var why))
             return why;
@@ -148,14 +148,14 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     private Refusal? Change(DeadlineInstance clock, Action change, string because)
     {
         change();
-        return Recount(clock, book, BeijingTime.DayOf(db.Now), because);
+        return Recount(clock, book, db.Today, because);
     }
 
     /// <summary>For a page: a clock that stands still ends later with each day, and its row says so only when it goes on. Nothing is to be saved.</summary>
     public void BringUpToToday(IEnumerable<DeadlineInstance> untracked)
     {
         foreach (var clock in untracked.Where(clock => clock.DoneOn is null && clock.Pauses.Exists(pause => pause.Until is null)))
-            Compute(clock, book, BeijingTime.DayOf(db.Now));
+            Compute(clock, book, db.Today);
     }
 
     /// <summary>Works the last day out again and keeps the earlier one when it moved.</summary>

@@ -16,7 +16,10 @@ internal static class DeadlinesModule
 {
     public static IServiceCollection AddDeadlines(this IServiceCollection services)
     {
-        services.AddSingleton<LoadedYears>().BeforeHearing<CalendarYearLoaded>((all, stop) => all.GetRequiredService<LoadedYears>().Take(stop));
+        services
+            .AddRows(DeadlineTables.Map)
+            .AddSingleton<LoadedYears>()
+            .BeforeHearing<CalendarYearLoaded>((all, stop) => all.GetRequiredService<LoadedYears>().Take(stop));
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<LoadedYears>());
         return services.AddScoped<Clocks>().Hears<CalendarYearLoaded, RecountDues>().AddRecurring<RecountDues>(TimeSpan.FromHours(6));

@@ -3,7 +3,6 @@ using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Draws;
 
@@ -28,7 +27,7 @@ internal sealed class Candidates(MattersDb db, ISources sources, IListings listi
 
     public async Task<Lists> Today(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var (year, quarter) = QuarterOf(today);
         var drawn = await (
             from source in db.Set<DrawnSource>()

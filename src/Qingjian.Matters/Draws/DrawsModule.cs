@@ -15,6 +15,7 @@ internal static class DrawsModule
 {
     public static IServiceCollection AddDraws(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<DrawLaw>()
             .AddScoped<Candidates>()
             .AddScoped<IDataset, KeyCheckSet>()
@@ -31,7 +32,7 @@ internal static class DrawsModule
         PublicDraws.Map(app.MapGroup("/api/public/draws").WithTags("public"));
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<Draw>(draw =>
         {

@@ -40,35 +40,7 @@ internal static class ListDraws
         IReadOnlyList<string> Partners
     );
 
-    public static readonly Register<Draw, Row> Register = new(
-        "双随机抽查",
-        Duty.ReadClues,
-        d => d.PreparedAt,
-        d => new Row(
-            d.Id,
-            d.Number,
-            d.Agency,
-            d.Division,
-            d.Year,
-            d.Quarter,
-            d.Quotas,
-            d.Inspectors,
-            d.PoolDigest,
-            d.SecretDigest,
-            d.PreparedBy,
-            d.PreparedAt,
-            d.ValueName,
-            d.ValueOn,
-            d.Value,
-            d.DrawnAt,
-            d.PublishBy,
-            d.PublishedAt,
-            d.VoidedFor,
-            d.State,
-            d.ValueAt,
-            d.Partners
-        )
-    )
+    public static readonly Register<Draw, Row> Register = new("双随机抽查", Duty.ReadClues, d => d.PreparedAt)
     {
         ["number"] = new("编号", row => row.Number, 24),
         ["quarter"] = new("季度", row => $"{row.Year}年第{row.Quarter}季度", 16),
@@ -127,7 +99,7 @@ internal static class ListDraws
                     each.Task.VisitOn
                 )),
                 lists.LeftOut,
-                book.Calendar.WorkdaysAfter(BeijingTime.DayOf(db.Now), 1).Day
+                book.Calendar.WorkdaysAfter(db.Today, 1).Day
             )
         );
     }

@@ -50,7 +50,7 @@ internal static class PrepareDraw
     private static async Task<Ok<Proposal>> Propose(MattersDb db, Candidates candidates, CancellationToken stop)
     {
         var lists = await candidates.Today(stop);
-        var (year, quarter) = Candidates.QuarterOf(BeijingTime.DayOf(db.Now));
+        var (year, quarter) = Candidates.QuarterOf(db.Today);
         return TypedResults.Ok(new Proposal(year, quarter, lists.Quotas, lists.Areas.Count, lists.LeftOut));
     }
 
@@ -68,7 +68,7 @@ internal static class PrepareDraw
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         DateTimeOffset? valueAt = request.ValueTime is { } time ? BeijingTime.InstantOf(request.ValueOn.ToDateTime(time)) : null;
         if ((valueAt ?? BeijingTime.StartOf(request.ValueOn)) <= db.Now)
             return Refusal

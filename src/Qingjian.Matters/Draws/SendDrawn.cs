@@ -20,7 +20,7 @@ internal static class SendDrawn
     /// <param name="VisitOn">Beijing day of the first visits.</param>
     /// <param name="PerDay">Most visits of one inspector on a day, his others included; the rest follow on working days. Null puts all on the one day.</param>
     internal sealed record Request(
-        [Asks("开始检查的日期")] DateOnly VisitOn,
+        [Asks("开始检查的日期", DaysAhead = 365, Code = "visit-past")] DateOnly VisitOn,
         [Asks("每人每天最多几家", Optional = true, Hint = "排不下的顺延到以后的工作日；不填则都在同一天")] int? PerDay = null
     );
 
@@ -43,8 +43,8 @@ internal static class SendDrawn
     {
         if (!await db.Set<Draw>().AnyAsync(draw => draw.Id == id, stop))
             return Problems.NotFound();
-        if (request.VisitOn < BeijingTime.DayOf(db.Now))
-            return Refusal.OfField("visit-past", "visitOn", "检查日期不能早于今天。").ToProblem();
+        if (AskedFields.Fault(request, db.Today) is { } fault)
+            return fault.ToProblem();
         if (request.PerDay < 1)
             return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家；都排在同一天的，请不填。").ToProblem();
         var waiting = await db

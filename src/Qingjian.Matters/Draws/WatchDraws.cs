@@ -17,7 +17,7 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
             .Where(draw => draw.State == DrawState.Drawn)
             .Select(draw => new { draw.Id, draw.PublishBy })
             .ToListAsync(stop);
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         foreach (var draw in open)
         {
             var visits = await db.Tasks.Where(task => task.DrawId == draw.Id).Select(task => task.State).ToListAsync(stop);

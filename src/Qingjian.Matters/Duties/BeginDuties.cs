@@ -29,7 +29,7 @@ internal static class BeginDuties
 
     internal sealed record Request(
         [Asks("清单")] Template Template,
-        [Asks("完成期限", Hint = "各项都先用这个期限，之后可以逐项调整")] DateOnly DueOn,
+        [Asks("完成期限", Hint = "各项都先用这个期限，之后可以逐项调整", DaysAhead = 3650, Code = "duty-due")] DateOnly DueOn,
         [Asks("清单名称", Most = 60, Optional = true, Hint = "不填用清单原名")] string? Name = null,
         [Asks("任务", Most = 50_000, Optional = true, Hint = "自己的清单每行一项：任务、牵头单位、配合单位，可从表格复制")] string? Lines = null
     );
@@ -47,11 +47,9 @@ internal static class BeginDuties
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
-        if (request.DueOn < today)
-            return Refusal.OfField("duty-due", "dueOn", "完成期限已经过去，请改正。").ToProblem();
+        var today = db.Today;
         var name = Typed.Text(request.Name);
         List<DutyLine> lines;
         if (request.Template == Template.Own)

@@ -16,6 +16,7 @@ internal static class DutiesModule
 {
     public static IServiceCollection AddDuties(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<DutyLists>()
             .AddScoped<CountDuty>()
             .AddRecurring<WatchDuties>(TimeSpan.FromHours(1))
@@ -29,7 +30,7 @@ internal static class DutiesModule
         duties.MapLife(DutyLife.Table, ListDuties.Register);
     }
 
-    public static void Map(ModelBuilder model) =>
+    private static void Map(ModelBuilder model) =>
         model.Entity<DutyItem>(item =>
         {
             item.Property(i => i.FileIds).AsJson();

@@ -26,30 +26,7 @@ internal static class ListDuties
         IReadOnlyList<Milestone> Milestones
     );
 
-    public static readonly Register<DutyItem, Row> Register = new(
-        "责任清单",
-        Duty.ReadCases,
-        d => d.ChangedAt,
-        d => new Row(
-            d.Id,
-            d.Division,
-            d.List,
-            d.Goal,
-            d.Place,
-            d.Task,
-            d.Summary,
-            d.Lead,
-            d.Support,
-            d.DueOn,
-            d.Percent,
-            d.Progress,
-            d.FileIds,
-            d.ChangedAt,
-            d.State,
-            d.Measure,
-            d.Milestones
-        )
-    )
+    public static readonly Register<DutyItem, Row> Register = new("责任清单", Duty.ReadCases, d => d.ChangedAt)
     {
         ["list"] = new("清单", row => row.List, 30),
         ["goal"] = new("目标", row => row.Goal, 26),

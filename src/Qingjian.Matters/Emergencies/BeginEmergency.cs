@@ -66,7 +66,7 @@ internal static class BeginEmergency
             HappenedAt = request.HappenedAt,
             ReportedAt = db.Now,
             ReportedBy = db.Caller.Name,
-            Steps = law.For(request.Level, db.Now, BeijingTime.DayOf(db.Now)),
+            Steps = law.For(request.Level, db.Now, db.Today),
         };
         await desk.Keep(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", stop));
         return TypedResults.Ok(new Begun(emergency.Id));

@@ -13,7 +13,7 @@ namespace Qingjian.Matters.Emergencies;
 internal static class EmergenciesModule
 {
     public static IServiceCollection AddEmergencies(this IServiceCollection services) =>
-        services.AddSingleton<EmergencyLaw>().AddScoped<IDataset, EmergencySet>().AddLife<MattersDb, Emergency>(EmergencyLife.Table);
+        services.AddRows(Map).AddSingleton<EmergencyLaw>().AddScoped<IDataset, EmergencySet>().AddLife<MattersDb, Emergency>(EmergencyLife.Table);
 
     public static void MapEmergencies(this IEndpointRouteBuilder app)
     {
@@ -23,7 +23,7 @@ internal static class EmergenciesModule
         emergencies.MapLife(EmergencyLife.Table, ListEmergencies.Register);
     }
 
-    public static void Map(ModelBuilder model) =>
+    private static void Map(ModelBuilder model) =>
         model.Entity<Emergency>(emergency =>
         {
             emergency.Property(e => e.Steps).AsJson();

@@ -45,32 +45,7 @@ internal static class ListEmergencies
 
     internal sealed record Neighbour(string Id, string Name, double Kilometres);
 
-    public static readonly Register<Emergency, Row> Register = new(
-        "突发环境事件",
-        Duty.ReadDuty,
-        e => e.ReportedAt,
-        e => new Row(
-            e.Id,
-            e.Division,
-            e.Title,
-            e.Drill,
-            e.Level,
-            e.Place,
-            e.Longitude,
-            e.Latitude,
-            e.EnterpriseId,
-            e.Matter,
-            e.HappenedAt,
-            e.ReportedAt,
-            e.ReportedBy,
-            e.Steps,
-            e.Points,
-            e.Values,
-            e.Lessons,
-            e.Assessment,
-            e.State
-        )
-    )
+    public static readonly Register<Emergency, Row> Register = new("突发环境事件", Duty.ReadDuty, e => e.ReportedAt)
     {
         ["title"] = new("名称", row => row.Title, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 10),
@@ -97,7 +72,7 @@ internal static class ListEmergencies
         if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } at)
             return Problems.NotFound();
         var firms = (await sources.AllEnterprises(stop)).ToDictionary(each => each.Id);
-        var supplies = await entries.Of("supplies", null, null, BeijingTime.DayOf(db.Now), stop);
+        var supplies = await entries.Of("supplies", null, null, db.Today, stop);
         return TypedResults.Ok(
             new Near(
                 [.. (await officers.Qualified(at.Division, db.Now, stop)).Take(30).Select(each => new Help(each.Name, each.OrganisationName))],

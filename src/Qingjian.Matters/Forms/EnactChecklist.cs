@@ -10,7 +10,10 @@ namespace Qingjian.Matters.Forms;
 /// <summary>启用: another person than the importer says from which day officers answer it.</summary>
 internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn<OwnChecklist, EnactChecklist.Request>
 {
-    internal sealed record Request(long Version, [Asks("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变")] DateOnly FirstDay) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
+    ) : IAsk;
 
     public override async Task<Refusal?> Not(OwnChecklist thing, Work work)
     {
@@ -23,8 +26,6 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn
 
     public override async Task<Refusal?> Do(OwnChecklist thing, Request ask, Work work)
     {
-        if (ask.FirstDay < work.Today || ask.FirstDay > work.Today.AddYears(1))
-            return Refusal.OfField("checklist-day", "firstDay", "生效日期请选今天起一年以内的一天。");
         (thing.FirstDay, thing.Guests) = (ask.FirstDay, NameList.Of(Below(thing.Division)));
         work.Say($"启用，自{BeijingTime.InChinese(ask.FirstDay)}起使用").Fixed(thing.Sha256);
         if (ask.FirstDay == work.Today)

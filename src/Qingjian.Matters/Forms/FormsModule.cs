@@ -17,6 +17,7 @@ internal static class FormsModule
 {
     public static IServiceCollection AddForms(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<QuestionBanks>()
             .AddScoped<ChecklistsInForce>()
             .AddLife<MattersDb, OwnChecklist>(ChecklistLife.Table)
@@ -33,7 +34,7 @@ internal static class FormsModule
         ShowChecklists.Map(own, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
     }
 
-    public static void Map(ModelBuilder model) =>
+    private static void Map(ModelBuilder model) =>
         model.Entity<OwnChecklist>(checklist =>
         {
             checklist.Property(c => c.Form).AsJson();

@@ -34,7 +34,7 @@ internal static class ImportChecklist
     {
         if (await files.Find([request.FileId], stop) is not [var file])
             return Refusal.Of("checklist-file", "没有找到上传的文件，请重新选择。").ToProblem();
-        var (today, division) = (BeijingTime.DayOf(db.Now), db.Caller.DivisionCode);
+        var (today, division) = (db.Today, db.Caller.DivisionCode);
         var codes = new KnownCodes(book, divisions, today);
         await using var content = files.Open(file);
         if (!XlsForm.Read(content, codes).Try(out var read, out var why))

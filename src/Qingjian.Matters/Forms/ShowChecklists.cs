@@ -47,27 +47,7 @@ internal static class ShowChecklists
     /// <param name="Names">Names of the causes and factors that it gives by code.</param>
     internal sealed record Content(FormDefinition Form, IReadOnlyDictionary<string, string> Names);
 
-    public static readonly Register<OwnChecklist, Row> Register = new(
-        "检查清单",
-        Duty.ReadClues,
-        c => c.ImportedAt,
-        c => new Row(
-            c.Id,
-            c.Division,
-            c.Area,
-            c.Code,
-            c.Title,
-            c.Edition,
-            c.Industries,
-            c.Questions,
-            c.FirstDay,
-            c.LastDay,
-            c.ImportedByName,
-            c.ImportedAt,
-            c.Remarks,
-            c.State
-        )
-    )
+    public static readonly Register<OwnChecklist, Row> Register = new("检查清单", Duty.ReadClues, c => c.ImportedAt)
     {
         ["title"] = new("名称", row => row.Title, 32),
         ["edition"] = new("版本", row => row.Edition, 12),

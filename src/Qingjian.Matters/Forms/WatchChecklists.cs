@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Forms;
 
@@ -11,7 +10,7 @@ internal sealed class WatchChecklists(MattersDb db, Desk<OwnChecklist> desk) : I
 {
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var due = db.Set<OwnChecklist>().Where(each => each.State == ChecklistState.Scheduled && each.FirstDay <= today);
         await desk.Each<StartChecklist, Plain>(await due.Select(each => each.Id).ToListAsync(stop), each => new(each.Version), stop);
     }

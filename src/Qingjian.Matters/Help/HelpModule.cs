@@ -21,6 +21,7 @@ internal static class HelpModule
 {
     public static IServiceCollection AddHelp(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddMessageKind("help.answered", "咨询已答复")
             .AddMessageKind("lesson.published", "企业培训")
             .AddLife<MattersDb, HelpRequest>(HelpLife.Table)
@@ -43,7 +44,7 @@ internal static class HelpModule
         lessons.MapLife(LessonLife.Table, ListLessons.Register);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<HelpRequest>();
         model.Entity<Lesson>(lesson =>

@@ -19,7 +19,7 @@ internal static class ListedFigures
     public static async Task<Ok<View>> Handle(MattersDb db, IListings listings, CancellationToken stop)
     {
         var firms = (await listings.Today(stop)).Where(lists => lists.Any(list => list.ExemptsFromVisit)).Select(lists => lists.Key).ToList();
-        var since = BeijingTime.StartOf(new(BeijingTime.DayOf(db.Now).Year, 1, 1));
+        var since = BeijingTime.StartOf(new(db.Today.Year, 1, 1));
         return TypedResults.Ok(
             new View(
                 firms.Count,

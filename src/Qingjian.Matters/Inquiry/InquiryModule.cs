@@ -31,7 +31,7 @@ internal static class InquiryModule
 {
     public static IServiceCollection AddInquiry(this IServiceCollection services)
     {
-        services.AddSingleton<InquiryLaw>().AddSingleton<TaskClock>();
+        services.AddRows(InquiryTables.Map).AddSingleton<InquiryLaw>().AddSingleton<TaskClock>();
         services.AddScoped<IDataset, InspectionSet>().AddScoped<IDataset, ClueSet>();
         services.AddScoped<IReportable, ReportableInspections>();
         services

@@ -30,12 +30,7 @@ internal static class MeasuresModule
         MeasureState State
     );
 
-    private static readonly Register<LinkedMeasure, Row> Register = new(
-        "联动措施",
-        Duty.ReadCases,
-        m => m.AskedAt,
-        m => new Row(m.Id, m.Division, m.EnterpriseId, m.EnterpriseName, m.Kind, m.By, m.Basis, m.AskedBy, m.AskedAt, m.From, m.Until, m.FileIds, m.State)
-    )
+    private static readonly Register<LinkedMeasure, Row> Register = new("联动措施", Duty.ReadCases, m => m.AskedAt)
     {
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 34),
         ["kind"] = new("措施", row => row.Kind.InChinese(), 10),
@@ -47,7 +42,10 @@ internal static class MeasuresModule
     };
 
     public static IServiceCollection AddMeasures(this IServiceCollection services) =>
-        services.AddLife<MattersDb, LinkedMeasure>(MeasureLife.Table).AddAttachments<MattersDb, LinkedMeasure>(nameof(LinkedMeasure.FileIds), Duty.ReadCases);
+        services
+            .AddRows(Map)
+            .AddLife<MattersDb, LinkedMeasure>(MeasureLife.Table)
+            .AddAttachments<MattersDb, LinkedMeasure>(nameof(LinkedMeasure.FileIds), Duty.ReadCases);
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {
@@ -56,5 +54,5 @@ internal static class MeasuresModule
         measures.MapLife(MeasureLife.Table, Register);
     }
 
-    public static void Map(ModelBuilder model) => model.Entity<LinkedMeasure>().Property(measure => measure.FileIds).AsJson();
+    private static void Map(ModelBuilder model) => model.Entity<LinkedMeasure>().Property(measure => measure.FileIds).AsJson();
 }

@@ -13,13 +13,11 @@ internal sealed class AssignProblem : ActOn<Problem, AssignProblem.Request>
         long Version,
         [Asks("责任单位", Most = 60)] string Owner,
         [Asks("整改要求", Most = 1000)] string Demand,
-        [Asks("整改期限")] DateOnly MendBy
+        [Asks("整改期限", DaysAhead = 1825, Code = "problem-due")] DateOnly MendBy
     ) : IAsk;
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        if (ask.MendBy < work.Today)
-            return Refusal.OfField("problem-due", "mendBy", "整改期限已经过去，请改正。");
         (thing.Owner, thing.Demand, thing.MendBy) = (ask.Owner.Trim(), ask.Demand.Trim(), ask.MendBy);
         work.Say($"交办{thing.Owner}，{ask.MendBy:yyyy-MM-dd}前整改");
         return await work.Issue("PROBLEM", ProblemPapers.Facts(thing, ("整改要求", thing.Demand), ("整改期限", PaperWords.Of(ask.MendBy))));

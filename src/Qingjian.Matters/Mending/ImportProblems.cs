@@ -46,7 +46,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var (owners, today) = (await sources.Owners(stop), BeijingTime.DayOf(db.Now));
+        var (owners, today) = (await sources.Owners(stop), db.Today);
         var open = await db.Set<Problem>()
             .Where(each => each.State != ProblemState.Closed && each.State != ProblemState.Withdrawn)
             .Select(each => new

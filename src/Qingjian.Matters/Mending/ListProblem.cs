@@ -21,7 +21,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         [Asks("对象", Optional = true, Example = "例如：某施工工地")] string? Target = null,
         [Asks("所在区县", Optional = true)] string? Division = null,
         [Asks("地点", Optional = true)] string? Place = null,
-        [Asks("发现日期", Optional = true)] DateOnly? FoundOn = null,
+        [Asks("发现日期", Optional = true, Past = true, Code = "problem-found")] DateOnly? FoundOn = null,
         [Asks("整改前照片", Optional = true)] IReadOnlyList<string>? BeforeIds = null
     );
 
@@ -42,7 +42,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
     public async Task<Problem> Make(What what, CancellationToken stop)
     {
         var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, stop);
-        var (series, year) = (bureau?.Division ?? what.Division, BeijingTime.DayOf(db.Now).Year);
+        var (series, year) = (bureau?.Division ?? what.Division, db.Today.Year);
         return new Problem
         {
             Id = NewId.Make(),
@@ -73,7 +73,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
@@ -83,9 +83,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         var division = firm?.Division ?? request.Division ?? "";
         if (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("problem-division", "division", "请选择管辖范围内的区县。").ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
-        if (request.FoundOn > today)
-            return Refusal.OfField("problem-found", "foundOn", "发现日期不能晚于今天。").ToProblem();
+        var today = db.Today;
         var place = Typed.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
         var problem = await list.Make(
             new(request.Source, division, firm?.Id, firm?.Name ?? Typed.Text(request.Target), place, request.Matter.Trim(), request.FoundOn ?? today)

@@ -46,39 +46,7 @@ internal static class ListProblems
     /// <summary>月调度: how each unit stands with its problems.</summary>
     internal sealed record Standing(string Owner, int Listed, int Closed, int Open, int Late, int Pressed);
 
-    public static readonly Register<Problem, Row> Register = new(
-        "问题清单",
-        Duty.ReadOrders,
-        p => p.ListedAt,
-        p => new Row(
-            p.Id,
-            p.Number,
-            p.Division,
-            p.Source,
-            p.EnterpriseId,
-            p.Target,
-            p.Place,
-            p.Matter,
-            p.BeforeIds,
-            p.FoundOn,
-            p.ListedAt,
-            p.ListedBy,
-            p.TaskId,
-            p.RecurrenceOf,
-            p.Owner,
-            p.Demand,
-            p.MendBy,
-            p.Mending,
-            p.AfterIds,
-            p.MendedAt,
-            p.ClosedBy,
-            p.ClosedAt,
-            p.RecheckOn,
-            p.RecheckTaskId,
-            p.Recurred,
-            p.State
-        )
-    )
+    public static readonly Register<Problem, Row> Register = new("问题清单", Duty.ReadOrders, p => p.ListedAt)
     {
         ["number"] = new("编号", row => row.Number, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 10),
@@ -118,7 +86,7 @@ internal static class ListProblems
         CancellationToken stop
     ) =>
         await sheet.Answer(
-            $"{BeijingTime.DayOf(db.Now):yyyy年M月}问题整改调度表",
+            $"{db.Today:yyyy年M月}问题整改调度表",
             query,
             Dispatch,
             (await Stand(query, db, stop)).Value!,
@@ -128,7 +96,7 @@ internal static class ListProblems
 
     private static async Task<Ok<List<Standing>>> Stand([AsParameters] ListQuery query, MattersDb db, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var rows = await db.Set<Problem>()
             .AsNoTracking()
             .In(query.Division)

@@ -17,6 +17,7 @@ internal static class MendingModule
 {
     public static IServiceCollection AddMending(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<ProblemLaw>()
             .AddScoped<ListProblem>()
             .AddScoped<IDataset, ProblemSet>()
@@ -35,7 +36,7 @@ internal static class MendingModule
         problems.MapLife(ProblemLife.Table, ListProblems.Register);
     }
 
-    public static void Map(ModelBuilder model) =>
+    private static void Map(ModelBuilder model) =>
         model.Entity<Problem>(problem =>
         {
             problem.Property(p => p.BeforeIds).AsJson();

@@ -34,7 +34,7 @@ internal sealed class ProblemSet(MattersDb db) : IDataset
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         return db.Set<Problem>()
             .AsNoTracking()
             .Where(one => one.State != ProblemState.Withdrawn)

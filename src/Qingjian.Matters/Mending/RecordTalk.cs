@@ -11,18 +11,14 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
 {
     internal sealed record Request(
         long Version,
-        [Asks("约谈日期")] DateOnly On,
+        [Asks("约谈日期", Past = true, Code = "problem-talk")] DateOnly On,
         [Asks("参加人员", Most = 500)] string People,
         [Asks("约谈情况", Most = 2000, Hint = "未按期整改的原因、承诺的措施")] string Agreed,
-        [Asks("新的整改期限", Optional = true)] DateOnly? MendBy = null
+        [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
     ) : IAsk;
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        if (ask.On > work.Today)
-            return Refusal.OfField("problem-talk", "on", "约谈日期不能晚于今天。");
-        if (ask.MendBy < work.Today)
-            return Refusal.OfField("problem-due", "mendBy", "整改期限已经过去，请改正。");
         thing.MendBy = ask.MendBy ?? thing.MendBy;
         return await work.Issue(
             "PROBMINUTE",

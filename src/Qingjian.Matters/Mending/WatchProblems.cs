@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mending;
 
@@ -11,7 +10,7 @@ internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw
 {
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var steps = law.On(today);
         await Press<SummonProblem>(ProblemState.Urged, steps.SummonAfter, today, stop);
         await Press<HandOverProblem>(ProblemState.Summoned, steps.HandOverAfter, today, stop);

@@ -19,7 +19,7 @@ internal static class MobileModule
 {
     public static IServiceCollection AddMobile(this IServiceCollection services)
     {
-        services.AddSingleton<FieldLaw>().AddSingleton<HouseKeys>().AddLife<MattersDb, Phone>(Phone.Table);
+        services.AddRows(Map).AddSingleton<FieldLaw>().AddSingleton<HouseKeys>().AddLife<MattersDb, Phone>(Phone.Table);
         services.AddLife<MattersDb, Notebook>(NotebookLife.Table).AddScoped<Intake>().AddScoped<ReadProgress>().AddScoped<IBesideRecord, NotebooksOfRecord>();
         services.AddScoped<IKeptEvidence, KeptNotes>();
         services.AddScoped<IDataset, NotebookSet>().AddScoped<IDataset, PhoneUseSet>();
@@ -48,7 +48,7 @@ internal static class MobileModule
         books.MapLife(NotebookLife.Table, ListNotebooks.Register);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<FieldKey>();
         model.Entity<Phone>();

@@ -60,7 +60,7 @@ internal static class DraftPlan
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (request.Year < today.Year || request.Year > today.Year + 1)
             return Refusal.OfField("plan-year", "year", $"只能编制{today.Year}年和{today.Year + 1}年的计划。").ToProblem();
         if (

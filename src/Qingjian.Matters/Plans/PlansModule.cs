@@ -26,12 +26,7 @@ internal static class PlansModule
         IReadOnlyList<PlannedMatter> Industries
     );
 
-    private static readonly Register<YearPlan, Row> Register = new(
-        "检查计划",
-        Duty.ReadCases,
-        p => p.MadeAt,
-        p => new Row(p.Id, p.Division, p.Year, p.Lines, p.MadeByName, p.MadeAt, p.State, p.Matters, p.Industries)
-    )
+    private static readonly Register<YearPlan, Row> Register = new("检查计划", Duty.ReadCases, p => p.MadeAt)
     {
         ["year"] = new("年度", row => row.Year, 8),
         ["state"] = new("状态", row => row.State.InChinese(), 10),
@@ -41,7 +36,7 @@ internal static class PlansModule
     };
 
     public static IServiceCollection AddPlans(this IServiceCollection services) =>
-        services.AddLife<MattersDb, YearPlan>(PlanLife.Table).AddScoped<IVisitPlans, ApprovedPlans>();
+        services.AddRows(Map).AddLife<MattersDb, YearPlan>(PlanLife.Table).AddScoped<IVisitPlans, ApprovedPlans>();
 
     public static void MapPlans(this IEndpointRouteBuilder app)
     {
@@ -50,7 +45,7 @@ internal static class PlansModule
         plans.MapLife(PlanLife.Table, Register);
     }
 
-    public static void Map(ModelBuilder model) =>
+    private static void Map(ModelBuilder model) =>
         model.Entity<YearPlan>(plan =>
         {
             plan.Property(p => p.Lines).AsJson();

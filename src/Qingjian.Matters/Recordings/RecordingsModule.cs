@@ -12,7 +12,7 @@ namespace Qingjian.Matters.Recordings;
 internal static class RecordingsModule
 {
     public static IServiceCollection AddRecordings(this IServiceCollection services) =>
-        services.AddSingleton<RecordingLaw>().AddScoped<IBesideRecord, RecordingAnnex>().AddScoped<IInboxSource, RecordingInbox>();
+        services.AddRows(Map).AddSingleton<RecordingLaw>().AddScoped<IBesideRecord, RecordingAnnex>().AddScoped<IInboxSource, RecordingInbox>();
 
     public static void MapRecordings(this IEndpointRouteBuilder app)
     {
@@ -28,7 +28,7 @@ internal static class RecordingsModule
         FilmedShare.Map(recordings);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<Recording>();
         model.Entity<RecordingNote>();

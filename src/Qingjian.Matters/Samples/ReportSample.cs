@@ -11,7 +11,7 @@ internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportS
     internal sealed record Request(
         long Version,
         [Asks("报告编号", Most = 60)] string Number,
-        [Asks("报告日期")] DateOnly Day,
+        [Asks("报告日期", Past = true, Code = "sample-time")] DateOnly Day,
         [Asks("监测结果", Most = 1000, Example = "例如：化学需氧量 86 mg/L，超过限值 50 mg/L")] string Result,
         [Asks("监测报告")] IReadOnlyList<string> FileIds
     ) : IAsk;
@@ -19,7 +19,7 @@ internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportS
     public override async Task<Refusal?> Do(FieldSample thing, Request ask, Work work)
     {
         var received = BeijingTime.DayOf(thing.Receipt?.At ?? thing.TakenAt);
-        if (ask.Day > work.Today || ask.Day < received)
+        if (ask.Day < received)
             return Refusal.OfField("sample-time", "day", $"报告日期应在实验室接收之日（{BeijingTime.InChinese(received)}）和今天之间。");
         if (!(await SampleFile.Named(ask.FileIds, files, work.Stop)).Try(out var found, out var why))
             return why;

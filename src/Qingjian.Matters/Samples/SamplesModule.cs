@@ -16,6 +16,7 @@ internal static class SamplesModule
 {
     public static IServiceCollection AddSamples(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddScoped<IAfterVisit, AfterVisit>()
             .AddScoped<IBesideRecord, SamplesOfRecord>()
             .AddScoped<RecordSheets>()
@@ -31,7 +32,7 @@ internal static class SamplesModule
         samples.MapLife(FieldSampleLife.Table, ListSamples.Register);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         var sample = model.Entity<FieldSample>();
         sample.Property(each => each.OfficerIds).AsJson();

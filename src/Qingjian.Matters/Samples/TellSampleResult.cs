@@ -11,7 +11,7 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
     internal sealed record Request(
         long Version,
         [Asks("告知对象", Most = 60, Example = "例如：环保负责人 吴某")] string To,
-        [Asks("告知日期")] DateOnly Day,
+        [Asks("告知日期", Past = true, Code = "sample-time")] DateOnly Day,
         [Asks("告知方式", Most = 60, Example = "例如：直接送达监测结果告知书")] string How,
         [Asks("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
     ) : IAsk;
@@ -19,7 +19,7 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
     public override async Task<Refusal?> Do(FieldSample thing, Request ask, Work work)
     {
         var report = thing.Reports[^1];
-        if (ask.Day > work.Today || ask.Day < report.Day)
+        if (ask.Day < report.Day)
             return Refusal.OfField("sample-time", "day", $"告知日期应在报告日期（{BeijingTime.InChinese(report.Day)}）和今天之间。");
         if (!(await SampleFile.Named(ask.FileIds, files, work.Stop)).Try(out var found, out var why))
             return why;

@@ -34,7 +34,7 @@ internal static class MakeTargetList
         CancellationToken stop
     )
     {
-        var (division, today) = (string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division, BeijingTime.DayOf(db.Now));
+        var (division, today) = (string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division, db.Today);
         if (request.Size is < Least or > Most)
             return Refusal.OfField("target-size", "size", $"一份名单应有{Least}至{Most}家，请改正。").ToProblem();
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))

@@ -3,7 +3,6 @@ using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Targeting;
 
@@ -18,7 +17,7 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
         ["order_not_executed"] = "用电：停限产未执行",
     };
 
-    public TargetingRule Rule => law.On(BeijingTime.DayOf(db.Now));
+    public TargetingRule Rule => law.On(db.Today);
 
     public async Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken stop) =>
         await Among(db.Clues.In(slice.Division).Between(slice, clue => clue.RegisteredAt), stop);

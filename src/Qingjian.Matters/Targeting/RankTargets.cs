@@ -28,7 +28,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
     /// <summary>The enterprises of an area that work, the likeliest first.</summary>
     public async Task<List<RankedTarget>> In(string? division, CancellationToken stop)
     {
-        var (rule, today, area) = (clues.Rule, BeijingTime.DayOf(db.Now), DivisionScope.Prefix(division ?? ""));
+        var (rule, today, area) = (clues.Rule, db.Today, DivisionScope.Prefix(division ?? ""));
         var since = today.AddDays(-rule.LearnDays);
         var firms = (await sources.AllEnterprises(stop)).Where(firm => firm.Industry.Length > 1).ToDictionary(firm => firm.Id);
         var known = await clues.Of(new(From: since), stop);

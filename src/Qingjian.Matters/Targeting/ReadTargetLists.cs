@@ -46,12 +46,7 @@ internal static class ReadTargetLists
     /// <param name="DrawnAlike">Drawn again just now from seed and pool, the lot falls on the same.</param>
     internal sealed record Picked(IReadOnlyList<Pick> Picks, int Pool, bool DrawnAlike);
 
-    public static readonly Register<TargetList, Row> Register = new(
-        "检查名单",
-        Duty.ReadReports,
-        list => list.MadeAt,
-        list => new Row(list.Id, list.Division, list.Number, list.Size, list.ByLot, list.Seed, list.MadeByName, list.MadeAt, list.State)
-    )
+    public static readonly Register<TargetList, Row> Register = new("检查名单", Duty.ReadReports, list => list.MadeAt)
     {
         ["number"] = new("名单", row => row.Number, 30),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

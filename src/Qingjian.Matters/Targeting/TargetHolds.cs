@@ -31,7 +31,7 @@ internal sealed class TargetHolds(MattersDb db, ISources sources, IListings list
     /// <summary>By the id of an enterprise; null where nothing holds a visit back.</summary>
     public async Task<Func<string, TargetHold?>> Today(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var sent = await db
             .Tasks.Where(task => task.FeedbackAt == null && task.State != TaskState.Dismissed && task.ClosedAt == null)
             .Select(task => task.EnterpriseId)

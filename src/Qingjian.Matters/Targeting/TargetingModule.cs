@@ -24,6 +24,7 @@ internal static class TargetingModule
 
     public static IServiceCollection AddTargeting(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<TargetingLaw>()
             .AddScoped<ModelClues>()
             .AddScoped<IModelClues, ModelClues>()
@@ -45,7 +46,7 @@ internal static class TargetingModule
         lists.MapLife(Life, ReadTargetLists.Register);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<TargetList>();
         model.Entity<TargetPool>().Property(pool => pool.Members).AsJson();

@@ -9,7 +9,6 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Tracks;
 
@@ -56,7 +55,7 @@ internal static class ListOutings
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Fences fences, TrackLaw law, SecretBox box, AuditTrail trail, CancellationToken stop)
     {
-        var (rules, area, today) = (law.Rules, db.Caller.Division, BeijingTime.DayOf(db.Now));
+        var (rules, area, today) = (law.Rules, db.Caller.Division, db.Today);
         var watches = db.Caller.May(Duty.WatchCrews);
         var lately = db.Now.AddHours(-rules.ReturnHours);
         var moving = db.Set<TrackStretch>().Where(stretch => watches && stretch.FirstAt >= lately).Select(stretch => stretch.TaskId);

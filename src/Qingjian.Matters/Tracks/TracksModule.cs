@@ -17,6 +17,7 @@ internal static class TracksModule
 
     public static IServiceCollection AddTracks(this IServiceCollection services) =>
         services
+            .AddRows(Map)
             .AddSingleton<TrackLaw>()
             .AddScoped<Outing>()
             .AddScoped<Fences>()
@@ -44,7 +45,7 @@ internal static class TracksModule
         ReadTrips.Map(outings);
     }
 
-    public static void Map(ModelBuilder model)
+    private static void Map(ModelBuilder model)
     {
         model.Entity<TrackStretch>().HasKey(stretch => new { stretch.PersonId, stretch.Id });
         model.Entity<Presence>().HasKey(seen => new { seen.InspectionId, seen.PersonId });

@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Cameras;
 
@@ -15,7 +14,7 @@ internal sealed class WantPictures(RegistryDb db, IEntries entries, IOptions<Cam
     {
         if (options.Value.Networks.Length == 0 || await db.Outlets.AsNoTracking().SingleOrDefaultAsync(o => o.Id == outletId, stop) is not { } outlet)
             return;
-        var (firm, today) = (outlet.EnterpriseId, BeijingTime.DayOf(db.Now));
+        var (firm, today) = (outlet.EnterpriseId, db.Today);
         var before = (await entries.Of("treatment", null, firm, today, stop))
             .Where(facility => facility.Answers.GetValueOrDefault("outlet") == outlet.Code)
             .Select(facility => facility.Answers["code"])

@@ -5,7 +5,6 @@ using Qingjian.Platform.Live;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Cameras;
 
@@ -17,7 +16,7 @@ internal sealed class WatchCameras(RegistryDb db, IEntries entries, CameraLine l
 
     public async Task Run(CancellationToken stop)
     {
-        var cameras = options.Value.Networks.Length == 0 ? [] : await entries.Of("camera", null, null, BeijingTime.DayOf(db.Now), stop);
+        var cameras = options.Value.Networks.Length == 0 ? [] : await entries.Of("camera", null, null, db.Today, stop);
         var known = await db.CameraStates.ToDictionaryAsync(state => state.Id, stop);
         var seen = await Look([.. cameras.Where(camera => AddressOf(camera) is not null)], known, stop);
         db.RemoveRange(known.Values.Where(state => !seen.ContainsKey(state.Id)));

@@ -25,28 +25,7 @@ internal static class ListRatings
         long Version
     );
 
-    public static readonly Register<CreditRating, Row> Register = new(
-        "企业环境信用评价",
-        Duty.ReadSources,
-        r => r.RatedAt,
-        r => new Row(
-            r.Id,
-            r.EnterpriseId,
-            r.EnterpriseName,
-            r.Division,
-            r.Year,
-            r.Points,
-            r.Level,
-            r.ObjectUntil,
-            r.PublishedOn,
-            r.Objection,
-            r.FileIds,
-            r.Answer,
-            r.Deductions,
-            r.State,
-            r.Version
-        )
-    )
+    public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Duty.ReadSources, r => r.RatedAt)
     {
         ["enterpriseName"] = new("企业", r => r.EnterpriseName, 34),
         ["year"] = new("年度", r => r.Year, 8),

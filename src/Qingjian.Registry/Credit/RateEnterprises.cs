@@ -33,7 +33,7 @@ internal static class RateEnterprises
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         // What happens until the last day of a year counts in it.
         if (request.Year >= today.Year)
             return Refusal.OfField("rating-year", "year", $"{request.Year}年还没有结束，年内的处罚和超标都要计分，请在次年1月1日以后评价。").ToProblem();

@@ -43,7 +43,7 @@ internal static class ShowCredit
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
             return Problems.NotFound();
-        var day = on ?? BeijingTime.DayOf(db.Now);
+        var day = on ?? db.Today;
         var published = await db
             .Ratings.AsNoTracking()
             .Where(r => r.EnterpriseId == id && r.PublishedOn <= day)

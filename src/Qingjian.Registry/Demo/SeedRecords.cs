@@ -17,7 +17,7 @@ internal sealed class SeedRecords(RegistryDb db, CreditLaw credit, DisclosureLaw
 {
     public async Task Seed(string city, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var firms = await db.Enterprises.AsNoTracking().OrderBy(e => e.Name).ToListAsync(stop);
         await Bodies(stop);
         await Ratings(firms, today.Year - 1, today, stop);

@@ -40,7 +40,7 @@ internal static class KeepDisclosures
         var known = law.Of(request.Year).Items;
         if (request.Items.Count == 0 || request.Items.Any(item => known.All(each => each.Code != item)))
             return Refusal.OfField("disclosure-items", "items", "请选择已经披露的内容。").ToProblem();
-        if (request.PublishedOn > BeijingTime.DayOf(db.Now))
+        if (request.PublishedOn > db.Today)
             return Refusal.OfField("disclosure-day", "publishedOn", "披露日期不能晚于今天。").ToProblem();
         if (
             !Uri.TryCreate(request.Address.Trim(), UriKind.Absolute, out var address)

@@ -10,7 +10,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Registry.Listings;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Disclosures;
 
@@ -126,7 +125,7 @@ internal static class ListDisclosures
     }
 
     // The report of a year is due in the next.
-    private static int YearOf(Filter filter, RegistryDb db) => filter.Year ?? BeijingTime.DayOf(db.Now).Year - 1;
+    private static int YearOf(Filter filter, RegistryDb db) => filter.Year ?? db.Today.Year - 1;
 
     private static IQueryable<Enterprise> Found(ListQuery query, int year, RegistryDb db) =>
         KeyUnits.Of(db, year).AsNoTracking().In(query.Division).Saying(query, e => e.Name);
@@ -152,7 +151,7 @@ internal static class ListDisclosures
     {
         var table = law.Of(year);
         var due = table.Due(year);
-        var late = BeijingTime.DayOf(db.Now) > due;
+        var late = db.Today > due;
         var ids = units.Select(e => e.Id).ToList();
         var done = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year && ids.Contains(d.EnterpriseId!)).ToListAsync(stop)).ToLookup(d =>
             d.EnterpriseId

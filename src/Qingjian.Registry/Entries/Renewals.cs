@@ -14,7 +14,7 @@ internal sealed class Renewals(RegistryDb db, EntryLaw law)
     /// <summary>Days before the last one from which it is said.</summary>
     public const int Ahead = 90;
 
-    private DateOnly Today => BeijingTime.DayOf(db.Now);
+    private DateOnly Today => db.Today;
 
     /// <summary>Its last day comes within 90 days.</summary>
     public Expression<Func<Entry, bool>> Soon() => Between(Today, Today.AddDays(Ahead));
@@ -67,7 +67,7 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
                 law.Now.Find(e.Kind)?.Name ?? "档案",
                 BeijingTime.StartOf(e.RenewBy!.Value.AddDays(own ? -Renewals.Ahead : 1)),
                 BeijingTime.EndOf(e.RenewBy.Value),
-                e.RenewBy < BeijingTime.DayOf(db.Now) ? "已过续期期限" : "应续期",
+                e.RenewBy < db.Today ? "已过续期期限" : "应续期",
                 $"/sources/{e.EnterpriseId}?part=entries"
             )
             {

@@ -111,7 +111,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     Id = NewId.Make(),
                     MonitorId = made!.Id,
                     OutletId = outlet.Id,
-                    From = cells.Day("绑定起始日期") ?? BeijingTime.DayOf(db.Now),
+                    From = cells.Day("绑定起始日期") ?? db.Today,
                 };
                 await MonitorActs.CheckBinding(binding, made, db, cells.Check, stop);
                 if (!taken.TryAdd(outlet.Id, row.Place()))

@@ -36,7 +36,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
     {
-        var standards = rules.StandardsOn(BeijingTime.DayOf(db.Now));
+        var standards = rules.StandardsOn(db.Today);
         return Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseAlso },
             new("排放口编号", "DA（废气）或者DW（废水）加3位数字。", Required: true, Example: "DA001", Width: 12)
@@ -68,7 +68,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
         var owners = await sources.Owners(stop);
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var seen = new Dictionary<(string, string), string>();
         return row => ValueTask.FromResult(Check(row));
 

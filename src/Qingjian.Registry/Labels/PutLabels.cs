@@ -3,7 +3,6 @@ using Qingjian.Platform.Live;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Labels;
 
@@ -26,7 +25,7 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
         // A label is the house's: whose post makes it, and how far that reaches, does not matter.
         var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(stop);
         var bearing = await db.Labelled.Where(l => l.LabelId == label.Id && l.Until == null).ToListAsync(stop);
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var off = bearing.Where(each => !meeting.Contains(each.EnterpriseId)).ToList();
         off.ForEach(each => each.Until = today);
         meeting.ExceptWith(bearing.Select(each => each.EnterpriseId));

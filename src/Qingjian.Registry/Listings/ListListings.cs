@@ -26,26 +26,7 @@ internal static class ListListings
         ListingState State
     );
 
-    public static readonly Register<Listing, Row> Register = new(
-        "污染源名单",
-        Duty.ReadSources,
-        l => l.ProposedAt,
-        l => new Row(
-            l.Id,
-            l.EnterpriseId,
-            l.EnterpriseName,
-            l.Division,
-            l.List,
-            l.ListName,
-            l.Year,
-            l.Reason,
-            l.ProposedAt,
-            l.From,
-            l.Until,
-            l.RemovedFor,
-            l.State
-        )
-    )
+    public static readonly Register<Listing, Row> Register = new("污染源名单", Duty.ReadSources, l => l.ProposedAt)
     {
         ["enterpriseName"] = new("企业", r => r.EnterpriseName, 34),
         ["listName"] = new("名单", r => r.ListName, 28),

@@ -7,7 +7,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Listings;
 
@@ -91,8 +90,8 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             var year = cells.Whole(Year);
             if (year is null && cells.Optional(Year) is null)
                 cells.Fault(Year, "请填写名录的年度，如2026。");
-            else if (year is < FirstYear || year > BeijingTime.DayOf(db.Now).Year + 1)
-                cells.Fault(Year, $"年度应在{FirstYear}至{BeijingTime.DayOf(db.Now).Year + 1}之间。");
+            else if (year is < FirstYear || year > db.Today.Year + 1)
+                cells.Fault(Year, $"年度应在{FirstYear}至{db.Today.Year + 1}之间。");
             var document = cells.Text(Document);
             if (document.Length is 0 or > 500)
                 cells.Fault(Document, document.Length == 0 ? "请填写公布名录的文件。" : "文件名称不能超过500字。");
@@ -128,7 +127,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     private Task<Act?> Take(SourceEnterprise owner, SourceList list, List<string> categories, int year, string document)
     {
         var until = list.LastDayFrom(new(year, 1, 1));
-        var over = until < BeijingTime.DayOf(db.Now);
+        var over = until < db.Today;
         foreach (var category in categories)
             desk.Bear(
                 new Listing

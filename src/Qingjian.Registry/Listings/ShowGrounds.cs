@@ -4,7 +4,6 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Listings;
 
@@ -22,14 +21,7 @@ internal static class ShowGrounds
             return Problems.NotFound();
         return TypedResults.Ok<List<View>>(
             law.Find(listing.List) is { } list
-                ?
-                [
-                    .. (await grounds.Of(list, listing.EnterpriseId!, BeijingTime.DayOf(db.Now), stop)).Select(each => new View(
-                        each.Ground.Name,
-                        each.Ground.Days,
-                        each.Deeds
-                    )),
-                ]
+                ? [.. (await grounds.Of(list, listing.EnterpriseId!, db.Today, stop)).Select(each => new View(each.Ground.Name, each.Ground.Days, each.Deeds))]
                 : []
         );
     }

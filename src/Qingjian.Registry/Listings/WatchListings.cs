@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Listings;
 
@@ -18,7 +17,7 @@ internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds,
     /// <summary>Looks at some entries at once.</summary>
     public async Task Look(IQueryable<Listing> entries, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var listed = await entries.AsNoTracking().Where(l => l.State == ListingState.Listed).ToListAsync(stop);
         var why = listed.Where(l => l.Until < today).ToDictionary(l => l.Id, _ => TimeOver);
         // The entry that lasts longest stays.

@@ -134,8 +134,8 @@ internal static class ShowSource
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
             return Problems.NotFound();
-        var day = on ?? BeijingTime.DayOf(db.Now);
-        if (day > BeijingTime.DayOf(db.Now))
+        var day = on ?? db.Today;
+        if (day > db.Today)
             return Refusal.OfField("source-future", "on", $"{day:yyyy年M月d日}还没有到，请选择今天以前的日期。").ToProblem();
         if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), stop) is not { } file)
             return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。").ToProblem();

@@ -36,7 +36,7 @@ internal sealed class SourceDossier(
         var entries = ((Ok<List<ReadEntries.View>>)(await ReadEntries.Handle(id, on, db, law, files, bodies, stop)).Result).Value!;
         var history = ((Ok<List<SourceHappening>>)(await SourceHistory.Handle(id, on, db, rooms, stop)).Result).Value!;
         var agency = (await officers.OrganisationFor(file.Division, OrganisationKind.Bureau, stop))?.Name ?? "生态环境局";
-        var day = on ?? BeijingTime.DayOf(db.Now);
+        var day = on ?? db.Today;
 
         (string Title, IReadOnlyList<Block> Blocks)[] parts =
         [
@@ -56,7 +56,7 @@ internal sealed class SourceDossier(
                     .. parts
                         .Where(part => part.Blocks.Count > 0)
                         .SelectMany((part, at) => part.Blocks.Prepend(new Paragraph($"{ChineseNumber.Of(at + 1)}、{part.Title}", ParagraphKind.Heading))),
-                    new SignOff(agency, BeijingTime.DayOf(db.Now)),
+                    new SignOff(agency, db.Today),
                 ]
             ),
             null

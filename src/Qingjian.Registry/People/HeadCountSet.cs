@@ -3,7 +3,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People;
 
@@ -30,7 +29,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var last = slice.To < today ? slice.To.Value : today;
         var first = slice.From ?? last;
         var units = await workplaces.OfPeople(stop);

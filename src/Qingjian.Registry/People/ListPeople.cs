@@ -119,7 +119,7 @@ internal static class ListPeople
         CancellationToken stop
     )
     {
-        var day = filter.On ?? BeijingTime.DayOf(db.Now);
+        var day = filter.On ?? db.Today;
         DateTimeOffset? moment = filter.On is { } past ? BeijingTime.EndOf(past) : null;
         var area = DivisionScope.Prefix(query.Division ?? "");
         var certificates = (await db.AsOf(db.Certificates, null, moment, stop)).ToLookup(c => c.PersonId);

@@ -122,7 +122,7 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
 
     public async Task<IReadOnlyList<PersonCard>> Colleagues(string division, CancellationToken stop)
     {
-        var (city, today) = (division[..4], BeijingTime.DayOf(db.Now));
+        var (city, today) = (division[..4], db.Today);
         var found = await (
             from person in db.People.IgnoreQueryFilters().AsNoTracking()
             join unit in db.Organisations on person.OrganisationId equals unit.Id

@@ -1,13 +1,12 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People;
 
 /// <summary>Tells the room of staff who works where.</summary>
 internal sealed class Personnel(RegistryDb db) : IPersonnel
 {
-    private DateOnly Today => BeijingTime.DayOf(db.Now);
+    private DateOnly Today => db.Today;
 
     public async Task<IReadOnlyList<Employee>> Present(CancellationToken stop)
     {

@@ -70,7 +70,7 @@ internal static class ShowPerson
     {
         if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
             return Problems.NotFound();
-        var day = BeijingTime.DayOf(db.Now);
+        var day = db.Today;
         var organisation = await db.Organisations.AsNoTracking().SingleOrDefaultAsync(o => o.Id == person.OrganisationId, stop);
         var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == id).OrderByDescending(c => c.ValidTo).ToListAsync(stop);
         var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == id).OrderByDescending(a => a.From).Take(50).ToListAsync(stop);

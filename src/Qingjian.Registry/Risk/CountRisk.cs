@@ -6,7 +6,6 @@ using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
 using Qingjian.Registry.Listings;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Risk;
 
@@ -17,7 +16,7 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
     public async Task Run(CancellationToken stop)
     {
         var table = law.Now;
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var deeds = new Dictionary<RiskRule, ILookup<string, Deed>>();
         foreach (var rule in table.Rules.Where(rule => rule.Conduct is not null))
         {

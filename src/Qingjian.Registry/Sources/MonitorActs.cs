@@ -60,7 +60,7 @@ internal static class MonitorActs
                 Id = NewId.Make(),
                 MonitorId = made.Id,
                 OutletId = outletId,
-                From = request.From ?? BeijingTime.DayOf(db.Now),
+                From = request.From ?? db.Today,
             };
             await CheckBinding(binding, made, db, check, stop);
         }

@@ -10,7 +10,6 @@ using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources.Checks;
 using Qingjian.Registry.Stations;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
 
@@ -38,7 +37,7 @@ internal static class OutletActs
         if (owner.Merged() is { } merged)
             return merged.ToProblem();
         var check = new FormCheck();
-        var form = checks.Check(request, owner.Division, BeijingTime.DayOf(db.Now), check);
+        var form = checks.Check(request, owner.Division, db.Today, check);
         await Doubles(form, id, null, db, check, stop);
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
@@ -64,7 +63,7 @@ internal static class OutletActs
         var check = new FormCheck();
         if (request.Medium != row.Medium)
             check.Fault("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
-        var form = checks.Check(request, row.Division, BeijingTime.DayOf(db.Now), check);
+        var form = checks.Check(request, row.Division, db.Today, check);
         await Doubles(form, row.EnterpriseId!, id, db, check, stop);
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();

@@ -13,7 +13,7 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
 {
     public async Task<Bars> Now(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var bodies = (await db.ThirdParties.AsNoTracking().ToListAsync(stop)).ToLookup(p => p.State == ThirdPartyState.Barred && p.BarredUntil >= today);
         return new(
             bodies[true]
@@ -41,7 +41,7 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
 
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var over = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(stop);
         await desk.Each<Moves<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), stop);
     }

@@ -43,7 +43,7 @@ internal static class ListCustomers
             .Where(e => named.Exists(each => each.Kind.Code == e.Kind && keys.Contains(Typed.NameKey(e.Answers.GetValueOrDefault(each.Code, "")))))
             .ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
         List<string> ids = [.. services.Select(each => each.Key)];
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var deeds = new List<Deed>();
         foreach (var kind in Kinds)
         foreach (var room in rooms)

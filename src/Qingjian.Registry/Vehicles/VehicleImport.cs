@@ -91,7 +91,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             else if (Again(plate, cells, row) is { } twice)
                 cells.Fault(Plate, twice);
             var (registered, on) = (cells.Day(Registered), cells.Day(Checked));
-            if (on > BeijingTime.DayOf(db.Now))
+            if (on > db.Today)
                 cells.Fault(Checked, "检验日期不能晚于今天。");
             if (on < registered)
                 cells.Check.Note(Checked, "检验日期早于登记日期，请核对。");

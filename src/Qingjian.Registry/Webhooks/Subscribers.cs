@@ -10,7 +10,7 @@ internal static class Subscribers
 
     public static IQueryable<ApiKey> KeysInForce(this RegistryDb db)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         return db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay >= today);
     }
 

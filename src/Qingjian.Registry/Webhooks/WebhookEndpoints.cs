@@ -50,12 +50,7 @@ internal static class WebhookEndpoints
         string? Outcome
     );
 
-    private static readonly Register<Webhook, Row> Register = new(
-        "事件推送",
-        Duty.ManagePeople,
-        h => h.MadeAt,
-        h => new Row(h.Id, h.Division, h.KeyId, h.Name, h.Url, h.Kinds, h.FormerUntil, h.MadeAt, h.State)
-    )
+    private static readonly Register<Webhook, Row> Register = new("事件推送", Duty.ManagePeople, h => h.MadeAt)
     {
         ["name"] = new("对方系统", row => row.Name, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 14),

@@ -98,7 +98,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, QualificationT
 
     public async Task<List<Row>> Rows(ListQuery query, CancellationToken stop)
     {
-        var (today, people) = (BeijingTime.DayOf(db.Now), await personnel.Asked(null, query, stop));
+        var (today, people) = (db.Today, await personnel.Asked(null, query, stop));
         var ids = people.ConvertAll(person => person.Id);
         var files = await db.StaffFiles.AsNoTracking().Where(file => EF.Parameter(ids).Contains(file.Id)).ToDictionaryAsync(file => file.Id, stop);
         var seconded = (await db.CareerNotes.AsNoTracking().SecondedOn(today).ToListAsync(stop)).ToLookup(note => note.PersonId);

@@ -5,7 +5,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Qualifying;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Agencies;
 
@@ -51,7 +50,7 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
         var uniformed = await db.UniformIssues.Select(issue => issue.PersonId).Distinct().ToHashSetAsync(stop);
-        var yearEnd = new DateOnly(BeijingTime.DayOf(db.Now).Year, 12, 31);
+        var yearEnd = new DateOnly(db.Today.Year, 12, 31);
         var lasting = (await roll.On(yearEnd, stop)).Select(officer => officer.PersonId).ToHashSet();
         return
         [

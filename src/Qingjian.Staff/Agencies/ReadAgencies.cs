@@ -59,7 +59,7 @@ internal static class ReadAgencies
         CancellationToken stop
     )
     {
-        var (today, employers) = (BeijingTime.DayOf(db.Now), await personnel.Employers(stop));
+        var (today, employers) = (db.Today, await personnel.Employers(stop));
         var tree = new AgencyTree(employers);
         var people = (await staff.Rows(new ListQuery(), stop)).ToLookup(row => row.OrganisationId);
         var plans = await db.Establishments.AsNoTracking().ToDictionaryAsync(plan => plan.Id, stop);

@@ -99,7 +99,7 @@ internal static class CareerNoteActs
             return Refusal.OfField("note-days", "lastDay", "结束日期早于开始日期，请改正。");
         if (!note.Lasts && note.LastDay is not null)
             return Refusal.OfField("note-days", "lastDay", $"{note.Kind.InChinese()}只有一个日期，请不要填写结束日期。");
-        if (!note.Lasts && note.FirstDay > BeijingTime.DayOf(db.Now))
+        if (!note.Lasts && note.FirstDay > db.Today)
             return Refusal.OfField("note-days", "firstDay", $"{note.Kind.InChinese()}的日期不能晚于今天。");
         if (!note.IsSecondment)
             return null;

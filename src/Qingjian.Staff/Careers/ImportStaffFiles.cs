@@ -66,7 +66,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         var people = (await personnel.Present(stop)).ToLookup(each => Typed.NameKey(each.Name));
         var units = (await personnel.Employers(stop)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
         var files = await db.StaffFiles.AsNoTracking().ToDictionaryAsync(each => each.Id, stop);
-        var (seen, today) = (new Dictionary<string, string>(), BeijingTime.DayOf(db.Now));
+        var (seen, today) = (new Dictionary<string, string>(), db.Today);
         return row =>
         {
             var cells = new Cells(columns, row);

@@ -34,7 +34,7 @@ internal static class KeepStaffFile
     {
         if (await personnel.Find(id, stop) is not { } person)
             return Problems.NotFound();
-        if ((AskedFields.Fault(request) ?? StaffFile.UnfitYear(request.FrontLineYear, BeijingTime.DayOf(db.Now))) is { } fault)
+        if ((AskedFields.Fault(request) ?? StaffFile.UnfitYear(request.FrontLineYear, db.Today)) is { } fault)
             return fault.ToProblem();
         var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, stop);
         if ((file?.Version ?? 0) != request.Version)

@@ -89,7 +89,7 @@ internal sealed class ImportDevices(StaffDb db, EquipmentLaw law, Holders holder
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
         var known = (await db.Set<Device>().IgnoreQueryFilters().Select(each => each.Number).ToListAsync(stop)).ToDictionary(each => each, _ => "台账");
-        var (owners, today) = ((await holders.All(stop)).Select(each => each.Card).ToList(), BeijingTime.DayOf(db.Now));
+        var (owners, today) = ((await holders.All(stop)).Select(each => each.Card).ToList(), db.Today);
         return row =>
         {
             var cells = new Cells(columns, row);

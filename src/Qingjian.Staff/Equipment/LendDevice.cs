@@ -8,12 +8,10 @@ namespace Qingjian.Staff.Equipment;
 /// <summary>借出, to a colleague of the keeper's city.</summary>
 internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevice.Request>
 {
-    private const int LongestYears = 10;
-
     internal sealed record Request(
         long Version,
         [Asks("借用人")] string BorrowerId,
-        [Asks("应还日期")] DateOnly Until,
+        [Asks("应还日期", DaysAhead = 3650, Code = "loan-until")] DateOnly Until,
         [Asks("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
     ) : IAsk;
 
@@ -24,8 +22,6 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
 
     public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
     {
-        if (ask.Until < work.Today || ask.Until > work.Today.AddYears(LongestYears))
-            return Refusal.OfField("loan-until", "until", $"应还日期应在今天起{LongestYears}年以内，请改正。");
         if (!(await colleagues.Chosen(ask.BorrowerId, "borrowerId", work.Stop)).Try(out var person, out var why))
             return why;
         (thing.BorrowerId, thing.BorrowerName, thing.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);

@@ -45,15 +45,7 @@ internal static class OpenArchive
     private static async Task<Results<Ok<Archive>, ProblemHttpResult>> Read(string code, StaffDb db, CancellationToken stop) =>
         await Find(db, code, stop) is { } d
             ? TypedResults.Ok(
-                new Archive(
-                    d.Number,
-                    d.KindName,
-                    d.ModelName,
-                    d.IsGone(),
-                    d.CalibrationOn(BeijingTime.DayOf(db.Now)),
-                    d.CalibratedUntil,
-                    (await ModelOf(db, d, stop)).Guide()
-                )
+                new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await ModelOf(db, d, stop)).Guide())
             )
             : Refusal.Of("label-unknown", "没有找到这个标签对应的装备，请重新扫码。").ToProblem(StatusCodes.Status404NotFound);
 

@@ -8,7 +8,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Staff.Library;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 
@@ -80,9 +79,7 @@ internal static class ReadDevice
             return Problems.NotFound();
         var scans = db.Set<LabelScan>().Where(scan => scan.DeviceId == id);
         var last = await scans.OrderByDescending(scan => scan.At).FirstOrDefaultAsync(stop);
-        return TypedResults.Ok(
-            new Today(device.CalibrationOn(BeijingTime.DayOf(db.Now)), OpenArchive.AddressOf(device, site), await scans.CountAsync(stop), last?.At)
-        );
+        return TypedResults.Ok(new Today(device.CalibrationOn(db.Today), OpenArchive.AddressOf(device, site), await scans.CountAsync(stop), last?.At));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Certificate(

@@ -38,7 +38,7 @@ internal static class RegisterDevice
     )
     {
         var number = DeviceNumber.Of(request.Number);
-        if ((AskedFields.Fault(request) ?? Purchase.Fault(request.BoughtOn, request.Price, BeijingTime.DayOf(db.Now))) is { } fault)
+        if ((AskedFields.Fault(request) ?? Purchase.Fault(request.BoughtOn, request.Price, db.Today)) is { } fault)
             return fault.ToProblem();
         if (law.Now.Find(request.KindCode) is not { } kind)
             return Refusal.OfField("equipment-kind", "kindCode", "请从装备标准的种类中选择。").ToProblem();

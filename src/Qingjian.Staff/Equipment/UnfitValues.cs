@@ -37,7 +37,7 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
     {
         if (await ReadDevice.Find(db, id, stop) is not { } device)
             return Problems.NotFound();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var holes = Enumerable.Range(-DaysBack, DaysBack + 1).Select(today.AddDays).Where(day => device.UnfitOn(day) is not null).ToList();
         // A visit may last beyond midnight.
         var values = holes.Count == 0 ? [] : await measured.Between(holes[0].AddDays(-1), holes[^1], stop);

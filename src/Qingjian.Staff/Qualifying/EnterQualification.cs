@@ -39,7 +39,7 @@ internal static class EnterQualification
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if ((AskedFields.Fault(request) ?? Fault(request, today, law.Now)) is { } fault)
             return fault.ToProblem();
         if (await personnel.Find(request.PersonId, stop) is not { } person)

@@ -65,7 +65,7 @@ internal sealed class ListQualifications(StaffDb db, IPersonnel personnel, Quali
     private async Task<List<Row>> Rows(ListQuery query, Filter filter, CancellationToken stop)
     {
         var people = await personnel.Asked(filter.Person, query, stop);
-        var held = await terms.Of(people.ConvertAll(person => person.Id), BeijingTime.DayOf(db.Now), stop);
+        var held = await terms.Of(people.ConvertAll(person => person.Id), db.Today, stop);
         var standard = law.Now;
         return
         [

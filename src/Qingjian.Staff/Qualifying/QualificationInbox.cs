@@ -18,7 +18,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadPeople))
             return InboxSlice.Empty;
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var people = await Concerned(today, stop);
         if (people.Count == 0)
             return InboxSlice.Empty;

@@ -22,12 +22,7 @@ internal static class ListStationAudits
         StationAuditState State
     );
 
-    public static readonly Register<StationAudit, Row> Register = new(
-        "质量核查",
-        Duty.ReadReports,
-        a => a.BegunAt,
-        a => new Row(a.Id, a.Division, a.LaboratoryId, a.LaboratoryName, a.Day, a.Scope, a.Auditor, a.Capability, a.Findings, a.Mendings, a.DueAt, a.State)
-    )
+    public static readonly Register<StationAudit, Row> Register = new("质量核查", Duty.ReadReports, a => a.BegunAt)
     {
         ["laboratoryName"] = new("监测站", row => row.LaboratoryName, 28),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

@@ -26,7 +26,7 @@ internal static class BeginMonitoringPlan
     {
         if (divisions.Find(request.Division) is not { Level: "county" } county || !county.Code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-county", "division", "请选择本辖区内的区县。").ToProblem();
-        if (BeijingTime.DayOf(db.Now).Year is var now && (request.Year < now - 1 || request.Year > now + 1))
+        if (db.Today.Year is var now && (request.Year < now - 1 || request.Year > now + 1))
             return Refusal.OfField("monitoring-plan-year", "year", "只能编制去年、今年或者明年的方案，请核对年度。").ToProblem();
         var others = await db.Set<MonitoringPlan>().AsNoTracking().Where(each => each.Division == county.Code).ToListAsync(stop);
         if (others.Exists(each => each.Year == request.Year))

@@ -29,7 +29,7 @@ internal static class SendBlindSamples
 
     public static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(Request request, AmbientDb db, Desk<BlindRound> desk, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if ((AskedFields.Fault(request) ?? Fault(request, today)) is { } fault)
             return fault.ToProblem();
         if (db.Caller.Division.Length >= 6)

@@ -17,12 +17,7 @@ internal static class ListYearAppraisals
         YearAppraisalState State
     );
 
-    public static readonly Register<YearAppraisal, Row> Register = new(
-        "监测绩效评估",
-        Duty.ReadReports,
-        a => a.SubmittedAt,
-        a => new Row(a.Id, a.Year, a.Sheet, a.Submitter, a.SubmittedAt, a.Concluder, a.Conclusion, a.State)
-    )
+    public static readonly Register<YearAppraisal, Row> Register = new("监测绩效评估", Duty.ReadReports, a => a.SubmittedAt)
     {
         ["year"] = new("年度", row => row.Year, 8),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

@@ -24,7 +24,7 @@ internal static class ReadCountyScores
     }
 
     private static async Task<Results<Ok<CountyScores>, ProblemHttpResult>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken stop) =>
-        (await scores.Of(year ?? BeijingTime.DayOf(db.Now).Year, stop)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
+        (await scores.Of(year ?? db.Today.Year, stop)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportPresent(
         int? year,
@@ -33,9 +33,7 @@ internal static class ReadCountyScores
         ScoreCounties scores,
         CancellationToken stop
     ) =>
-        (await scores.Of(year ?? BeijingTime.DayOf(db.Now).Year, stop)).Try(out var found, out var why)
-            ? await Export(sheet, found, "list", "未经审定", stop)
-            : why.ToProblem();
+        (await scores.Of(year ?? db.Today.Year, stop)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", stop) : why.ToProblem();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportKept(
         string id,

@@ -17,7 +17,7 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
 
     public async Task<Outcome<CountyScores>> Of(int year, CancellationToken stop)
     {
-        if (year < FirstYear || year > BeijingTime.DayOf(db.Now).Year)
+        if (year < FirstYear || year > db.Today.Year)
             return Refusal.OfField("appraisal-year", "year", "请选择今年或者以前的年度。");
         var version = law.Of(year);
         var rules = version.Body;

@@ -101,7 +101,7 @@ internal static class ReceiveLabSample
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。").ToProblem();
         if (at > db.Now + Slack || at < source.TakenAt - Slack)
             return Refusal.OfField("lab-time", "receivedAt", "接收时间应在采样之后、现在之前，请核对。").ToProblem();
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var year = db.Today.Year;
         var sample = new LabSample
         {
             Id = NewId.Make(),

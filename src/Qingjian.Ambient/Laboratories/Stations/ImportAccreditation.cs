@@ -73,7 +73,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var (stations, today) = (await Stations(stop), BeijingTime.DayOf(db.Now));
+        var (stations, today) = (await Stations(stop), db.Today);
         var stored = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(stop)).ToDictionary(each => each.Key());
         var seen = new Dictionary<(string, SampleMatrix, string, string), string>();
         return row =>

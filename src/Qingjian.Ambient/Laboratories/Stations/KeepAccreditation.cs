@@ -33,7 +33,7 @@ internal static class KeepAccreditation
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } station)
             return Problems.NotFound();
-        if (Fault(request, BeijingTime.DayOf(db.Now)) is { } fault)
+        if (Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         var item = Make(station, request);
         var known = (await db.Set<AccreditedItem>().Where(each => each.LaboratoryId == id).ToListAsync(stop)).Find(each => each.Key() == item.Key());

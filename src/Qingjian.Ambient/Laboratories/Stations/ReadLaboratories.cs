@@ -7,7 +7,6 @@ using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 
@@ -58,7 +57,7 @@ internal static class ReadLaboratories
 
     private static async Task<Ok<List<Row>>> All(AmbientDb db, StationCapability capability, CancellationToken stop)
     {
-        var (rows, today) = (new List<Row>(), BeijingTime.DayOf(db.Now));
+        var (rows, today) = (new List<Row>(), db.Today);
         foreach (var station in await db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ThenBy(each => each.Name).ToListAsync(stop))
         {
             var found = await capability.Of(station, stop);
@@ -86,7 +85,7 @@ internal static class ReadLaboratories
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } station)
             return Problems.NotFound();
-        var (found, today) = (await capability.Of(station, stop), BeijingTime.DayOf(db.Now));
+        var (found, today) = (await capability.Of(station, stop), db.Today);
         var usual = law.Controls(today).Body;
         return TypedResults.Ok(
             new View(

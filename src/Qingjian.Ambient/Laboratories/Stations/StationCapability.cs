@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 
@@ -25,7 +24,7 @@ internal sealed class StationCapability(AmbientDb db, LaboratoryLaw law, IInstru
 
     public async Task<Found> Of(Laboratory station, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var standard = law.Stations(today).Body;
         var needs = DivisionScope.Prefix(station.Division).Length < 6 ? standard.City : standard.County;
         var people = (present ??= await personnel.Present(stop)).Where(person => person.OrganisationId == station.Id).ToList();

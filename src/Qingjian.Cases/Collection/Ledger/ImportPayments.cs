@@ -65,7 +65,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
 
     public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var (seen, match) = (new Dictionary<string, string>(), new PaymentMatch(db, kinds, stop));
         return Task.FromResult<CheckRow>(async row =>
         {

@@ -84,7 +84,7 @@ internal static class ReadFines
     /// <summary>The day that was asked, today without one.</summary>
     public static Outcome<DateOnly> DayOf(DateOnly? on, MattersDb db)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (on > today || on?.Year < 2000)
             return Refusal.OfField("ledger-day", "on", "请选择2000年以后、不晚于今天的日期。");
         return on ?? today;

@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class FollowUpCurb(CaseOffice office, FileStore files) : ActOnTrack<Curb, FollowUpCurb.Request>(office)
 {
     internal sealed record Request(
-        [Asks("检查日期")] DateOnly On,
+        [Asks("检查日期", Past = true, Code = "measure-time")] DateOnly On,
         [Asks("又实施同一违法行为", Optional = true)] bool Relapsed,
         [Asks("检查情况", Most = 2000)] string Reason,
         long Version,
@@ -27,7 +27,7 @@ internal sealed class FollowUpCurb(CaseOffice office, FileStore files) : ActOnTr
 
     protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
     {
-        if (request.On > work.Today || request.On < track.EndedOn)
+        if (request.On < track.EndedOn)
             return Refusal.OfField("measure-time", "on", "检查日期应在解除之后、今天之前，请核对。");
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;

@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class RecordHalt(CaseOffice office) : ActOnTrack<Curb, RecordHalt.Request>(office)
 {
     internal sealed record Request(
-        [Asks("停止违法排污的日期", Hint = "自这一天起不再按日计罚")] DateOnly On,
+        [Asks("停止违法排污的日期", Hint = "自这一天起不再按日计罚", Past = true, Code = "measure-time")] DateOnly On,
         [Asks("核查情况", Most = 1000)] string Reason,
         long Version
     ) : IAsk, IReasoned;
@@ -21,7 +21,7 @@ internal sealed class RecordHalt(CaseOffice office) : ActOnTrack<Curb, RecordHal
 
     protected override Task<Refusal?> Do(Curb track, Request request, CaseWork work)
     {
-        if (request.On > work.Today || request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
+        if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
             return Task.FromResult<Refusal?>(Refusal.OfField("measure-time", "on", "停止排污的日期应在决定书送达之后、今天之前，请核对。"));
         track.HaltedOn = request.On;
         work.Say($"{BeijingTime.InChinese(request.On)}起停止违法排污");

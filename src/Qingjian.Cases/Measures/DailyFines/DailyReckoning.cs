@@ -81,7 +81,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
                 .Select(round => new DailyStretch(round.PaperId, round.Number, round.ServedOn!.Value, round.FoundOn!.Value, round.Days)),
         ];
         var last = stretches[^1].To;
-        var punished = Basis(one, causes.Candidates(one.CauseCode, last, BeijingTime.DayOf(db.Now))).PenaltyLaw;
+        var punished = Basis(one, causes.Candidates(one.CauseCode, last, db.Today)).PenaltyLaw;
         var basis = $"{law.On(last).DailyBasisAfter(punished)}；环境保护主管部门实施按日连续处罚办法第17条、第19条";
         return new DailyFine(decision.Number, decision.On, perDay, stretches, DailyDays.Working(rounds, perDay), basis, stoppedOn) { Violation = one.Number };
     }

@@ -12,7 +12,7 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
     internal sealed record Request(
         [Asks("理由", Most = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
         long Version,
-        [Asks("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚")] DateOnly? StoppedOn = null
+        [Asks("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚", Past = true, Code = "measure-time")] DateOnly? StoppedOn = null
     ) : IAsk, IReasoned;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Daily is not null);
@@ -24,7 +24,7 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
     {
         var daily = work.Case;
         var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == daily.OriginalId, work.Stop);
-        if (request.StoppedOn > work.Today || request.StoppedOn < daily.Daily!.Stretches[0].ServedOn)
+        if (request.StoppedOn < daily.Daily!.Stretches[0].ServedOn)
             return Refusal.OfField("measure-time", "stoppedOn", "停止排污的日期应在责令改正决定书送达之后、今天之前，请核对。");
         if (
             !(await reckoning.Fine(original, daily.Daily.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Stop)).Try(

@@ -25,29 +25,7 @@ internal static class ListPreservations
         DateOnly? EndedOn
     );
 
-    public static readonly Register<Preservation, Row> Register = new(
-        "先行登记保存",
-        Duty.ReadCases,
-        p => p.BegunAt,
-        p => new Row(
-            p.Id,
-            p.Version,
-            p.CaseId,
-            p.CaseNumber,
-            p.PartyName,
-            p.Division,
-            p.Number,
-            p.State,
-            p.Reason,
-            p.Things,
-            p.Disposal,
-            p.BegunAt,
-            p.ApprovedAt,
-            p.InEffectAt,
-            p.DueAt,
-            p.EndedOn
-        )
-    )
+    public static readonly Register<Preservation, Row> Register = new("先行登记保存", Duty.ReadCases, p => p.BegunAt)
     {
         ["partyName"] = new("当事人", row => row.PartyName, 32),
         ["number"] = new("文号", row => row.Number, 24),

@@ -13,7 +13,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 internal sealed class ReportBrokenSeal(CaseOffice office, FileStore files) : ActOnTrack<Seizure, ReportBrokenSeal.Request>(office)
 {
     internal sealed record Request(
-        [Asks("发现日期")] DateOnly On,
+        [Asks("发现日期", Past = true, Code = "measure-time")] DateOnly On,
         [Asks("发现的情况", Most = 2000, Hint = "损毁封条、变更查封状态，或者隐藏、转移、变卖、启用")] string Reason,
         [Asks("公安机关")] string Police,
         long Version,
@@ -24,7 +24,7 @@ internal sealed class ReportBrokenSeal(CaseOffice office, FileStore files) : Act
 
     protected override async Task<Refusal?> Do(Seizure track, Request request, CaseWork work)
     {
-        if (request.On > work.Today || request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
+        if (request.On < BeijingTime.DayOf(track.InEffectAt!.Value))
             return Refusal.OfField("measure-time", "on", "发现日期应在实施之后、今天之前，请核对。");
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;

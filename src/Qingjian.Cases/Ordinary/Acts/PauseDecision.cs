@@ -33,9 +33,9 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
     internal sealed record Request(
         long Version,
         [Asks("事由")] TimeNotCounted Ground,
-        [Asks("不计入的第一天")] DateOnly From,
+        [Asks("不计入的第一天", Past = true, Code = "pause-day")] DateOnly From,
         [Asks("凭据", Example = "例如：鉴定委托书 演环委〔2026〕3号")] string Proof,
-        [Asks("不计入的最后一天", Optional = true, Hint = "还没有结束的不填，结束时再登记。")] DateOnly? Until = null
+        [Asks("不计入的最后一天", Optional = true, Hint = "还没有结束的不填，结束时再登记。", Past = true, Code = "pause-day")] DateOnly? Until = null
     ) : IAsk;
 
     /// <summary>The code of a ground in <c>law/deadlines</c>.</summary>
@@ -49,9 +49,9 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
         var (file, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
         if (await work.Clocks.Running(file.Id, "decision", work.Stop) is not { } clock)
             return Refusal.Of("no-clock", "没有正在计算的办案期限，无须扣除。");
-        if (request.From < clock.StartOn || request.From > work.Today)
+        if (request.From < clock.StartOn)
             return Refusal.OfField("pause-day", "from", $"第一天应在立案（{BeijingTime.InChinese(clock.StartOn)}）之后、今天之前。");
-        if (request.Until < request.From || request.Until > work.Today)
+        if (request.Until < request.From)
             return Refusal.OfField("pause-day", "until", "最后一天不能早于第一天，也不能晚于今天。");
         if (request.From > clock.UnshiftedOn)
             return Refusal.OfField(

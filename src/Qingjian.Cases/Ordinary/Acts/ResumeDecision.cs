@@ -11,7 +11,7 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
     internal sealed record Request(
         long Version,
         [Asks("事由")] TimeNotCounted Ground,
-        [Asks("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。")] DateOnly Until
+        [Asks("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", Past = true, Code = "pause-day")] DateOnly Until
     ) : IAsk;
 
     protected override async Task<bool> Useful(CaseWork work) => (await Open(work)).Count > 0;
@@ -24,7 +24,7 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
         var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
         if ((await Open(work)).Find(each => each.ReasonCode == code) is not { } pause)
             return Refusal.OfField("no-pause", "ground", $"没有正在扣除的{word}，请核对事由。");
-        if (request.Until < pause.From || request.Until > work.Today)
+        if (request.Until < pause.From)
             return Refusal.OfField("pause-day", "until", $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。");
         work.Say($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
         return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Stop);

@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Labels;
 
@@ -23,7 +22,7 @@ internal sealed record CaseFilter(string? Stage = null, bool Late = false, strin
             found = found.Where(c => CaseLife.Underway.Contains(c.State));
         if (Late)
         {
-            var today = BeijingTime.DayOf(db.Now);
+            var today = db.Today;
             found = found.Where(c =>
                 db.Set<DeadlineInstance>()
                     .Any(d =>

@@ -6,7 +6,6 @@ using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Overview;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
@@ -19,7 +18,7 @@ internal static class CountCases
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, CancellationToken stop)
     {
-        var month = StageSpan.MonthTo(BeijingTime.DayOf(db.Now));
+        var month = StageSpan.MonthTo(db.Today);
         return TypedResults.Ok(
             new Answer(
                 new(

@@ -90,7 +90,7 @@ internal static class ListPartyCases
         [
             .. files.Select(c =>
             {
-                var window = new PartyWindow(clocks[c.Id].FirstOrDefault(d => d.Key == "statement"), null, BeijingTime.DayOf(db.Now));
+                var window = new PartyWindow(clocks[c.Id].FirstOrDefault(d => d.Key == "statement"), null, db.Today);
                 var due = window.Statement is { DoneOn: null } running ? running.DueOn : null;
                 var owes = clocks[c.Id].Any(d => d is { Key: not "statement", DoneOn: null });
                 return new Row(c.Id, c.Title, c.State.InChinese(), c.Notice?.ReceivedOn, due, Waiting(c, window, owes), c.CreatedAt)

@@ -98,7 +98,7 @@ internal static class PartyCases
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, stop) is not { } file)
             return Problems.NotFound();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var owners = file.Owners();
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OrderBy(p => p.IssuedAt).ToListAsync(stop);
         var clocks = await db.Set<DeadlineInstance>()

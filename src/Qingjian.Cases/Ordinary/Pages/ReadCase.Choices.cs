@@ -5,7 +5,6 @@ using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Judgement;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
@@ -59,7 +58,7 @@ internal static partial class ReadCase
             return Problems.NotFound();
         if (!file.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var candidates = law.Candidates(one.CauseCode, one.ActTo, today);
         return TypedResults.Ok(
             new Choices(

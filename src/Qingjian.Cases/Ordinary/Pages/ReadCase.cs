@@ -185,7 +185,7 @@ internal static partial class ReadCase
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file)
             return Problems.NotFound();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(stop);
         var clocks = await db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.OwnerId == id).OrderBy(d => d.OpenedAt).ToListAsync(stop);
         timing.BringUpToToday(clocks);

@@ -10,7 +10,11 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// <summary>The confirmation comes back with the party's signature; from that day electronic service may rest on it (处罚法 art 61).</summary>
 internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : ActOnCase<FileSignedAddress.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("当事人签名的日期")] DateOnly SignedOn, [Asks("签名的确认书")] IReadOnlyList<string> FileIds) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("当事人签名的日期", Past = true, Code = "signed-day")] DateOnly SignedOn,
+        [Asks("签名的确认书")] IReadOnlyList<string> FileIds
+    ) : IAsk;
 
     protected override async Task<bool> Useful(CaseWork work) => await ServiceAddress.Of(work) is [{ SignedOn: null }, ..];
 
@@ -19,7 +23,7 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
         if (await ServiceAddress.Of(work) is not [{ SignedOn: null } address, ..])
             return Refusal.Of("no-confirmation", "没有等待签名的确认书，请先制作送达地址确认书。");
         var made = (await work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == address.PaperId, work.Stop)).PrintedOn;
-        if (request.SignedOn < made || request.SignedOn > work.Today)
+        if (request.SignedOn < made)
             return Refusal.OfField("signed-day", "signedOn", $"签名日期应在确认书制作之日（{BeijingTime.InChinese(made)}）和今天之间。");
         var sheets = await files.Find([.. request.FileIds], work.Stop);
         if (sheets.Count != request.FileIds.Distinct().Count())

@@ -10,7 +10,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Timing;
 
@@ -117,7 +116,7 @@ internal static class ListClocks
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var counts = await Found(query with { From = today, To = today.AddDays(DaysAhead - 1) }, filter, db, clocks)
             .GroupBy(each => each.Clock.DueOn)
             .Select(day => new { day.Key, Count = day.Count() })
@@ -133,7 +132,7 @@ internal static class ListClocks
 
     private static IQueryable<Running> Found(ListQuery query, Filter filter, MattersDb db, Clocks clocks)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var running = db.Set<DeadlineInstance>()
             .AsNoTracking()
             .In(query.Division)
@@ -167,7 +166,7 @@ internal static class ListClocks
 
     private static Tabs<Running> TabsOf(MattersDb db)
     {
-        var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
+        var (now, today) = (db.Now, db.Today);
         var near = today.AddDays(NearDays);
         return new()
         {

@@ -4,7 +4,6 @@ using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Timing;
 
@@ -20,7 +19,7 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
 
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var (soon, shifted) = (today.AddDays(DeadlineInstance.WarnDays), today.AddDays(DeadlineInstance.WarnDays + LongestShift));
         var own = clocks
             .Limits(today)

@@ -32,7 +32,7 @@ internal sealed class FileReader(MattersDb db, CaseLaw law, IWeighing scales, Ru
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, stop) is not { } file)
             return null;
-        var (today, owners) = (BeijingTime.DayOf(db.Now), file.Owners());
+        var (today, owners) = (db.Today, file.Owners());
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == caseId && e.Excluded == null)

@@ -34,28 +34,7 @@ internal static class ListRounds
         DateTimeOffset SealedAt
     );
 
-    public static readonly Register<ReviewRound, Row> Register = new(
-        "评查批次",
-        Duty.ReadCases,
-        r => r.SealedAt,
-        r => new Row(
-            r.Id,
-            r.Division,
-            r.State,
-            r.Number,
-            r.Kind,
-            r.ClosedFrom,
-            r.ClosedTo,
-            r.Listed,
-            r.Picked,
-            r.PoolDigest,
-            r.SecretDigest,
-            r.ValueName,
-            r.ValueOn,
-            r.Value,
-            r.SealedAt
-        )
-    )
+    public static readonly Register<ReviewRound, Row> Register = new("评查批次", Duty.ReadCases, r => r.SealedAt)
     {
         ["number"] = new("批次", row => row.Number, 24),
         ["kind"] = new("案卷类型", row => row.Kind.InChinese()),

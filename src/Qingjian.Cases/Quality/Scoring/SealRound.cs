@@ -39,7 +39,7 @@ internal static class SealRound
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if ((AskedFields.Fault(request) ?? Unfit(request, today)) is { } fault)
             return fault.ToProblem();
         var paper = $"|{law.On(today).Body.SheetOf(request.Kind).Paper}|";

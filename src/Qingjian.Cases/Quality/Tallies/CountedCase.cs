@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Datasets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
@@ -39,7 +38,7 @@ internal sealed record CountedCase(
     /// <summary>Some cases, each on its day of filing or of decision.</summary>
     public static Task<IReadOnlyList<CountedRow>> Of(IQueryable<Case> cases, bool decided, MattersDb db, InquiryLaw law, CancellationToken stop)
     {
-        var words = law.Sources(BeijingTime.DayOf(db.Now));
+        var words = law.Sources(db.Today);
         return cases
             .LeftJoin(
                 db.Set<CaseTally>(),

@@ -6,7 +6,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
@@ -55,7 +54,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IDataset
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var lines = ReadFines.On(db.Set<FineStretch>().In(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), BeijingTime.DayOf(db.Now));
+        var lines = ReadFines.On(db.Set<FineStretch>().In(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), db.Today);
         var ids = lines.Select(line => line.Id);
         List<Account> accounts =
         [

@@ -122,7 +122,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
             .ToDictionaryAsync(each => each.Key, each => each.Cases, stop);
         foreach (var further in (await decided.Where(t => t.FurtherArticles != "").Select(t => t.FurtherArticles).ToListAsync(stop)).SelectMany(NameList.In))
             counts[further] = counts.GetValueOrDefault(further) + 1;
-        var (all, today) = (counts.Values.Sum(), BeijingTime.DayOf(db.Now));
+        var (all, today) = (counts.Values.Sum(), db.Today);
         var catalogue = book.Causes(today).All.ToLookup(cause => cause.PenaltyArticle);
         return (
             [

@@ -31,30 +31,7 @@ internal static class ListDamageClaims
         IReadOnlyList<DamageEntry> Entries
     );
 
-    public static readonly Register<DamageClaim, Row> Register = new(
-        "生态环境损害赔偿",
-        Duty.ReadCases,
-        c => c.BegunAt,
-        c => new Row(
-            c.Id,
-            c.Version,
-            c.CaseId,
-            c.CaseNumber,
-            c.Division,
-            c.State,
-            c.Liable,
-            c.Harm,
-            c.Negotiator,
-            c.Appraised,
-            c.Owed,
-            c.Paid,
-            c.Repair,
-            c.PerformBy,
-            c.BegunAt,
-            c.DueAt,
-            c.Entries
-        )
-    )
+    public static readonly Register<DamageClaim, Row> Register = new("生态环境损害赔偿", Duty.ReadCases, c => c.BegunAt)
     {
         ["liable"] = new("赔偿义务人", row => row.Liable, 32),
         ["state"] = new("状态", row => row.State.InChinese(), 14),

@@ -50,7 +50,7 @@ internal sealed class ImportOldDecisions(MattersDb db, Rulebook book, CaseLaw la
             new(Cause, "不填的按违法事实推定，请在预览中核对。", Width: 36)
             {
                 Also = ["违法行为类型", "CF_WFXW"],
-                Offers = [.. law.Causes(BeijingTime.DayOf(db.Now)).Select(each => $"{each.Code} {CaseLaw.Short(each.Name)}")],
+                Offers = [.. law.Causes(db.Today).Select(each => $"{each.Code} {CaseLaw.Short(each.Name)}")],
             },
             new(Facts, "有超标倍数的请写明，如“超标0.8倍”。", Required: true, Width: 50) { Also = ["主要违法事实", "违法行为", "处罚事由", "CF_SY"] },
             new(Found, "不填按决定日期。", Example: "2025-03-01", Width: 12) { Also = ["检查日期"] },
@@ -61,7 +61,7 @@ internal sealed class ImportOldDecisions(MattersDb db, Rulebook book, CaseLaw la
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var stored = await db.Set<OldDecision>().IgnoreQueryFilters().Select(each => each.NumberKey).ToHashSetAsync(stop);
         var above = new Dictionary<string, string>();
         return row =>
@@ -136,7 +136,7 @@ internal sealed class ImportOldDecisions(MattersDb db, Rulebook book, CaseLaw la
 
     private Cause? CauseOf(Cells cells, string facts, DateOnly day)
     {
-        var (typed, catalogue) = (Typed.Narrow(cells.Code(Cause)), book.Causes(BeijingTime.DayOf(db.Now)));
+        var (typed, catalogue) = (Typed.Narrow(cells.Code(Cause)), book.Causes(db.Today));
         if (
             catalogue.All.FirstOrDefault(each =>
                 each.Code.Equals(typed, StringComparison.OrdinalIgnoreCase) || Typed.Narrow(CaseLaw.Short(each.Name)) == typed

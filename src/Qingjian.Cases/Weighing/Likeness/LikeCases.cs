@@ -53,7 +53,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
 
     public async Task<Found> Of(Case file, Violation one, CancellationToken stop)
     {
-        var (known, today) = (await gather.Of(file, one, false, stop), BeijingTime.DayOf(db.Now));
+        var (known, today) = (await gather.Of(file, one, false, stop), db.Today);
         var mine = new Traits(
             Value(known, KnownFact.Multiple),
             Days(one.ActFrom, one.ActTo),

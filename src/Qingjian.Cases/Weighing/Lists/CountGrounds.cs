@@ -10,7 +10,6 @@ using Qingjian.Judgement;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Overview;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing.Lists;
 
@@ -58,7 +57,7 @@ internal static class CountGrounds
             })
             .ToDictionaryAsync(same => (same.ItemId, same.Kind), stop);
         var listed =
-            from list in book.LeniencyOn(string.IsNullOrEmpty(division) ? db.Caller.DivisionCode : division, BeijingTime.DayOf(db.Now))
+            from list in book.LeniencyOn(string.IsNullOrEmpty(division) ? db.Caller.DivisionCode : division, db.Today)
             from item in list.Items
             from kind in item.Kinds
             select Of(item.Id, item.Name, kind, item.Article, [.. item.Conditions.Select(each => each.Text)]);

@@ -32,10 +32,7 @@ internal static class ImportTable
             return Refusal.Of("table-file", "没有找到上传的文件，请重新选择。").ToProblem();
         var (id, division) = (NewId.Make(), db.Caller.DivisionCode);
         await using var content = files.Open(file);
-        if (
-            !TableReader.Read(content, id, book.Causes(BeijingTime.DayOf(db.Now))).Try(out var text, out var why)
-            || !OwnTable.Read(text).Try(out var table, out why)
-        )
+        if (!TableReader.Read(content, id, book.Causes(db.Today)).Try(out var text, out var why) || !OwnTable.Read(text).Try(out var table, out why))
             return why.ToProblem();
         var own = new OwnTable
         {

@@ -62,12 +62,7 @@ internal static class ShowTables
     /// <param name="Said">The calculation, or why there is none.</param>
     internal sealed record Trial(decimal Expected, decimal? Computed, string Said);
 
-    public static readonly Register<OwnTable, Row> Register = new(
-        "裁量表",
-        Duty.ReadCases,
-        t => t.ImportedAt,
-        t => new Row(t.Id, t.Division, t.Area, t.Title, t.Issuer, t.Document, t.Causes, t.ExampleOnly, t.FirstDay, t.ImportedByName, t.ImportedAt, t.State)
-    )
+    public static readonly Register<OwnTable, Row> Register = new("裁量表", Duty.ReadCases, t => t.ImportedAt)
     {
         ["title"] = new("名称", row => row.Title, 36),
         ["state"] = new("状态", row => row.State.InChinese(), 12),

@@ -30,12 +30,7 @@ internal static class ReadConcluded
         EvaluationState State
     );
 
-    public static readonly Register<ConcludedEvaluation, Row> Register = new(
-        "评估结论",
-        Duty.ReadReports,
-        e => e.ConcludedAt,
-        e => new Row(e.Id, e.Division, e.Area, e.Title, e.FromDay, e.ToDay, e.Conclusion, e.ConcludedByName, e.ConcludedAt, e.State)
-    )
+    public static readonly Register<ConcludedEvaluation, Row> Register = new("评估结论", Duty.ReadReports, e => e.ConcludedAt)
     {
         ["title"] = new("名称", row => row.Title, 36),
         ["area"] = new("地区", row => row.Area),

@@ -101,6 +101,6 @@ internal static class ReadImprovements
         {
             null => Problems.NotFound(),
             { Reached: { } reached } => TypedResults.Ok(reached),
-            var item => (await figures.Since(item, BeijingTime.DayOf(db.Now), stop)).ToAnswer(),
+            var item => (await figures.Since(item, db.Today, stop)).ToAnswer(),
         };
 }

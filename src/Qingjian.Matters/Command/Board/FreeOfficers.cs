@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Command.Board;
 
@@ -12,11 +11,7 @@ internal sealed class FreeOfficers(MattersDb db, IOfficers officers)
     public async Task<List<Officer>> In(IEnumerable<string> divisions, CancellationToken stop)
     {
         // Also a visit in another county, or one under a seal, keeps him.
-        var crews = await db
-            .Tasks.IgnoreQueryFilters()
-            .Where(Crew.IsOutOn(BeijingTime.DayOf(db.Now)))
-            .Select(t => new { t.LeadPersonId, t.SecondPersonId })
-            .ToListAsync(stop);
+        var crews = await db.Tasks.IgnoreQueryFilters().Where(Crew.IsOutOn(db.Today)).Select(t => new { t.LeadPersonId, t.SecondPersonId }).ToListAsync(stop);
         var busy = crews.SelectMany(t => new[] { t.LeadPersonId, t.SecondPersonId }).ToHashSet();
         var qualified = new List<Officer>();
         foreach (var division in divisions)

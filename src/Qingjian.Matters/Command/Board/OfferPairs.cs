@@ -8,7 +8,6 @@ using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Command.Board;
 
@@ -47,7 +46,7 @@ internal static class OfferPairs
             && seals.TrueForAll(readers => readers.Contains($"|{each.PersonId}|", StringComparison.Ordinal))
         );
         var reached = await holders.Holding(Duty.HandleTasks, stop);
-        var held = await skills.Held(BeijingTime.DayOf(db.Now), able.ConvertAll(each => each.PersonId), stop);
+        var held = await skills.Held(db.Today, able.ConvertAll(each => each.PersonId), stop);
         var needed = task?.Devices.Select(device => device.Code).ToList() ?? [];
         var offers = new List<(int Level, Pair Pair)>();
         // Those of a draw go together, whatever their units.

@@ -25,7 +25,7 @@ internal static class CountMatters
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, CancellationToken stop)
     {
-        var (now, month) = (db.Now, StageSpan.MonthTo(BeijingTime.DayOf(db.Now)));
+        var (now, month) = (db.Now, StageSpan.MonthTo(db.Today));
         var (from, away) = (BeijingTime.StartOf(month.From), db.Tasks.AsNoTracking().Where(Crew.IsOutOn(month.To)));
         var crews = await away.OrderByDescending(t => t.StepSince).Take(MostCrews).ToListAsync(stop);
         var siteOf = await sites.Of(crews.Select(t => (t.EnterpriseId, t.ClueId)), stop);

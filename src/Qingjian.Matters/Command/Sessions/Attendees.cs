@@ -36,7 +36,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
     /// <summary>Whoever is to see to a decision by a day, or why he cannot.</summary>
     public async Task<Outcome<Choice>> Owner(string personId, DateOnly dueOn, CancellationToken stop)
     {
-        if (dueOn < BeijingTime.DayOf(db.Now))
+        if (dueOn < db.Today)
             return Refusal.OfField("resolution-due", "dueOn", "完成期限已经过去，请改正。");
         if ((await All(stop)).Find(each => each.PersonId == personId) is not { Post: not null } owner)
             return Refusal.OfField("resolution-owner", "ownerId", "负责人须是本单位能登录办理的人员，请另选一人。");

@@ -44,28 +44,7 @@ internal static class ListJointSessions
         TaskState? Visit
     );
 
-    public static readonly Register<JointSession, Row> Register = new(
-        "会商记录",
-        Duty.ReadDuty,
-        s => s.HeldAt,
-        s => new Row(
-            s.Id,
-            s.Division,
-            s.Number,
-            s.Topic,
-            s.HeldAt,
-            s.Place,
-            s.About,
-            s.AboutPath,
-            s.EnterpriseId,
-            s.Chair,
-            s.Attendees,
-            s.Others,
-            s.Remarks,
-            s.Motions,
-            s.State
-        )
-    )
+    public static readonly Register<JointSession, Row> Register = new("会商记录", Duty.ReadDuty, s => s.HeldAt)
     {
         ["topic"] = new("议题", row => row.Topic, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 12),

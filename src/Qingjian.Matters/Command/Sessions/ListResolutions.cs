@@ -23,27 +23,7 @@ internal static class ListResolutions
         ResolutionState State
     );
 
-    public static readonly Register<Resolution, Row> Register = new(
-        "议定事项",
-        Duty.ReadDuty,
-        r => r.GivenAt,
-        r => new Row(
-            r.Id,
-            r.Division,
-            r.SessionId,
-            r.Topic,
-            r.Text,
-            r.OwnerId,
-            r.Owner,
-            r.GivenAt,
-            r.DueOn,
-            r.TaskId,
-            r.TaskNumber,
-            r.Result,
-            r.EndedAt,
-            r.State
-        )
-    )
+    public static readonly Register<Resolution, Row> Register = new("议定事项", Duty.ReadDuty, r => r.GivenAt)
     {
         ["text"] = new("议定事项", row => row.Text, 50),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

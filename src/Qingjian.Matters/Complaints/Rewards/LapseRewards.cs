@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints.Rewards;
 
@@ -11,7 +10,7 @@ internal sealed class LapseRewards(MattersDb db, Desk<Reward> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var late = await db.Set<Reward>().Where(each => each.State == RewardState.Approved && each.ClaimBy < today).Select(each => each.Id).ToListAsync(stop);
         await desk.Each<Moves<Reward, Plain>, Plain>(late, each => new Plain(each.Version), stop);
     }

@@ -23,26 +23,7 @@ internal static class ListRewards
         RewardState State
     );
 
-    public static readonly Register<Reward, Row> Register = new(
-        "举报奖励",
-        Duty.ReadCases,
-        r => r.ProposedAt,
-        r => new Row(
-            r.Id,
-            r.Division,
-            r.ComplaintId,
-            r.ComplaintNumber,
-            r.Grade,
-            r.Fine,
-            r.Amount,
-            r.Working,
-            r.ProposedByName,
-            r.ProposedAt,
-            r.ClaimBy,
-            r.PaidBy,
-            r.State
-        )
-    )
+    public static readonly Register<Reward, Row> Register = new("举报奖励", Duty.ReadCases, r => r.ProposedAt)
     {
         ["complaintNumber"] = new("举报件", row => row.ComplaintNumber, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

@@ -22,12 +22,7 @@ internal static class ListAudits
         AuditState State
     );
 
-    public static readonly Register<SelfAudit, Row> Register = new(
-        "企业自查",
-        Duty.ReadOrders,
-        a => a.MadeAt,
-        a => new Row(a.Id, a.Division, a.EnterpriseId, a.EnterpriseName, a.Title, a.Form, a.Answers, a.Problems, a.MendBy, a.MadeBy, a.MadeAt, a.State)
-    )
+    public static readonly Register<SelfAudit, Row> Register = new("企业自查", Duty.ReadOrders, a => a.MadeAt)
     {
         ["title"] = new("自查表", row => row.Title, 30),
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 30),

@@ -35,10 +35,7 @@ internal static class MakeAudit
         Rulebook book,
         CancellationToken stop,
         string? enterpriseId = null
-    ) =>
-        await Firm(db, sources, enterpriseId, stop) is { } firm
-            ? TypedResults.Ok(book.SelfChecksFor(firm.Industry, BeijingTime.DayOf(db.Now)))
-            : NoFirm().ToProblem();
+    ) => await Firm(db, sources, enterpriseId, stop) is { } firm ? TypedResults.Ok(book.SelfChecksFor(firm.Industry, db.Today)) : NoFirm().ToProblem();
 
     private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
         Request request,
@@ -51,7 +48,7 @@ internal static class MakeAudit
     {
         if (await Firm(db, sources, request.EnterpriseId, stop) is not { } firm)
             return NoFirm().ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (book.SelfChecksFor(firm.Industry, today).FirstOrDefault(each => each.Id == request.FormId) is not { } form)
             return Refusal.OfField("audit-form", "formId", "请从列表中选择自查表。").ToProblem();
         var answers = request.Answers.DistinctBy(answer => answer.ItemId).ToList();

@@ -21,12 +21,7 @@ internal static class ListLessons
         LessonState State
     );
 
-    public static readonly Register<Lesson, Row> Register = new(
-        "培训",
-        Duty.ReadOrders,
-        l => l.PublishedAt,
-        l => new Row(l.Id, l.Division, l.EnterpriseId, l.EnterpriseName, l.Title, l.Text, l.FileIds, l.PublishedBy, l.PublishedAt, l.DueAt, l.Readers, l.State)
-    )
+    public static readonly Register<Lesson, Row> Register = new("培训", Duty.ReadOrders, l => l.PublishedAt)
     {
         ["title"] = new("培训", row => row.Title, 30),
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 30),

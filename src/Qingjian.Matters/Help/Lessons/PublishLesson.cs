@@ -25,7 +25,7 @@ internal static class PublishLesson
     internal sealed record Request(
         [Asks("标题", Most = 60)] string Title,
         [Asks("内容", Most = 10000)] string Text,
-        [Asks("学习期限")] DateOnly DueOn,
+        [Asks("学习期限", DaysAhead = 365, Code = "lesson-due")] DateOnly DueOn,
         IReadOnlyList<string> FileIds,
         IReadOnlyList<string> Industries,
         string? Label = null
@@ -49,10 +49,8 @@ internal static class PublishLesson
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (request.DueOn < BeijingTime.DayOf(db.Now))
-            return Refusal.OfField("lesson-due", "dueOn", "学习期限已经过去，请改正。").ToProblem();
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, stop)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再发布。").ToProblem();

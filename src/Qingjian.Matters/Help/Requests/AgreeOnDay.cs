@@ -7,12 +7,14 @@ namespace Qingjian.Matters.Help.Requests;
 /// <summary>约定日期: when somebody comes, and who. A day may be changed the same way.</summary>
 internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
 {
-    internal sealed record Request(long Version, [Asks("日期")] DateOnly Day, [Asks("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("日期", DaysAhead = 365, Code = "help-day")] DateOnly Day,
+        [Asks("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
+    ) : IAsk;
 
     public override Task<Refusal?> Do(HelpRequest thing, Request ask, Work work)
     {
-        if (ask.Day < work.Today)
-            return Task.FromResult<Refusal?>(Refusal.OfField("help-day", "day", "约定的日期已经过去，请改正。"));
         (thing.Day, thing.Visitors) = (ask.Day, ask.Visitors.Trim());
         work.Say($"约定{ask.Day:yyyy-MM-dd}上门，{thing.Visitors}");
         return Task.FromResult<Refusal?>(null);

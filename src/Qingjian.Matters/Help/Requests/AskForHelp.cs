@@ -22,7 +22,7 @@ internal static class AskForHelp
     internal sealed record Request(
         [Asks("主题", Most = 50, Example = "例如：危废贮存间怎样整改")] string Topic,
         [Asks("想问什么", Most = 2000)] string Question,
-        [Asks("希望上门的日期", Optional = true, Hint = "只要书面答复的留空")] DateOnly? WantedOn = null,
+        [Asks("希望上门的日期", Optional = true, Hint = "只要书面答复的留空", DaysAhead = 365, Code = "help-day")] DateOnly? WantedOn = null,
         string? EnterpriseId = null
     );
 
@@ -41,10 +41,8 @@ internal static class AskForHelp
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (request.WantedOn < BeijingTime.DayOf(db.Now))
-            return Refusal.OfField("help-day", "wantedOn", "希望上门的日期已经过去，请改正。").ToProblem();
         if (db.Caller.SpeaksFor(request.EnterpriseId) is not { } id || await sources.Enterprise(id, stop) is not { } firm)
             return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。").ToProblem();
         var help = new HelpRequest

@@ -23,27 +23,7 @@ internal static class ListHelp
         HelpState State
     );
 
-    public static readonly Register<HelpRequest, Row> Register = new(
-        "咨询帮扶",
-        Duty.ReadOrders,
-        h => h.AskedAt,
-        h => new Row(
-            h.Id,
-            h.Division,
-            h.EnterpriseId,
-            h.EnterpriseName,
-            h.Topic,
-            h.Question,
-            h.WantedOn,
-            h.AskedBy,
-            h.AskedAt,
-            h.DueAt,
-            h.Day,
-            h.Visitors,
-            h.Advice,
-            h.State
-        )
-    )
+    public static readonly Register<HelpRequest, Row> Register = new("咨询帮扶", Duty.ReadOrders, h => h.AskedAt)
     {
         ["topic"] = new("主题", row => row.Topic, 30),
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 30),

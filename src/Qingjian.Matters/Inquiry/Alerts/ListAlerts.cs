@@ -17,12 +17,7 @@ internal static class ListAlerts
         AlertState State
     );
 
-    public static readonly Register<AlertMode, Row> Register = new(
-        "战时",
-        Duty.ReadClues,
-        a => a.BegunAt,
-        a => new Row(a.Id, a.Division, a.Title, a.Element, a.Label, a.BegunBy, a.BegunAt, a.State)
-    )
+    public static readonly Register<AlertMode, Row> Register = new("战时", Duty.ReadClues, a => a.BegunAt)
     {
         ["title"] = new("原因", row => row.Title, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 10),

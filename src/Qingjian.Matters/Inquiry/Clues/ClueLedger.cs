@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
@@ -39,7 +38,7 @@ internal static class ClueLedger
             })
             .Select(of => new Counted(of.Key.SourceCode, of.Key.SourceSubcode, of.Key.State, of.Key.Visited, of.Count()))
             .ToListAsync(stop);
-        var names = law.Sources(BeijingTime.DayOf(db.Now));
+        var names = law.Sources(db.Today);
         return TypedResults.Ok(
             counts
                 .GroupBy(each => (each.SourceCode, each.SourceSubcode))

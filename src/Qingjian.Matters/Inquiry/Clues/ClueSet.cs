@@ -32,7 +32,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IDataset
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var words = law.Sources(BeijingTime.DayOf(db.Now));
+        var words = law.Sources(db.Today);
         return db
             .Clues.AsNoTracking()
             .In(slice.Division)

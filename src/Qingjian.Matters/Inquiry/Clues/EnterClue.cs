@@ -89,7 +89,7 @@ internal sealed class EnterClue(MattersDb db, IOfficers officers, ISources sourc
 
     private async Task<IReadOnlyList<Weight>> Weigh(NewClue what, PriorityRule rule, CancellationToken stop)
     {
-        var (words, since) = (law.Sources(BeijingTime.DayOf(db.Now)), db.Now.AddDays(-rule.RepeatDays));
+        var (words, since) = (law.Sources(db.Today), db.Now.AddDays(-rule.RepeatDays));
         if (what.EnterpriseId is not { } firm)
             return rule.Weigh(what, words, false, 0);
         var earlier = await db.Clues.CountAsync(

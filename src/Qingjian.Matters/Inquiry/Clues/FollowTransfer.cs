@@ -7,14 +7,18 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>登记签收: the other authority has the clue.</summary>
 internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 {
-    internal sealed record Request(long Version, [Asks("签收日期")] DateOnly On, [Asks("签收人或者回执文号", Most = 100)] string By) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("签收日期", Past = true, Code = "transfer-day")] DateOnly On,
+        [Asks("签收人或者回执文号", Most = 100)] string By
+    ) : IAsk;
 
     public override Task<Refusal?> Not(Clue thing, Work work) =>
         Task.FromResult(thing.TransferReceivedOn is null ? null : Refusal.Of("transfer-received", $"{thing.TransferredTo}已经签收。"));
 
     public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
-        if (ask.On > work.Today || ask.On < thing.FilingDone)
+        if (ask.On < thing.FilingDone)
             return Task.FromResult<Refusal?>(Refusal.OfField("transfer-day", "on", "签收日期在移送之后、今天以前。"));
         thing.TransferReceivedOn = ask.On;
         work.Say($"{thing.TransferredTo}签收：{ask.By.Trim()}");

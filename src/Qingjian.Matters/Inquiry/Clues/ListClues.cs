@@ -138,7 +138,7 @@ internal static class ListClues
             .Being(c => c.GridId, filter.GridId);
         if (filter.Undecided || filter.Overdue)
             rows = rows.Where(c => c.FilingDone == null && c.FilingDue != null && ClueLife.Open.Contains(c.State));
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         return filter.Overdue ? rows.Where(c => c.FilingDue < today) : rows;
     }
 

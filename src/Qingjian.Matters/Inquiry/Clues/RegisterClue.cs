@@ -52,7 +52,7 @@ internal static class RegisterClue
         var round = string.IsNullOrEmpty(request.PatrolId) ? null : await patrols.Find(request.PatrolId, stop);
         if (!string.IsNullOrEmpty(request.PatrolId) && round is null)
             return Refusal.OfField("patrol-unknown", "patrolId", "没有找到这次巡查，请从网格巡查重新打开。").ToProblem();
-        var known = law.Sources(BeijingTime.DayOf(db.Now));
+        var known = law.Sources(db.Today);
         if (!Decide(At(request, round), enterprise, outlet, known, divisions, db.Caller, db.Now).Try(out var what, out var why))
             return why.ToProblem();
         if ((await files.Find(what.FileIds, stop)).Count != what.FileIds.Distinct().Count())

@@ -51,7 +51,7 @@ internal static class RegisterForLabel
                         : $"带这个标签的在产企业有{found.Count}家，一次最多{Most}家，请用条件更窄的标签。"
                 )
                 .ToProblem();
-        var known = law.Sources(BeijingTime.DayOf(db.Now));
+        var known = law.Sources(db.Today);
         var clues = new List<NewClue>();
         foreach (var source in found)
         {

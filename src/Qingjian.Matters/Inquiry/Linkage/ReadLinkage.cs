@@ -50,7 +50,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
 
     private async Task<Summary> Of(ListQuery query, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var (from, until) = (query.From ?? today.AddDays(-30), query.To ?? today);
         var (since, end) = (BeijingTime.StartOf(from), BeijingTime.EndOf(until));
         var tasks = await db.Tasks.AsNoTracking().In(query.Division).Where(task => task.InitiatedAt >= since && task.InitiatedAt <= end).ToListAsync(stop);

@@ -18,7 +18,7 @@ internal static class AskForMaterial
     internal sealed record Request(
         [Asks("企业")] string EnterpriseId,
         [Asks("要哪些材料", Most = 1000, Example = "例如：12月的治污设施运行台账、药剂采购单据")] string What,
-        [Asks("提交期限")] DateOnly DueOn
+        [Asks("提交期限", DaysAhead = 365, Code = "material-due")] DateOnly DueOn
     );
 
     internal sealed record Asked(string Id);
@@ -33,12 +33,10 @@ internal static class AskForMaterial
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, stop) is not { } firm)
             return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
-        if (request.DueOn < BeijingTime.DayOf(db.Now))
-            return Refusal.OfField("material-due", "dueOn", "提交期限已经过去，请改正。").ToProblem();
         var made = new MaterialRequest
         {
             Id = NewId.Make(),

@@ -22,26 +22,7 @@ internal static class ListRemote
         RemoteState State
     );
 
-    public static readonly Register<RemoteCheck, Row> Register = new(
-        "非现场检查",
-        Duty.ReadCases,
-        r => r.BegunAt,
-        r => new Row(
-            r.Id,
-            r.Division,
-            r.EnterpriseId,
-            r.EnterpriseName,
-            r.TaskId,
-            r.Matter,
-            r.BegunBy,
-            r.BegunAt,
-            r.Seen,
-            r.Findings,
-            r.DoneBy,
-            r.DoneAt,
-            r.State
-        )
-    )
+    public static readonly Register<RemoteCheck, Row> Register = new("非现场检查", Duty.ReadCases, r => r.BegunAt)
     {
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 34),
         ["state"] = new("状态", row => row.State.InChinese(), 12),
@@ -66,12 +47,7 @@ internal static class ListRemote
         MaterialState State
     );
 
-    public static readonly Register<MaterialRequest, Material> Materials = new(
-        "调取材料",
-        Duty.ReadOrders,
-        r => r.AskedAt,
-        r => new Material(r.Id, r.Division, r.EnterpriseId, r.EnterpriseName, r.What, r.DueOn, r.AskedBy, r.AskedAt, r.Answer, r.FileIds, r.GivenAt, r.State)
-    )
+    public static readonly Register<MaterialRequest, Material> Materials = new("调取材料", Duty.ReadOrders, r => r.AskedAt)
     {
         ["enterpriseName"] = new("企业", row => row.EnterpriseName, 34),
         ["what"] = new("材料", row => row.What, 50),

@@ -49,7 +49,7 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces wo
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var words = law.Sources(BeijingTime.DayOf(db.Now));
+        var words = law.Sources(db.Today);
         // The same pairs go out all year, so each crew is read once.
         var crews = new Dictionary<string, List<Member>>();
         var units = (await workplaces.OfPeople(stop)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));

@@ -8,7 +8,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
@@ -63,7 +62,7 @@ internal static class ListVisits
 
     private static async Task<IReadOnlyList<Row>> Rows(ListQuery query, int? year, MattersDb db, VisitBudget budget, ISources sources, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var visits = await VisitBudget
             .In(db.Tasks, Math.Clamp(year ?? today.Year, 2000, 2100))
             .Where(task => task.EnterpriseId != null)

@@ -58,7 +58,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             State = TaskState.Triaged,
             DrawId = drawn?.DrawId,
             DrawnCrew = drawn?.Crew ?? [],
-            Matters = drawn is null ? [] : law.Matters(BeijingTime.DayOf(db.Now)).Body.At(source),
+            Matters = drawn is null ? [] : law.Matters(db.Today).Body.At(source),
             DueAt = drawn is null ? null : BeijingTime.EndOf(drawn.By),
             Title = $"{source.Name}：{(drawn is null ? "日常检查" : "双随机抽查")}",
             Facts = matter,
@@ -156,7 +156,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     {
         var bureau = await officers.OrganisationFor(division, OrganisationKind.Bureau, stop);
         var unit = db.Caller.OrganisationId is { } mine ? await officers.Organisation(mine, stop) : null;
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var year = db.Today.Year;
         var series = bureau?.Division ?? division;
         var ordinal = await db.NextNumber("task", series, year, stop);
         return ($"{bureau?.DocumentPrefix ?? series}任务〔{year}〕{ordinal}号", unit?.Name ?? db.Caller.PostTitle);

@@ -7,7 +7,6 @@ using Qingjian.Matters.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
@@ -61,7 +60,7 @@ internal static class OfferOfficers
     {
         if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, stop) is not { } task)
             return Problems.NotFound();
-        var day = on ?? BeijingTime.DayOf(db.Now);
+        var day = on ?? db.Today;
         var at = DispatchTask.Instant(day, db.Now);
         var qualified = await officers.Qualified(task.Division, at, stop);
         var recused = await db.Recused(task.EnterpriseId, stop);

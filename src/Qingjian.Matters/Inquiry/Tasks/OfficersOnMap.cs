@@ -13,7 +13,7 @@ internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var visits = await db.Tasks.AsNoTracking().Where(Crew.IsOutOn(today)).ToListAsync(stop);
         return visits.ConvertAll(t => new MapMark(
             t.EnterpriseId,

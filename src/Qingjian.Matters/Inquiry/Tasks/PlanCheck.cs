@@ -41,9 +41,9 @@ internal static class PlanCheck
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。").ToProblem();
         if (source.State == EnterpriseState.Closed)
             return Refusal.OfField("check-closed", "enterpriseId", $"{source.Name}已关闭，不安排日常检查；有线索的请登记线索。").ToProblem();
-        if (law.Sources(BeijingTime.DayOf(db.Now)).Elements.All(element => element.Code != request.Element))
+        if (law.Sources(db.Today).Elements.All(element => element.Code != request.Element))
             return Refusal.OfField("check-element", "element", "请选择环境要素。").ToProblem();
-        var chosen = law.Matters(BeijingTime.DayOf(db.Now)).Body.Of(request.Matters ?? []).ToList();
+        var chosen = law.Matters(db.Today).Body.Of(request.Matters ?? []).ToList();
         if (chosen.Count < (request.Matters?.Distinct().Count() ?? 0))
             return Refusal.OfField("check-matters", "matters", "事项目录里没有所选的事项，请刷新后重新选择。").ToProblem();
         var matter = Typed.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));

@@ -44,7 +44,7 @@ internal static class ReadWeek
 
     private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, CancellationToken stop)
     {
-        var day = on is { Year: >= 2000 and <= 2100 } asked ? asked : BeijingTime.DayOf(db.Now);
+        var day = on is { Year: >= 2000 and <= 2100 } asked ? asked : db.Today;
         var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
         List<DateOnly> days = [.. Enumerable.Range(0, 7).Select(monday.AddDays)];
         var area = division is { Length: 6 } && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode;

@@ -34,12 +34,7 @@ internal static class ListNotebooks
     /// <param name="Notes">Without the long texts of checklist and sheet.</param>
     internal sealed record Contents(string? RecordId, string? RecordNumber, SignedSheet? Sheet, IReadOnlyList<FieldNote> Notes);
 
-    public static readonly Register<Notebook, Row> Register = new(
-        "现场记录",
-        Duty.ReadClues,
-        b => b.HeardAt,
-        b => new Row(b.Id, b.Division, b.TaskId, b.Target, b.PersonName, b.PhoneId, b.Writes, b.Count, b.Head, b.HeardAt, b.CompleteAt, b.Obstacle, b.State)
-    )
+    public static readonly Register<Notebook, Row> Register = new("现场记录", Duty.ReadClues, b => b.HeardAt)
     {
         ["target"] = new("检查对象", row => row.Target, 30),
         ["personName"] = new("记录人", row => row.PersonName, 12),

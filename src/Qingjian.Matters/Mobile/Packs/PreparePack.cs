@@ -14,7 +14,6 @@ using Qingjian.Platform.Files;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Packs;
 
@@ -110,7 +109,7 @@ internal sealed class PreparePack(
 
     private async Task<Pack> Make(CancellationToken stop)
     {
-        var (me, today) = (db.Caller.PersonId, BeijingTime.DayOf(db.Now));
+        var (me, today) = (db.Caller.PersonId, db.Today);
         TaskState[] open = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
         var mine = db.Tasks.AsNoTracking().Where(task => (task.LeadPersonId == me || task.SecondPersonId == me) && open.Contains(task.State));
         var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MostTasks).ToListAsync(stop);
@@ -195,7 +194,7 @@ internal sealed class PreparePack(
         foreach (var (person, division) in tasks.SelectMany(task => task.Crew.Select(member => (member.PersonId, task.Division))).Distinct())
             if (!all.ContainsKey(person) && (await officers.MayEnforceAt(person, db.Now, division, stop)).Try(out var officer, out _))
                 all[person] = officer;
-        var untrained = await bars.Untrained(BeijingTime.DayOf(db.Now), all.Keys, stop);
+        var untrained = await bars.Untrained(db.Today, all.Keys, stop);
         return
         [
             .. all.Values.Select(each => new Card(

@@ -40,7 +40,7 @@ internal static class TuneModels
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var (today, newest) = (BeijingTime.DayOf(db.Now), law.Book.PatternVersions[^1]);
+        var (today, newest) = (db.Today, law.Book.PatternVersions[^1]);
         // Each version gives the whole rule anew, so one that came between two others, or beside a second draft, would be undone unseen.
         if (new[] { today, newest.Rule.InForceFrom }.Max() is var last && request.InForceFrom <= last)
             return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期要晚于{last:yyyy-MM-dd}，请改正。").ToProblem();

@@ -73,7 +73,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     {
         if (await sources.DutiesOf(request.OutletId, request.Day, stop) is not { } duties)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
-        if (LedgerForm.Fault(duties, request.Figures, request.Note, BeijingTime.DayOf(db.Now)) is { } fault)
+        if (LedgerForm.Fault(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
         if (await db.Set<LedgerDay>().AnyAsync(row => row.OutletId == request.OutletId && row.Day == request.Day && row.SupersededAt == null, stop))
             return Refusal.OfField("ledger-twice", "day", $"{request.Day:yyyy-MM-dd}的台账已经填报；数值有误的，请在该行点“更正”。");
@@ -93,7 +93,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             return null;
         if (before.SupersededAt is not null)
             return Refusal.Of("ledger-superseded", "这条台账已被后来的更正代替，请刷新后更正最新的一条。");
-        if (LedgerForm.Fault(duties, request.Figures, request.Note, BeijingTime.DayOf(db.Now)) is { } fault)
+        if (LedgerForm.Fault(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
         if (LedgerForm.ReasonFault(request.Reason) is { } unsaid)
             return unsaid;

@@ -5,7 +5,6 @@ using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
@@ -56,7 +55,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var (owners, today) = (await sources.Owners(stop), BeijingTime.DayOf(db.Now));
+        var (owners, today) = (await sources.Owners(stop), db.Today);
         var duties = new Dictionary<string, OutletDuties?>();
         var known = (await db.Set<LedgerDay>().AsNoTracking().Where(row => row.SupersededAt == null).ToListAsync(stop)).ToDictionary(row =>
             (row.OutletId, row.Day)

@@ -4,7 +4,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
@@ -39,7 +38,7 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
     {
         if (await db.Set<LedgerDay>().AnyAsync(stop))
             return;
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var usual = Read(await File.ReadAllBytesAsync(file, stop));
         var stacks = usual.Where(each => each.Medium == Medium.Air).Take(Boilers).ToList();
         foreach (var (stack, at) in stacks.Select((stack, at) => (stack, at)))

@@ -99,7 +99,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     {
         if (await sources.Outlet(request.OutletId, stop) is not { } outlet)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口。");
-        if (Fault(request, outlet, request.Mn is { } mn ? stations.Find(mn) : null, BeijingTime.DayOf(db.Now)) is { } fault)
+        if (Fault(request, outlet, request.Mn is { } mn ? stations.Find(mn) : null, db.Today) is { } fault)
             return fault;
         if (
             await db.Set<Inlet>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == request.FromOn && each.SupersededAt == null, stop) is

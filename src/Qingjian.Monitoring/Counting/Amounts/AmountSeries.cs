@@ -97,7 +97,7 @@ internal static class AmountSeries
     {
         var bars = await Bars(query, amounts, db, stop);
         return await sheet.Answer(
-            $"{book.FactorOn(query.Factor, BeijingTime.DayOf(db.Now))?.Name ?? query.Factor}排放量",
+            $"{book.FactorOn(query.Factor, db.Today)?.Name ?? query.Factor}排放量",
             scope: null,
             Columns,
             bars,
@@ -108,7 +108,7 @@ internal static class AmountSeries
 
     private static async Task<List<Bar>> Bars(Query query, AmountRows amounts, MonitoringDb db, CancellationToken stop)
     {
-        var to = query.To ?? BeijingTime.DayOf(db.Now);
+        var to = query.To ?? db.Today;
         var rows = amounts
             .Days(query.From ?? to.AddDays(-30), to, query.Division)
             .Where(row => row.Factor == query.Factor)

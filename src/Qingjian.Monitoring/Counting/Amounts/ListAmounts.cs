@@ -8,7 +8,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
@@ -98,7 +97,7 @@ internal static class ListAmounts
     {
         var rows = (await Rows(query, filter, amounts, db, stop)).Where(row => InState(row, query.State)).AsQueryable().Sorted(query, Orders).ToList();
         return await sheet.Answer(
-            $"{filter.Year ?? BeijingTime.DayOf(db.Now).Year}年排放量",
+            $"{filter.Year ?? db.Today.Year}年排放量",
             query,
             Columns,
             rows,
@@ -111,7 +110,7 @@ internal static class ListAmounts
     {
         var rows = await amounts.Of(
             filter.Level ?? new Word<RateLevel>(RateLevel.Outlet),
-            filter.Year ?? BeijingTime.DayOf(db.Now).Year,
+            filter.Year ?? db.Today.Year,
             filter.Factor,
             query.Division,
             stop,

@@ -78,7 +78,7 @@ internal static class SetFlowBasis
     {
         if (await sources.Outlet(request.OutletId, stop) is not { } outlet)
             return Problems.NotFound();
-        if (Fault(request, outlet, BeijingTime.DayOf(db.Now)) is { } fault)
+        if (Fault(request, outlet, db.Today) is { } fault)
             return fault.ToProblem();
         if (
             await db.Set<FlowBasis>()

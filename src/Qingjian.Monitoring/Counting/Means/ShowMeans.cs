@@ -200,7 +200,7 @@ internal static class ShowMeans
             );
         // Days that are not closed yet are worked out as they stand now.
         var kept = rows.Select(row => row.Day).ToHashSet();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         for (var day = first > today.AddDays(1 - MostFresh) ? first : today.AddDays(1 - MostFresh); day <= last && day <= today; day = day.AddDays(1))
             if (!kept.Contains(day) && await sources.DutiesOf(duty.Outlet.Id, day, stop) is { } then)
                 foreach (var means in measure.Of(then, (await judge.DecisionsOf([duty.Outlet.Id], day, stop))(duty.Outlet.Id)))

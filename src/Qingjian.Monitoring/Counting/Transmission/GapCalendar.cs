@@ -95,7 +95,7 @@ internal static class GapCalendar
         if (await sources.Outlet(outletId, stop) is not { } outlet)
             return Problems.NotFound();
         var first = new DateOnly(month.Year, month.Month, 1);
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var end = first.AddMonths(1).AddDays(-1) < today ? first.AddMonths(1).AddDays(-1) : today;
         var rows = await db.DayTransmissions.AsNoTracking().Where(row => row.OutletId == outletId && row.Day >= first && row.Day <= end).ToListAsync(stop);
         var days = new List<DayLine>();

@@ -8,7 +8,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
@@ -232,7 +231,7 @@ internal static class ListRates
             ?? (
                 await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CloseTransmission.ClosedDay, stop) is { } closed
                     ? DateOnly.FromDayNumber((int)closed.Value)
-                    : BeijingTime.DayOf(db.Now).AddDays(-1)
+                    : db.Today.AddDays(-1)
             );
         var from = query.From ?? new DateOnly(to.Year, to.Month, 1);
         return (from < to.AddDays(-MostDays) ? to.AddDays(-MostDays) : from, to);

@@ -7,7 +7,6 @@ using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
@@ -51,7 +50,7 @@ internal static class ShowCoverage
     {
         var (from, to) = await ListRates.Period(query, db, stop);
         var firms = await sources.WorkingKeyUnits(query.Division, stop);
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var speaking = KeyUnitSet.Speaking(stations, links);
         var firmsSpeaking = speaking.Select(station => station.EnterpriseId).ToHashSet(StringComparer.Ordinal);
         var outletsSpeaking = speaking

@@ -36,7 +36,7 @@ internal sealed class TouchedDays(MonitoringDb db, IReadings readings, IStations
     {
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
         var closed = states.TryGetValue(ClosedKey(name), out var known) ? DateOnly.FromDayNumber((int)known) : await BeforeFirst(last, stop);
-        var first = states.TryGetValue(FirstKey(name), out var since) ? DateOnly.FromDayNumber((int)since) : BeijingTime.DayOf(db.Now);
+        var first = states.TryGetValue(FirstKey(name), out var since) ? DateOnly.FromDayNumber((int)since) : db.Today;
         var days = new Dictionary<DateOnly, HashSet<string>>();
         var cursor = states.GetValueOrDefault($"{name}-cursor");
         while (readings.Changes(cursor, ChangesAtOnce) is { Count: > 0 } changes)

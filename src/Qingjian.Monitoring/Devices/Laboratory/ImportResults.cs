@@ -98,7 +98,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             var outlet = owners.Enterprise(cells) is { } owner ? owners.Outlet(cells, owner) : null;
             if (outlet is not null && !units.ContainsKey(outlet.Id))
             {
-                units[outlet.Id] = (await sources.DutiesOf(outlet.Id, BeijingTime.DayOf(db.Now), stop))!.Factors;
+                units[outlet.Id] = (await sources.DutiesOf(outlet.Id, db.Today, stop))!.Factors;
                 known[outlet.Id] = await db.Set<ManualResult>()
                     .AsNoTracking()
                     .Where(each => each.OutletId == outlet.Id)

@@ -125,7 +125,7 @@ internal static class ListPlans
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var year = Math.Clamp(filter.Year ?? today.Year, 2000, today.Year);
         var last = year == today.Year ? today : new DateOnly(year + 1, 1, 1);
         var plans = (await entries.Of("self-monitoring", query.Division, filter.EnterpriseId, today, stop))

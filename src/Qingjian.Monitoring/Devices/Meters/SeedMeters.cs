@@ -40,7 +40,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
             return;
 
         // Four days of ten: the simulated plants know them too.
-        var yesterday = BeijingTime.DayOf(db.Now).DayNumber - 1;
+        var yesterday = db.Today.DayNumber - 1;
         var first = DateOnly.FromDayNumber(yesterday - yesterday % 10);
         var (from, to) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddDays(4)));
         Sure(

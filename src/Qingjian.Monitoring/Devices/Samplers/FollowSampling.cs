@@ -30,7 +30,7 @@ internal sealed partial class FollowSampling(
 
     public async Task Run(CancellationToken stop)
     {
-        if (book.SamplingOn(BeijingTime.DayOf(db.Now)) is not { } rule)
+        if (book.SamplingOn(db.Today) is not { } rule)
             return;
         foreach (
             var task in await db.Set<SampleTask>()

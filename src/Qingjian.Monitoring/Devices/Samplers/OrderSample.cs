@@ -51,7 +51,7 @@ internal static class OrderSample
             RequestedAt = db.Now,
             Why = request.Reason.Trim(),
             Factor = request.Factor,
-            FactorName = request.Factor is { } code ? book.FactorOn(code, BeijingTime.DayOf(db.Now))?.Name : null,
+            FactorName = request.Factor is { } code ? book.FactorOn(code, db.Today)?.Name : null,
         };
         db.Add(task);
         await db.Commit(
@@ -79,7 +79,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
 {
     public async Task Hear(VerdictReached fact, CancellationToken stop)
     {
-        if (book.SamplingOn(BeijingTime.DayOf(db.Now)) is not { } rule || !rule.Triggers.Contains(fact.Trigger))
+        if (book.SamplingOn(db.Today) is not { } rule || !rule.Triggers.Contains(fact.Trigger))
             return;
         if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.OutletId == fact.OutletId && each.Automatic, stop) is not { } sampler)
             return;
@@ -129,7 +129,7 @@ internal sealed class SamplingGuard(MonitoringDb db, Rulebook book)
 {
     public async Task<Refusal?> Against(Sampler sampler, CancellationToken stop)
     {
-        var day = BeijingTime.DayOf(db.Now);
+        var day = db.Today;
         if (book.SamplingOn(day) is not { } rule)
             return Refusal.Of("no-rule-on-day", $"{day:yyyy-MM-dd}没有施行中的自动留样设置，请载入规则文件。");
         var last = await db.Set<SampleTask>()

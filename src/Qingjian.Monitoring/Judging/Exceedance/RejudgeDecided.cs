@@ -54,7 +54,7 @@ internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerd
             var hours = Enumerable.Range(0, 24).Where(hour => midnight.AddHours(hour) < to && midnight.AddHours(hour + 1) > from).ToList();
             wanted.Add(new(outletId, day, hours, day <= closed));
         }
-        if (markId is not null && await spread.Of(markId, BeijingTime.DayOf(db.Now), stop) is { Count: > 0 } further)
+        if (markId is not null && await spread.Of(markId, db.Today, stop) is { Count: > 0 } further)
             wanted =
             [
                 .. wanted.Select(each => further.TryGetValue(each.Day, out var hours) ? each with { Hours = [.. each.Hours.Union(hours)] } : each),

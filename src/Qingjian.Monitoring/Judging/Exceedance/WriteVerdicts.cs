@@ -164,7 +164,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     // wasOver: the hour before has a record, and a compliant one now ends what it told.
     private void Tell(Act act, Verdict verdict, VerdictRecord? record, VerdictRecord? known, DateTimeOffset at, bool wasOver)
     {
-        if (record is not null && book.SupervisionOn(BeijingTime.DayOf(db.Now))?.TriggerOf(verdict) is { } trigger)
+        if (record is not null && book.SupervisionOn(db.Today)?.TriggerOf(verdict) is { } trigger)
         {
             var reached = record.Reached(trigger);
             if (record.Factor == MarkVerdict.Unmarked)

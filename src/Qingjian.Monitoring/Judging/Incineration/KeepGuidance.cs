@@ -64,7 +64,7 @@ internal static class KeepGuidance
     {
         if (await sources.Enterprise(enterpriseId, stop) is not { } firm)
             return Problems.NotFound();
-        if (request.Day > BeijingTime.DayOf(db.Now))
+        if (request.Day > db.Today)
             return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。").ToProblem();
         if (AskedFields.Fault(request) is { } unfit)
             return unfit.ToProblem();

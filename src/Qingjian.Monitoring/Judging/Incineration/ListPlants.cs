@@ -72,7 +72,7 @@ internal static class ListPlants
         CancellationToken stop
     )
     {
-        var rows = await Rows(query, watch, sources, book, BeijingTime.DayOf(db.Now), stop);
+        var rows = await Rows(query, watch, sources, book, db.Today, stop);
         return await sheet.Answer("焚烧厂", query, Columns, rows, new Act("incineration.export", "plant", "list", $"导出焚烧厂 {rows.Count} 家"), stop);
     }
 

@@ -33,7 +33,7 @@ internal static class SetFurnace
         CancellationToken stop
     )
     {
-        if (await sources.DutiesOf(outletId, BeijingTime.DayOf(db.Now), stop) is not { } duties || furnaces.RuleOf(duties) is null)
+        if (await sources.DutiesOf(outletId, db.Today, stop) is not { } duties || furnaces.RuleOf(duties) is null)
             return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Name) || request.Name.Trim().Length > 40)
             return Refusal.OfField("furnace-name", "name", "请填写焚烧炉名称，不超过40字，例如：1号焚烧炉。").ToProblem();

@@ -104,7 +104,7 @@ internal static class ShowDesk
         DateOnly? day = null
     )
     {
-        var wanted = day ?? BeijingTime.DayOf(db.Now);
+        var wanted = day ?? db.Today;
         if (await outlets.Find(outletId, null, wanted, stop) is not { } found)
             return Problems.NotFound();
         var (from, to) = (BeijingTime.StartOf(wanted), BeijingTime.StartOf(wanted.AddDays(1)));

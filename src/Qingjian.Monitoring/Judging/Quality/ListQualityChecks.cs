@@ -154,7 +154,7 @@ internal static class ListQualityChecks
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (await sources.DutiesOf(outletId, today, stop) is not { } duties)
             return Problems.NotFound();
         if (book.InstrumentsOn(duties.Outlet.Medium, today) is not { } rule)

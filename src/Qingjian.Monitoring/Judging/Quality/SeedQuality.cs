@@ -29,7 +29,7 @@ internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck 
     {
         if (await db.Set<QualityCheck>().AnyAsync(stop))
             return;
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var outlets = (await sources.MonitoredDuties(today, stop))
             .Values.Where(duty => duty.Outlet.Medium == Medium.Air && duty.Factors.Any(factor => factor.Code == "a21002"))
             .OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)

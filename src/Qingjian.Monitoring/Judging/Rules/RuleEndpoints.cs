@@ -221,7 +221,7 @@ internal static class RuleEndpoints
         return TypedResults.Ok(Row(rule, await confirmations.All(stop), Editions(db, book)));
     }
 
-    private static LawEditions Editions(MonitoringDb db, Rulebook book) => new(book, BeijingTime.DayOf(db.Now));
+    private static LawEditions Editions(MonitoringDb db, Rulebook book) => new(book, db.Today);
 
     private static RuleRow Row(Rule rule, IReadOnlyDictionary<string, RuleConfirmation> known, LawEditions editions)
     {

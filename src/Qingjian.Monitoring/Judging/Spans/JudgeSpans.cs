@@ -84,7 +84,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
                 )
                 .ToListAsync(stop)
         ).ToDictionary(v => (v.OutletId, v.Factor, v.StartAt));
-        var (act, supervision) = (new Act("verdict.judge", "verdict", NewId.Make(), ""), book.SupervisionOn(BeijingTime.DayOf(db.Now)));
+        var (act, supervision) = (new Act("verdict.judge", "verdict", NewId.Make(), ""), book.SupervisionOn(db.Today));
         var (digests, gone) = (new List<string>(), 0);
         foreach (var each in judged)
         {

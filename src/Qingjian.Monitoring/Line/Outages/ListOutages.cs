@@ -9,12 +9,7 @@ internal static class ListOutages
 {
     internal sealed record Row(string Id, OutageCause Cause, DateTimeOffset Since, DateTimeOffset? EndedAt, OutageState State);
 
-    public static readonly Register<Outage, Row> Register = new(
-        "平台中断",
-        Duty.ReadReadings,
-        o => o.Since,
-        o => new Row(o.Id, o.Cause, o.Since, o.EndedAt, o.State)
-    )
+    public static readonly Register<Outage, Row> Register = new("平台中断", Duty.ReadReadings, o => o.Since)
     {
         ["since"] = new("开始", row => row.Since, 20),
         ["endedAt"] = new("恢复", row => row.EndedAt, 20),

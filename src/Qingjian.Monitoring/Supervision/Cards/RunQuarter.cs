@@ -39,7 +39,7 @@ internal static class RunQuarter
     {
         if (request.Quarter is < 1 or > 4 || request.Year is < 2015 or > 2100)
             return Refusal.OfField("quarter", "quarter", "请选择年份和第1至第4季度。").ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var first = new DateOnly(request.Year, request.Quarter * 3 - 2, 1);
         var end = first.AddMonths(3).AddDays(-1);
         if (first > today)

@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
@@ -15,7 +14,7 @@ internal sealed class DemoRoster(MonitoringDb db, IOfficers officers)
         if (await db.Shifts.AnyAsync(stop) || await officers.OrganisationFor(division, OrganisationKind.Bureau, stop) is not { } bureau)
             return;
         var people = (await officers.Qualified(division, db.Now, stop)).Select(officer => new OnDuty(officer.PersonId, officer.Name)).Take(6).ToList();
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         if (!PlanShifts.Of(today.AddDays(-7), today.AddDays(30), Turns, people, people.Count >= 4 ? 2 : 1).Try(out var planned, out _))
             return;
         db.Shifts.AddRange(planned.Select(shift => RosterActs.Shift(bureau, shift, db.Caller.Name, db.Now)));

@@ -103,7 +103,7 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
         CancellationToken stop
     )
     {
-        if (book.SupervisionOn(BeijingTime.DayOf(db.Now))?.Answer(trigger) is not var (known, _) || db.Now - until > options.Value.OrderWithin)
+        if (book.SupervisionOn(db.Today)?.Answer(trigger) is not var (known, _) || db.Now - until > options.Value.OrderWithin)
             return;
         await Add(
             kind,
@@ -165,7 +165,7 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
     // Other things are the same event when they are called the same.
     private Task<DutyAlarm?> Open(string kind, string title, string outletId, CancellationToken stop)
     {
-        var today = BeijingTime.StartOf(BeijingTime.DayOf(db.Now));
+        var today = BeijingTime.StartOf(db.Today);
         var open = db.Alarms.Where(a => a.OutletId == outletId && a.AcknowledgedAt == null && a.At >= today);
         return (OfValues.Contains(kind) ? open.Where(a => OfValues.Contains(a.Kind)) : open.Where(a => a.Title == title))
             .OrderBy(a => a.Position)

@@ -38,8 +38,8 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
     public async Task<PublicFigures> Of(string enterpriseId, CancellationToken stop)
     {
         var rows = await latest.Of(PeriodKind.Hour, null, stop, enterpriseId);
-        var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), BeijingTime.DayOf(db.Now), stop);
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), db.Today, stop);
+        var year = db.Today.Year;
         var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, stop, enterpriseId: enterpriseId);
         sums.RemoveAll(row => row.PermitTonnes is not > 0);
         return new(
@@ -107,7 +107,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
 
     private async Task<IReadOnlyList<PublicDay>> Days(string enterpriseId, IReadOnlyCollection<string> outlets, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var from = today.AddDays(-Back);
         var since = BeijingTime.StartOf(from);
         var over = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), stop)).ToLookup(v => BeijingTime.DayOf(v.StartAt));

@@ -54,7 +54,7 @@ internal sealed class GatherLatest(
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
     public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken stop, string? enterpriseId = null)
     {
-        var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
+        var (now, today) = (db.Now, db.Today);
         var span = LatestSpan.Of(kind == PeriodKind.Day, BeijingTime.ClockOf(now));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
         var outlets = enterpriseId is null ? await sources.MonitoredOutlets(stop) : await sources.OutletsOf(enterpriseId, stop);

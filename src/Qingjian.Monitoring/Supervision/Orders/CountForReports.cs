@@ -50,7 +50,7 @@ internal sealed class CountForReports(MonitoringDb db, Rulebook book, IDivisions
         var byClass = await Table(query, StatisticsBy.Class, stop);
         var silent = await silences.Of(query, stop);
         // Days that have not come are no days without exceedance.
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var days = Enumerable
             .Range(0, Math.Max(0, (to < today ? to : today).DayNumber - from.DayNumber + 1))
             .Select(at => from.AddDays(at))

@@ -49,7 +49,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var rule = book.SupervisionOn(BeijingTime.DayOf(db.Now));
+        var rule = book.SupervisionOn(db.Today);
         return db
             .Orders.AsNoTracking()
             .Where(OrderMeasures.Of["issued"].Counts)

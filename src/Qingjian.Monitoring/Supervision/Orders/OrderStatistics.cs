@@ -132,7 +132,7 @@ internal static class OrderStatistics
         var counts = new Dictionary<string, Dictionary<string, int>>();
         foreach (var (measure, counted) in OrderMeasures.Of)
             counts[measure] = await Count(rows.Where(counted.Counts), by, stop);
-        var rule = book.SupervisionOn(BeijingTime.DayOf(db.Now));
+        var rule = book.SupervisionOn(db.Today);
         var keys = counts["issued"].Keys.Order(StringComparer.Ordinal).ToList();
         if (by == StatisticsBy.Class && rule is not null)
             keys = [.. rule.Classes.Select(each => each.Code)];

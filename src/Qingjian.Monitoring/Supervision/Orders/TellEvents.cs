@@ -4,7 +4,6 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
@@ -14,7 +13,7 @@ internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<Judgem
 {
     public async Task Tell(SupervisionEvent found, CancellationToken stop)
     {
-        if (book.SupervisionOn(BeijingTime.DayOf(db.Now))?.Answer(found.Trigger) is not var (trigger, _) || db.Now - found.To > options.Value.OrderWithin)
+        if (book.SupervisionOn(db.Today)?.Answer(found.Trigger) is not var (trigger, _) || db.Now - found.To > options.Value.OrderWithin)
             return;
         if (
             (await Orders(found.Trigger, found.OutletId, found.Factor).ToListAsync(stop)).Exists(order =>

@@ -20,7 +20,7 @@ internal static class CountSupervision
 
     private static async Task<Ok<Answer>> Handle(MonitoringDb db, CancellationToken stop)
     {
-        var (now, month) = (db.Now, StageSpan.MonthTo(BeijingTime.DayOf(db.Now)));
+        var (now, month) = (db.Now, StageSpan.MonthTo(db.Today));
         var (from, asked, issued) = (BeijingTime.StartOf(month.From), month.Asked(null), OrderMeasures.Of["issued"]);
         return TypedResults.Ok(
             new Answer(

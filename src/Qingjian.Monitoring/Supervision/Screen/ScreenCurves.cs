@@ -52,7 +52,7 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
     // By five-minute means, as it is judged: the mean of an hour hides a dip.
     private async Task<ShowOutlets.Curve?> OfFurnace(string outletId, CancellationToken stop)
     {
-        var (today, clock) = (BeijingTime.DayOf(db.Now), BeijingTime.ClockOf(db.Now));
+        var (today, clock) = (db.Today, BeijingTime.ClockOf(db.Now));
         if ((await sources.MonitoredDuties(today, stop)).GetValueOrDefault(outletId) is not { } duties || furnaces.RuleOf(duties) is not var (_, rule))
             return null;
         var spare = await furnaces.Spare(outletId, stop);

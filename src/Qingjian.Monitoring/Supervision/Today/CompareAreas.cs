@@ -54,7 +54,7 @@ internal static class CompareAreas
         string? division = null
     )
     {
-        var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
+        var (now, today) = (db.Now, db.Today);
         var span = new StageSpan(today.AddDays(1 - Length), today);
         var (from, before) = (BeijingTime.StartOf(span.From), BeijingTime.StartOf(span.Before));
         var area = string.IsNullOrEmpty(division) ? db.Caller.Division : DivisionScope.Prefix(division);

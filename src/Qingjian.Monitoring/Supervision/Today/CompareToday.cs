@@ -58,7 +58,7 @@ internal static class CompareToday
 
     private static async Task<Ok<Today>> Handle(MonitoringDb db, GatherLatest gather, CancellationToken stop, string? division = null)
     {
-        var (now, today) = (db.Now, BeijingTime.DayOf(db.Now));
+        var (now, today) = (db.Now, db.Today);
         var before = UsualDay.Before(today).ToList();
         var since = BeijingTime.StartOf(before[^1]);
         var counted = (

@@ -33,7 +33,7 @@ internal static class ShowMonth
 
     private static async Task<Ok<Month>> Handle(MonitoringDb db, CancellationToken stop, string? division = null)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var (from, since) = (today.AddDays(1 - Length), BeijingTime.StartOf(today.AddDays(1 - Length)));
         var hours = await db
             .Verdicts.AsNoTracking()

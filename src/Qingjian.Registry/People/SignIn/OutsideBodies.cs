@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -11,8 +10,6 @@ internal sealed class OutsideBodies(SignInDb db) : IOutsideBodies
     public async Task<string?> Name(Role role, string division, CancellationToken stop)
     {
         var posts = await db.Posts.AsNoTracking().Where(post => post.Role == role && post.Division == division).ToListAsync(stop);
-        return posts.Where(post => post.HeldOn(BeijingTime.DayOf(db.Now))).Select(post => post.OrganisationName).Distinct().ToList() is [var only]
-            ? only
-            : null;
+        return posts.Where(post => post.HeldOn(db.Today)).Select(post => post.OrganisationName).Distinct().ToList() is [var only] ? only : null;
     }
 }

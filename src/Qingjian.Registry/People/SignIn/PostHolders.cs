@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -15,14 +14,14 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders
 
     public async Task<Caller?> Of(string postId, CancellationToken stop) =>
         await db.Posts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == postId, stop) is { } post
-        && post.HeldOn(BeijingTime.DayOf(db.Now))
+        && post.HeldOn(db.Today)
         && await db.Accounts.AsNoTracking().FirstOrDefaultAsync(each => each.PersonId == post.PersonId && !each.Disabled, stop) is { } account
             ? Sessions.CallerOf(account, post, null)
             : null;
 
     private async Task<IEnumerable<Post>> Posts(Duty duty, CancellationToken stop)
     {
-        var (roles, today) = (Enum.GetValues<Role>().Where(role => Duties.Of(role).Contains(duty)).ToList(), BeijingTime.DayOf(db.Now));
+        var (roles, today) = (Enum.GetValues<Role>().Where(role => Duties.Of(role).Contains(duty)).ToList(), db.Today);
         var posts = await db
             .Posts.AsNoTracking()
             .Where(post => roles.Contains(post.Role) && db.Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled))

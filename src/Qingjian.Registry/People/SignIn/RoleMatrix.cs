@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -24,7 +23,7 @@ internal static class RoleMatrix
 
     public static async Task<Ok<View>> Handle(SignInDb db, CancellationToken stop)
     {
-        var (today, scope, roles) = (BeijingTime.DayOf(db.Now), db.ScopeOfCaller, Enum.GetValues<Role>());
+        var (today, scope, roles) = (db.Today, db.ScopeOfCaller, Enum.GetValues<Role>());
         var knows = db.Caller.May(Duty.ManagePeople) || db.Caller.May(Duty.ReadAudit);
         var held =
             from post in db.Posts

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -8,7 +7,7 @@ internal sealed class Superiors(SignInDb db) : ISuperiors
 {
     public async Task<bool> Hold(Role role, CancellationToken stop)
     {
-        var areas = await db.HeldOn(BeijingTime.DayOf(db.Now))
+        var areas = await db.HeldOn(db.Today)
             .Where(post => post.Role == role && db.Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled))
             .Select(post => post.Division)
             .ToListAsync(stop);

@@ -37,7 +37,7 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
 
     public async Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var held = await db
             .Posts.AsNoTracking()
             .Where(post => post.EnterpriseId == enterpriseId && post.Since <= today && (post.Until == null || post.Until >= today))

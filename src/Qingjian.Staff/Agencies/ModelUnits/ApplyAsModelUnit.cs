@@ -38,7 +38,7 @@ internal static class ApplyAsModelUnit
         CancellationToken stop
     )
     {
-        var sheet = law.On(BeijingTime.DayOf(db.Now));
+        var sheet = law.On(db.Today);
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         if (!(await Applicant(db, personnel, stop)).Try(out var unit, out var why))

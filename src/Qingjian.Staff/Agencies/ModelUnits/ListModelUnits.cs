@@ -21,25 +21,7 @@ internal static class ListModelUnits
         DateOnly? WithdrawnOn
     );
 
-    public static readonly Register<ModelUnitReview, Row> Register = new(
-        "示范单位",
-        Duty.ReadPeople,
-        r => r.AppliedAt,
-        r => new Row(
-            r.Id,
-            r.Division,
-            r.State,
-            r.OrganisationName,
-            r.Statement,
-            r.PassPoints,
-            r.OwnPoints,
-            r.Points,
-            r.ReviewerName,
-            r.AppliedAt,
-            r.AcceptedOn,
-            r.WithdrawnOn
-        )
-    )
+    public static readonly Register<ModelUnitReview, Row> Register = new("示范单位", Duty.ReadPeople, r => r.AppliedAt)
     {
         ["organisationName"] = new("单位", row => row.OrganisationName, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 12),

@@ -26,7 +26,7 @@ internal static class ReadUnitSheet
     {
         if (!(await ApplyAsModelUnit.Applicant(db, personnel, stop)).Try(out var unit, out var why))
             return why.ToProblem();
-        var (sheet, read) = (law.On(BeijingTime.DayOf(db.Now)), await gauges.Of(unit.Id, stop));
+        var (sheet, read) = (law.On(db.Today), await gauges.Of(unit.Id, stop));
         var lines = sheet.Body.Items.Select(item => new Line(item, read(item), null, null, null, null, null));
         return TypedResults.Ok(new Sheet(unit.ShortName, sheet.Document, sheet.Sha256, sheet.Body.PassPoints, [.. lines]));
     }

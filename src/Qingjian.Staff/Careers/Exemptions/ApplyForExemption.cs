@@ -22,7 +22,7 @@ internal static class ApplyForExemption
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var (caller, year) = (db.Caller, BeijingTime.DayOf(db.Now).Year);
+        var (caller, year) = (db.Caller, db.Today.Year);
         var exemption = new Exemption
         {
             Id = NewId.Make(),

@@ -35,13 +35,13 @@ internal static class PairOfficers
             return fault.ToProblem();
         if (await personnel.Find(request.MentorId, stop) is not { Certified: true, Left: false } mentor)
             return Refusal.OfField("mentor-unfit", "mentorId", "师傅须是没有离岗、执法证有效的人员，请重新选择。").ToProblem();
-        if ((await bars.Untrained(BeijingTime.DayOf(db.Now), [mentor.Id], stop)).Count > 0)
+        if ((await bars.Untrained(db.Today, [mentor.Id], stop)).Count > 0)
             return Refusal.OfField("mentor-unfit", "mentorId", $"{mentor.Name}的执法证因岗位培训超期而失效，请先安排复训，或者另选师傅。").ToProblem();
         if (await personnel.Find(request.LearnerId, stop) is not { Left: false } learner || learner.Id == mentor.Id)
             return Refusal.OfField("learner-unfit", "learnerId", "请选择师傅以外、没有离岗的人员。").ToProblem();
         if (!learner.Division.StartsWith(DivisionScope.Prefix(mentor.Division), StringComparison.Ordinal))
             return Refusal.OfField("mentor-unfit", "mentorId", "请从徒弟所在的机构或者上级机构选择师傅。").ToProblem();
-        if (request.Until <= BeijingTime.DayOf(db.Now))
+        if (request.Until <= db.Today)
             return Refusal.OfField("mentoring-until", "until", "带教的最后一天须在今天以后。").ToProblem();
         var running = db.Mentorings.Where(m => m.LearnerId == learner.Id && (m.State == MentoringState.Running || m.State == MentoringState.Summed));
         if (await running.Select(m => m.Mentor).FirstOrDefaultAsync(stop) is { } other)

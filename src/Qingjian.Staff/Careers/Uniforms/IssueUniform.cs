@@ -15,7 +15,7 @@ internal static class IssueUniform
     internal sealed record Request(
         [Asks("人员")] string PersonId,
         [Asks("气候区")] ClimateZone Zone,
-        [Asks("配发日期")] DateOnly IssuedOn,
+        [Asks("配发日期", Past = true, Code = "uniform-day")] DateOnly IssuedOn,
         [Asks("品种", Optional = true, Hint = "不选则配发全部未配发和到期的品种。数量和使用年限按气候区计算。")] string? Garment = null,
         [Asks("号型", Optional = true, Most = 30, Example = "例如：175/96")] string? Size = null,
         [Asks("提前换发的理由", Optional = true, Hint = "使用年限未满而换发的填写。")] string? Reason = null
@@ -30,12 +30,10 @@ internal static class IssueUniform
         CancellationToken stop
     )
     {
-        if (AskedFields.Fault(request) is { } fault)
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (await personnel.Find(request.PersonId, stop) is not { Left: false } person)
             return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。").ToProblem();
-        if (request.IssuedOn > BeijingTime.DayOf(db.Now))
-            return Refusal.OfField("uniform-day", "issuedOn", "配发日期不能晚于今天。").ToProblem();
         var before = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(stop)).ToLookup(each => each.Garment);
         if (!Chosen(request, law.On(request.IssuedOn), before).Try(out var garments, out var why))
             return why.ToProblem();

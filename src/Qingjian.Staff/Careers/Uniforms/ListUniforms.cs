@@ -56,7 +56,7 @@ internal sealed class ListUniforms(StaffDb db, IPersonnel personnel)
 
     private async Task<List<Row>> Rows(ListQuery query, Filter filter, CancellationToken stop)
     {
-        var (today, people) = (BeijingTime.DayOf(db.Now), await personnel.Asked(filter.Person, query, stop));
+        var (today, people) = (db.Today, await personnel.Asked(filter.Person, query, stop));
         var ids = people.ConvertAll(person => person.Id);
         var issues = (await db.UniformIssues.AsNoTracking().Where(each => EF.Parameter(ids).Contains(each.PersonId)).ToListAsync(stop)).ToLookup(each =>
             each.PersonId

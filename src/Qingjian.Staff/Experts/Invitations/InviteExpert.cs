@@ -19,7 +19,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         string MatterId,
         [Asks("专家")] string ExpertId,
         [Asks("咨询的问题", Most = 2000, Hint = "专家看得到案由、这里的问题和材料；邀请不会让他多看到案卷。")] string Question,
-        [Asks("希望答复的日期")] DateOnly Until,
+        [Asks("希望答复的日期", DaysAhead = 365, Code = "invitation-until")] DateOnly Until,
         [Asks("给专家的材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
@@ -51,11 +51,9 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     {
         if (await Matter(request.MatterId, stop) is not { } matter)
             return Problems.NotFound();
-        if ((Not(matter) ?? AskedFields.Fault(request)) is { } fault)
+        if ((Not(matter) ?? AskedFields.Fault(request, db.Today)) is { } fault)
             return fault.ToProblem();
-        var today = BeijingTime.DayOf(db.Now);
-        if (request.Until < today || request.Until > today.AddYears(1))
-            return Refusal.OfField("invitation-until", "until", "答复日期应在今天起一年以内，请改正。").ToProblem();
+        var today = db.Today;
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, stop) is not { } expert)
             return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。").ToProblem();
         var colleague = expert.PersonId is null ? null : (await officers.Colleagues(expert.Division, stop)).FirstOrDefault(c => c.PersonId == expert.PersonId);

@@ -14,7 +14,7 @@ internal static class BookBase
 {
     internal sealed record Request(
         string BaseId,
-        [Asks("日期")] DateOnly Day,
+        [Asks("日期", DaysAhead = 365, Code = "booking-day")] DateOnly Day,
         [Asks("时段")] BookedPart Part,
         [Asks("人数")] int People,
         [Asks("实训内容", Most = 100, Example = "例如：污水处理厂现场检查")] string Purpose
@@ -30,13 +30,11 @@ internal static class BookBase
         CancellationToken stop
     )
     {
-        var today = BeijingTime.DayOf(db.Now);
-        if (AskedFields.Fault(request) is { } fault)
+        var today = db.Today;
+        if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.People < 1)
             return Refusal.OfField("booking-people", "people", "人数至少为1。").ToProblem();
-        if (request.Day < today || request.Day > today.AddYears(1))
-            return Refusal.OfField("booking-day", "day", "请选择今天起一年以内的日期。").ToProblem();
         var unit = await units.Own(stop);
         // Each lost race means that somebody else has booked; the seats are counted again.
         while (true)

@@ -20,12 +20,7 @@ internal static class ListBookings
         BaseBookingState State
     );
 
-    public static readonly Register<BaseBooking, Row> Register = new(
-        "基地预约",
-        Duty.ReadPeople,
-        b => b.StartsAt,
-        b => new Row(b.Id, b.Division, b.BaseId, b.BaseName, b.Unit, b.StartsAt, b.Part, b.People, b.Purpose, b.BookedByName, b.State)
-    )
+    public static readonly Register<BaseBooking, Row> Register = new("基地预约", Duty.ReadPeople, b => b.StartsAt)
     {
         ["baseName"] = new("基地", row => row.BaseName, 30),
         ["startsAt"] = new("日期", row => BeijingTime.DayOf(row.StartsAt), 14),

@@ -23,7 +23,7 @@ internal static class ShowBases
     /// <param name="later">0 for the fortnight that begins today, 1 for the next.</param>
     public static async Task<Ok<List<Card>>> Handle(byte? later, StaffDb db, CancellationToken stop)
     {
-        var (now, first) = (db.Now, BeijingTime.DayOf(db.Now).AddDays((later ?? 0) * DaysShown));
+        var (now, first) = (db.Now, db.Today.AddDays((later ?? 0) * DaysShown));
         var (from, until) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddDays(DaysShown)));
         var sites = await db.Set<TrainingBase>().AsNoTracking().OrderBy(each => each.Name).ToListAsync(stop);
         var bookings = (await BaseBooking.Holding(db, from).Where(each => each.StartsAt < until).ToListAsync(stop)).ToLookup(each => each.BaseId);

@@ -34,7 +34,7 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
             return Refusal.OfField("course-hours", "hours", "学时应在1到1000之间。");
         if (facts.ValidMonths is < 1 or > 240)
             return Refusal.OfField("course-months", "validMonths", "资格有效期应在1到240个月之间；长期有效的不填。");
-        var months = facts.Kind == QualificationKind.PostTraining ? 12 * postTraining.YearsOn(BeijingTime.DayOf(db.Now)) : facts.ValidMonths;
+        var months = facts.Kind == QualificationKind.PostTraining ? 12 * postTraining.YearsOn(db.Today) : facts.ValidMonths;
         if (facts.ValidMonths is { } typed && typed != months)
             return Refusal.OfField("course-months", "validMonths", $"岗位培训按规定管{months}个月，这一项请不要填写。");
         // An imported question finds its course by the title.

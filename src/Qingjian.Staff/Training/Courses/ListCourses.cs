@@ -30,12 +30,7 @@ internal static class ListCourses
     /// <param name="Served">His unit may order it.</param>
     internal sealed record Choice(string Id, string Title, string Provider, bool Own, bool Served);
 
-    public static readonly Register<Course, Row> Register = new(
-        "课程",
-        Duty.ReadPeople,
-        c => c.OfferedAt,
-        c => new Row(c.Id, c.Title, c.Provider, c.Kind, c.Tier, c.DeviceKind, c.Hours, c.ValidMonths, c.About, c.Material, c.State)
-    )
+    public static readonly Register<Course, Row> Register = new("课程", Duty.ReadPeople, c => c.OfferedAt)
     {
         ["title"] = new("课程", row => row.Title, 36),
         ["kind"] = new("类别", row => row.Kind.InChinese(), 12),

@@ -36,7 +36,7 @@ internal static class OrderTraining
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, stop);
         if (course is null || !Centre.Serves(course.Division, db.Caller))
             return Refusal.OfField("training-course", "courseId", "请选择本级或上级正在开设的课程。").ToProblem();
-        if (request.WishedBy < BeijingTime.DayOf(db.Now) || request.WishedBy.Year > db.Now.Year + 2)
+        if (request.WishedBy < db.Today || request.WishedBy.Year > db.Now.Year + 2)
             return Refusal.OfField("training-wished", "wishedBy", "请选择今天到后年年底之间的日期。").ToProblem();
         var (division, unit) = (db.Caller.DivisionCode, await units.Own(stop));
         if (

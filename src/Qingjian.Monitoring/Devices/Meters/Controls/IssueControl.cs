@@ -73,7 +73,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     /// <summary>A new order; its id.</summary>
     public async Task<Outcome<string>> Enter(Request request, CancellationToken stop)
     {
-        if (Fault(request, book.ElectricityOn(BeijingTime.DayOf(db.Now))?.LongestOrderDays) is { } fault)
+        if (Fault(request, book.ElectricityOn(db.Today)?.LongestOrderDays) is { } fault)
             return fault;
         var named = await sources.Enterprises([.. request.EnterpriseIds.Distinct()], stop);
         if (named.Count != request.EnterpriseIds.Distinct().Count())
@@ -160,7 +160,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         CancellationToken stop
     )
     {
-        var year = BeijingTime.DayOf(db.Now).Year;
+        var year = db.Today.Year;
         var order = new ControlOrder
         {
             Id = NewId.Make(),

@@ -40,7 +40,7 @@ internal static class ProposeDraft
     {
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。").ToProblem();
-        if (!Read(request.Text ?? "", BeijingTime.DayOf(db.Now), law).Try(out var rule, out var why))
+        if (!Read(request.Text ?? "", db.Today, law).Try(out var rule, out var why))
             return why.ToProblem();
         var sha256 = Digest(request.Text!);
         if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, stop))

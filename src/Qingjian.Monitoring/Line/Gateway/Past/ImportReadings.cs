@@ -44,7 +44,7 @@ internal sealed class ImportReadings(GatewayDb db, ISources sources, IStations s
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
     {
-        var measured = (await sources.MonitoredDuties(BeijingTime.DayOf(db.Now), stop))
+        var measured = (await sources.MonitoredDuties(db.Today, stop))
             .Values.SelectMany(duties => duties.Factors)
             .GroupBy(factor => factor.Code)
             .OrderByDescending(group => group.Count())
@@ -145,7 +145,7 @@ internal sealed class ImportReadings(GatewayDb db, ISources sources, IStations s
 
     private async Task<Known> Load(string outletId, CancellationToken stop) =>
         new(
-            (await sources.DutiesOf(outletId, BeijingTime.DayOf(db.Now), stop))!.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit),
+            (await sources.DutiesOf(outletId, db.Today, stop))!.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit),
             await db
                 .PastReadings.AsNoTracking()
                 .Where(past => past.OutletId == outletId)

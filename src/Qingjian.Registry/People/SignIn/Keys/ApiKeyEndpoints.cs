@@ -43,12 +43,7 @@ internal static class ApiKeyEndpoints
 
     internal sealed record UseOfDay(DateOnly Day, int Served, int Refused);
 
-    private static readonly Register<ApiKey, Row> Register = new(
-        "接口密钥",
-        Duty.ReadApiKeys,
-        k => k.IssuedAt,
-        k => new Row(k.Id, k.Division, k.Name, k.Contact, k.Duties, k.Networks, k.PerMinute, k.PerDay, k.Ending, k.FormerUntil, k.IssuedAt, k.LastDay, k.State)
-    )
+    private static readonly Register<ApiKey, Row> Register = new("接口密钥", Duty.ReadApiKeys, k => k.IssuedAt)
     {
         ["name"] = new("对方系统", row => row.Name, 24),
         ["state"] = new("状态", row => row.State.InChinese(), 10),
@@ -82,7 +77,7 @@ internal static class ApiKeyEndpoints
         var used = await db.KeyDays.AsNoTracking().Where(day => day.KeyId == id).OrderByDescending(day => day.Day).Take(DaysShown).ToListAsync(stop);
         var days =
             from ago in Enumerable.Range(0, DaysShown).Reverse()
-            let day = BeijingTime.DayOf(db.Now).AddDays(-ago)
+            let day = db.Today.AddDays(-ago)
             let calls = used.Find(each => each.Day == day)
             select new UseOfDay(day, calls?.Served ?? 0, calls?.Refused ?? 0);
         return TypedResults.Ok(new Use([.. days], used.FirstOrDefault()?.LastAt));

@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -11,7 +10,7 @@ internal sealed class ExpireApiKeys(RegistryDb db, Desk<ApiKey> desk) : IRecurri
 {
     public async Task Run(CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(db.Now);
+        var today = db.Today;
         var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(stop);
         await desk.Each<Moves<ApiKey, Plain>, Plain>(over, key => key.LastDay < today ? new(key.Version) : null, stop);
     }

@@ -51,10 +51,7 @@ internal static class IssueApiKey
             Duties = [.. KeyRights.Offered.Intersect(request.Duties)],
             IssuedAt = db.Now,
         };
-        if (
-            (RenewApiKey.Set(key, request.LastDay, BeijingTime.DayOf(db.Now)) ?? LimitApiKey.Set(key, request.Networks, request.PerMinute, request.PerDay)) is
-            { } why
-        )
+        if ((RenewApiKey.Set(key, request.LastDay, db.Today) ?? LimitApiKey.Set(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
             return why.ToProblem();
         key.AwaitDrawing();
         var work = desk.Begin(key, "issue", "签发，待系统管理员领取", stop);

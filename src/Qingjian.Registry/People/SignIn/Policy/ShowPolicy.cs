@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -21,7 +20,7 @@ internal static class ShowPolicy
 
     public static async Task<Ok<View>> Handle(SignInDb db, Policies policies, IOptions<AccessOptions> options, HttpContext http, CancellationToken stop)
     {
-        var (row, today) = (await policies.Read(stop), BeijingTime.DayOf(db.Now));
+        var (row, today) = (await policies.Read(stop), db.Today);
         var (policy, raised) = (row.Rules, PolicyLines.AtLevelThree(row.Rules));
         var (serving, held) = (AccountEndpoints.Mine(db).Where(a => !a.Disabled), db.HeldOn(today));
         var roles = raised.FactorRoles.ToList();

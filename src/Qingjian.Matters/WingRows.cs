@@ -1,0 +1,13 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Qingjian.Matters;
+
+/// <summary>The rows that one wing keeps in <see cref="MattersDb"/>.</summary>
+internal sealed record WingRows(Action<ModelBuilder> Map);
+
+internal static class WingServices
+{
+    /// <summary>Maps the rows of a wing: <c>model.Entity&lt;Pass&gt;()</c>, with JSON columns and keys of its own.</summary>
+    public static IServiceCollection AddRows(this IServiceCollection services, Action<ModelBuilder> map) => services.AddSingleton(new WingRows(map));
+}
