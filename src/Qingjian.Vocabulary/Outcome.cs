@@ -12,6 +12,9 @@ public sealed record Refusal(string Code, string Message, IReadOnlyDictionary<st
     /// <summary>A refusal without field messages.</summary>
     public static Refusal Of(string code, string message) => new(code, message);
 
+    /// <summary>A refusal that is about who asks (<see cref="OfPerson"/>): he is offered no button.</summary>
+    public static Refusal OfCaller(string code, string message) => new(code, message) { OfPerson = true };
+
     /// <summary>A refusal caused by one field.</summary>
     public static Refusal OfField(string code, string field, string message) => new(code, message, new Dictionary<string, string[]> { [field] = [message] });
 }

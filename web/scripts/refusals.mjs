@@ -4,7 +4,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const source = fileURLToPath(new URL('../../src', import.meta.url))
-const calls = /(?:Refusal\.Of(?:Field)?|new Refusal|Problems\.Make|(?<![\w.])Make)\(/g
+const calls = /(?:Refusal\.Of(?:Field|Caller)?|new Refusal|Problems\.Make|(?<![\w.])Make)\(/g
 const rooms = {
   Monitoring: '监测、督办', Matters: '线索、任务、案件', Registry: '企业、人员、登录', Platform: '通用', Insight: '报告、公开', Staff: '培训、装备',
   Ambient: '环境质量', Exchange: '数据开放',
@@ -12,6 +12,7 @@ const rooms = {
 }
 
 const stale = '现在的状态不允许这一步。页面上列出了现在可以办理的事项；刚被他人办理过的，请刷新后再看。'
+const unfit = '没有填写、过长或者超出了范围。请按这一项旁边的提示改正。'
 
 const files = folder => readdirSync(folder, { withFileTypes: true }).flatMap(entry =>
   entry.isDirectory() ? (/^(bin|obj)$/.test(entry.name) ? [] : files(join(folder, entry.name))) : entry.name.endsWith('.cs') ? [join(folder, entry.name)] : [])
@@ -77,7 +78,9 @@ export function refusals() {
     }
     for (const [, word, code] of text.matchAll(/"([\u4e00-\u9fff]+)",[^;]{0,120}?\b(?:refusal|closed): "([a-z-]+)"/g))
       add(code, `${word}${stale}`, room)
+    for (const [, label, code] of text.matchAll(/\[Asks\(\s*"([^"]+)"[^\]]*?\bCode = "([a-z-]+)"/g)) add(code, `“${label}”${unfit}`, room)
   }
-  for (const code of ['act-not-allowed']) add(code, stale, '通用')
+  add('act-not-allowed', stale, '通用')
+  add('field-unfit', `有一项${unfit}`, '通用')
   return [...found.values()].sort((a, b) => a.code.localeCompare(b.code))
 }

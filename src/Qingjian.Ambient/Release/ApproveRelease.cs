@@ -8,10 +8,7 @@ internal sealed class ApproveRelease(ComparePlaces compare) : ActOn<DataRelease,
 {
     public override async Task<Refusal?> Not(DataRelease thing, Work work) =>
         thing.SubmitterId == work.Caller.PersonId
-            ? Refusal.Of("release-own", "自己报批的不能自己批准，请由其他负责人批准。") with
-            {
-                OfPerson = true,
-            }
+            ? Refusal.OfCaller("release-own", "自己报批的不能自己批准，请由其他负责人批准。")
             : SubmitRelease.Unexplained(thing, await compare.Shared(thing.Division, thing.Days(), work.Stop));
 
     public override async Task<Refusal?> Do(DataRelease thing, Plain ask, Work work)

@@ -27,13 +27,10 @@ internal static class CaseSeparation
     {
         foreach (var held in roles.Where(r => r.PersonId == personId))
             if (Apart.Any(pair => pair == (As(held), wanted) || pair == (wanted, As(held))))
-                return Refusal.Of(
+                return Refusal.OfCaller(
                     "same-person",
                     $"{held.Name}是本案的{WordOf(held.Role)}，不得再担任{WordOf(wanted)}（调查、审查、法制审核与决定相分离：生态环境行政处罚办法第三十八条、第四十七条）。请由其他人员办理。"
-                ) with
-                {
-                    OfPerson = true,
-                };
+                );
         return null;
     }
 

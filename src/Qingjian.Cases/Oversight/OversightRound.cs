@@ -56,16 +56,13 @@ internal static class OversightSides
     public static Refusal? NotInspecting(this IOverseen thing, Caller caller) =>
         !thing.IsOfAgency(caller) && thing.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
-            : Refusal.Of("oversight-own-agency", "这一步由组织稽查的机关办理，被稽查单位的人员不能办理。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("oversight-own-agency", "这一步由组织稽查的机关办理，被稽查单位的人员不能办理。");
 
     /// <summary>Why the caller may not act for the agency, or null.</summary>
     public static Refusal? NotInspected(this IOverseen thing, Caller caller) =>
-        thing.IsOfAgency(caller) ? null : Refusal.Of("oversight-other-agency", "这一步由被稽查单位办理。") with { OfPerson = true };
+        thing.IsOfAgency(caller) ? null : Refusal.OfCaller("oversight-other-agency", "这一步由被稽查单位办理。");
 
-    public static Refusal OwnWork => Refusal.Of("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。") with { OfPerson = true };
+    public static Refusal OwnWork => Refusal.OfCaller("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。");
 }
 
 /// <summary>执法稽查 of one agency, in whose area it lies: from the plan to the last finding that is put right.</summary>
@@ -109,12 +106,7 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
 
     /// <summary>Why the caller may not examine for it, or null.</summary>
     public Refusal? NotMember(Caller caller) =>
-        TeamIds().Contains(caller.PersonId)
-            ? this.NotInspecting(caller)
-            : Refusal.Of("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。") with
-            {
-                OfPerson = true,
-            };
+        TeamIds().Contains(caller.PersonId) ? this.NotInspecting(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
 
     public Standing Standing() =>
         new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", Turns());

@@ -19,10 +19,7 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
         Task.FromResult(
             thing.OwnerId == work.Caller.PersonId || (thing.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
                 ? null
-                : Refusal.Of("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。") with
-                {
-                    OfPerson = true,
-                }
+                : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );
 
     public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)

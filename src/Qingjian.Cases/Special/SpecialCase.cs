@@ -51,7 +51,7 @@ internal sealed class SpecialCase : SideTrack, ILiving<SpecialState>
 
     public bool Has(string personId) => Members.Any(member => member.PersonId == personId);
 
-    public Refusal? NotMember(Caller caller) => Has(caller.PersonId) ? null : Refusal.Of("not-member", "这一步由专案组成员办理。") with { OfPerson = true };
+    public Refusal? NotMember(Caller caller) => Has(caller.PersonId) ? null : Refusal.OfCaller("not-member", "这一步由专案组成员办理。");
 
     public override Standing Standing() =>
         new("special-case", "专案", $"{Name} {CaseNumber}", PartyName, State.InChinese(), $"/special-cases/{Id}", State == SpecialState.Ended ? [] : Turns());

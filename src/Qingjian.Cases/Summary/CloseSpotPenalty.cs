@@ -20,7 +20,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
 
     public override Task<Refusal?> Not(SpotPenalty thing, Work work) =>
         Task.FromResult(
-            ByOfficer(thing, work) ? Refusal.Of("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。") with { OfPerson = true }
+            ByOfficer(thing, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
             : thing.FiledOn is null ? Refusal.Of("not-filed", "尚未报机关备案，不能结案（行政处罚法第五十二条）。")
             : thing.Cash is { BankedOn: null } ? Refusal.Of("cash-open", "当场收缴的罚款尚未交至机关并缴付银行，不能结案（行政处罚法第七十一条）。")
             : thing.Contested() is { } contest ? Refusal.Of("track-open", $"结案以前须先登记{contest.Word}的结果。")

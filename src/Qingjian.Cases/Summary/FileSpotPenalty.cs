@@ -8,9 +8,7 @@ namespace Qingjian.Cases.Summary;
 internal sealed class FileSpotPenalty(Clocks clocks) : ActOnSpotPenalty<Plain>(clocks)
 {
     public override Task<Refusal?> Not(SpotPenalty thing, Work work) =>
-        Task.FromResult(
-            ByOfficer(thing, work) ? null : Refusal.Of("not-handler", "由作出决定的执法人员报所属机关备案（行政处罚法第五十二条）。") with { OfPerson = true }
-        );
+        Task.FromResult(ByOfficer(thing, work) ? null : Refusal.OfCaller("not-handler", "由作出决定的执法人员报所属机关备案（行政处罚法第五十二条）。"));
 
     protected override async Task<Refusal?> Change(SpotPenalty spot, Plain ask, Work work)
     {

@@ -22,10 +22,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
         Task.FromResult(
             work.Caller.DivisionCode == thing.Division || (thing.Offices.Count == 0 && work.Caller.PersonId == thing.AskerId)
                 ? null
-                : Refusal.Of("canvass-own", $"这一行由{thing.Area}自己填报。") with
-                {
-                    OfPerson = true,
-                }
+                : Refusal.OfCaller("canvass-own", $"这一行由{thing.Area}自己填报。")
         );
 
     public override async Task<Refusal?> Do(CanvassReply thing, Request ask, Work work)

@@ -8,12 +8,7 @@ internal sealed class SendBackReply : ActOn<CanvassReply, Reasoned>
 {
     public override Task<Refusal?> Not(CanvassReply thing, Work work) =>
         Task.FromResult(
-            work.Caller.DivisionCode != thing.Division
-                ? null
-                : Refusal.Of("canvass-asker", "由下发单位退回；本单位要更正的，直接重新填报。") with
-                {
-                    OfPerson = true,
-                }
+            work.Caller.DivisionCode != thing.Division ? null : Refusal.OfCaller("canvass-asker", "由下发单位退回；本单位要更正的，直接重新填报。")
         );
 
     public override Task<Refusal?> Do(CanvassReply thing, Reasoned ask, Work work)

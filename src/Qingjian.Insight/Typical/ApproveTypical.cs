@@ -11,10 +11,7 @@ internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : ActOn
 {
     public override async Task<Refusal?> Not(TypicalCase thing, Work work) =>
         thing.Editors.Contains(work.Caller.PersonId)
-            ? Refusal.Of("same-person", "参与编写的人员不得审定，请由其他负责人审定。") with
-            {
-                OfPerson = true,
-            }
+            ? Refusal.OfCaller("same-person", "参与编写的人员不得审定，请由其他负责人审定。")
             : await base.Not(thing, work);
 
     protected override async Task<Refusal?> Do(TypicalCase thing, Plain ask, DecisionText text, Work work)

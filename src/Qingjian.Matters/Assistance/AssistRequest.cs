@@ -77,11 +77,10 @@ internal sealed class AssistRequest : ILiving<AssistState>, IShared
 
     /// <summary>A refusal when the caller does not speak for the bureau that is asked.</summary>
     public Refusal? NotHelper(Caller caller) =>
-        HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.Of("not-helper", $"这一步由{Helper}办理。") with { OfPerson = true };
+        HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.OfCaller("not-helper", $"这一步由{Helper}办理。");
 
     /// <summary>A refusal when he does: a bureau above sees the request as its own area's, and is still not who asked.</summary>
-    public Refusal? NotAsker(Caller caller) =>
-        HelperDivision == caller.DivisionCode ? Refusal.Of("not-asker", $"这一步由{Asker}办理。") with { OfPerson = true } : null;
+    public Refusal? NotAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"这一步由{Asker}办理。") : null;
 
     private IEnumerable<Turn> Turns()
     {

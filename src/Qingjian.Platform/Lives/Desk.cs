@@ -289,7 +289,7 @@ public sealed class Desk<T>
         if (!row.Opens(thing))
             return await Closed(row, thing, work.Stop);
         if (OnlyWatches(row, thing))
-            return Refusal.Of("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。") with { OfPerson = true };
+            return Refusal.OfCaller("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。");
         if (ask is IReasoned { Reason: var reason })
         {
             if (string.IsNullOrWhiteSpace(reason))

@@ -22,5 +22,5 @@ internal static class Centre
     }
 
     public static Refusal? Only(string division, Caller caller) =>
-        IsOf(division, caller) ? null : Refusal.Of("training-centre", "这一步由开设课程的单位办理。") with { OfPerson = true };
+        IsOf(division, caller) ? null : Refusal.OfCaller("training-centre", "这一步由开设课程的单位办理。");
 }

@@ -24,10 +24,7 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
         Task.FromResult(
             work.Case.Recusal is not { Granted: null } asked ? Refusal.Of("no-recusal", "没有等待决定的回避申请（生态环境行政处罚办法第六条）。")
             : asked.PersonId == work.Caller.PersonId
-                ? Refusal.Of("same-person", "本人的回避不得由本人决定（生态环境行政处罚办法第六条），请由其他负责人办理。") with
-                {
-                    OfPerson = true,
-                }
+                ? Refusal.OfCaller("same-person", "本人的回避不得由本人决定（生态环境行政处罚办法第六条），请由其他负责人办理。")
             : null
         );
 

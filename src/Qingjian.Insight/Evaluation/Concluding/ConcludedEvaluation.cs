@@ -43,10 +43,7 @@ internal sealed class ConcludedEvaluation : ILiving<EvaluationState>
     public Refusal? FromAbove(Caller caller) =>
         ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
-            : Refusal.Of("evaluation-from-above", "这是上级作出的评估，交办和作废由作出评估的机关办理。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("evaluation-from-above", "这是上级作出的评估，交办和作废由作出评估的机关办理。");
 
     public Standing Standing() =>
         new(

@@ -13,7 +13,7 @@ internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishR
     public override async Task<Refusal?> Not(Resolution thing, Work work)
     {
         if (thing.OwnerId != work.Caller.PersonId)
-            return Refusal.Of("resolution-of-other", $"这一项由{thing.Owner}负责，由他报告完成。") with { OfPerson = true };
+            return Refusal.OfCaller("resolution-of-other", $"这一项由{thing.Owner}负责，由他报告完成。");
         // The visit may lie in another county than the owner's.
         return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == thing.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Stop)
             ? Refusal.Of("resolution-unvisited", $"{thing.TaskNumber}还没有反馈，检查结束后再报告完成。")

@@ -24,10 +24,7 @@ internal static class DraftRecord
     public static Refusal? NotOfCrew(this Inspection record, Caller caller) =>
         record.Crew.Exists(member => member.PersonId == caller.PersonId)
             ? null
-            : Refusal.Of("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。");
 
     /// <summary>In the order of the catalogue, with those that the next commit adds.</summary>
     public static async Task<List<InspectionPhoto>> Photos(this MattersDb db, string recordId, CancellationToken stop)

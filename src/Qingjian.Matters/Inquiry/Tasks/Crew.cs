@@ -9,21 +9,11 @@ internal static class Crew
 {
     /// <summary>A refusal when the caller is not one of the two.</summary>
     public static Refusal? NotOfCrew(this FieldTask task, Caller caller) =>
-        task.Has(caller)
-            ? null
-            : Refusal.Of("not-of-crew", $"这项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由他们办理。") with
-            {
-                OfPerson = true,
-            };
+        task.Has(caller) ? null : Refusal.OfCaller("not-of-crew", $"这项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由他们办理。");
 
     /// <summary>A refusal when the caller is one of the two: who handled it does not check it.</summary>
     public static Refusal? OwnTask(this FieldTask task, Caller caller) =>
-        task.Has(caller)
-            ? Refusal.Of("own-task", "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。") with
-            {
-                OfPerson = true,
-            }
-            : null;
+        task.Has(caller) ? Refusal.OfCaller("own-task", "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。") : null;
 
     /// <summary>Its officers are on site, or go on that day.</summary>
     public static Expression<Func<FieldTask, bool>> IsOutOn(DateOnly day) =>

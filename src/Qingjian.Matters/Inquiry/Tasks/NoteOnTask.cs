@@ -14,10 +14,7 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
         Task.FromResult(
             thing.Companions.Any(each => each.PersonId == work.Caller.PersonId && each.Joining != Joining.Informed)
                 ? null
-                : Refusal.Of("not-companion", "只有协同检查和采样的人员登记。") with
-                {
-                    OfPerson = true,
-                }
+                : Refusal.OfCaller("not-companion", "只有协同检查和采样的人员登记。")
         );
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)

@@ -23,9 +23,5 @@ internal static class StepRules
     private static Refusal? OtherRole(this FieldTask task, Caller caller) =>
         task.StepRoles.Count == 0 || caller.Role is not { } role || task.StepRoles.Contains(role) ? null : Others(task);
 
-    private static Refusal Others(FieldTask task) =>
-        Refusal.Of("step-of-others", $"按本单位的联动规则，{task.WaitsFor}不由您的岗位办理。") with
-        {
-            OfPerson = true,
-        };
+    private static Refusal Others(FieldTask task) => Refusal.OfCaller("step-of-others", $"按本单位的联动规则，{task.WaitsFor}不由您的岗位办理。");
 }

@@ -13,10 +13,7 @@ internal sealed class RuleOnOutage(IStations stations) : ActOn<Outage, Reasoned>
                 station.EnterpriseId == Station.NoEnterprise || station.Division.StartsWith(work.Caller.Division, StringComparison.Ordinal)
             )
                 ? null
-                : Refusal.Of("outage-area", "这项认定关系到所有企业，请由管辖全部数采仪的监控工程师办理。") with
-                {
-                    OfPerson = true,
-                }
+                : Refusal.OfCaller("outage-area", "这项认定关系到所有企业，请由管辖全部数采仪的监控工程师办理。")
         );
 
     public override Task<Refusal?> Do(Outage thing, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);

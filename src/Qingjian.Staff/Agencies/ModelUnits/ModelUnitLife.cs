@@ -14,7 +14,7 @@ internal static class ModelUnitLife
         .Act<ScoreModelUnit, ScoreModelUnit.Request>("score", "评审", Duty.KeepStaffFiles, From(Applied, Scored).To(Scored))
         .Act<Reasoned>("refuse", "不予认定", Duty.DecideCases, From(Applied, Scored).To(Refused), not: (review, caller) => review.Partial(caller))
         .Act<Plain>("take-back", "撤回申报", Duty.KeepStaffFiles, From(Applied, Scored).To(TakenBack), not: (review, caller) =>
-            review.OrganisationId == caller.OrganisationId ? null : Refusal.Of("model-unit-other", "申报只能由申报单位撤回。") with { OfPerson = true }
+            review.OrganisationId == caller.OrganisationId ? null : Refusal.OfCaller("model-unit-other", "申报只能由申报单位撤回。")
         )
         .Act<WithdrawModelUnit, Reasoned>("withdraw", "撤销称号", Duty.DecideCases, From(Accepted).To(Withdrawn));
 }

@@ -56,10 +56,7 @@ internal sealed class ModelUnitReview : ILiving<ModelUnitState>
     public Refusal? Partial(Caller caller) =>
         ReviewedIn.StartsWith(caller.Division, StringComparison.Ordinal) && caller.OrganisationId != OrganisationId && caller.PersonId != ApplicantId
             ? null
-            : Refusal.Of("model-unit-own", "示范单位由上一级机关评审和认定，申报单位的人员不能办理。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("model-unit-own", "示范单位由上一级机关评审和认定，申报单位的人员不能办理。");
 
     /// <summary>Why its score does not make it a model unit, or null.</summary>
     public Refusal? Shortfall() =>

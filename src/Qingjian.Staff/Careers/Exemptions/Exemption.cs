@@ -62,10 +62,7 @@ internal sealed class Exemption : ILiving<ExemptionState>
 
     public Refusal? Involved(Caller caller) =>
         caller.PersonId == PersonId || caller.PersonId == ReviewerId
-            ? Refusal.Of("own-exemption", "申请、核查和认定须由不同的人办理，请交给其他人员。") with
-            {
-                OfPerson = true,
-            }
+            ? Refusal.OfCaller("own-exemption", "申请、核查和认定须由不同的人办理，请交给其他人员。")
             : null;
 
     public Standing Standing() =>

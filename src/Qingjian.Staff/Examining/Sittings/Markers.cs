@@ -12,10 +12,7 @@ internal sealed class Markers(Candidacy candidacy)
         Centre.Only(sitting.CentreDivision, work.Caller)
         ?? (
             sitting.PersonId == work.Caller.PersonId || (await candidacy.Courses(work.Stop)).Contains(sitting.CourseId)
-                ? Refusal.Of("sitting-examinee", "考生不能阅卷，请其他同事办理。") with
-                {
-                    OfPerson = true,
-                }
+                ? Refusal.OfCaller("sitting-examinee", "考生不能阅卷，请其他同事办理。")
                 : null
         );
 }

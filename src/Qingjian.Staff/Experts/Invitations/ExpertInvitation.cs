@@ -67,15 +67,12 @@ internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHol
     public Refusal? NotInviter(Caller caller) =>
         caller.PersonId == InviterId || (caller.May(Duty.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? null
-            : Refusal.Of("invitation-inviter", "这一步由邀请人或者执法负责人办理。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("invitation-inviter", "这一步由邀请人或者执法负责人办理。");
 
     public Refusal? NotAnswering(Caller caller) =>
         PersonId is null ? NotInviter(caller)
         : PersonId == caller.PersonId ? null
-        : Refusal.Of("invitation-expert", "由受邀的专家本人答复。") with { OfPerson = true };
+        : Refusal.OfCaller("invitation-expert", "由受邀的专家本人答复。");
 
     public Standing Standing()
     {

@@ -13,7 +13,7 @@ internal static class TrainingOrderLife
             Centre.Only(order.CentreDivision, caller)
         )
         .Act<Reasoned>("withdraw", "撤回", Duty.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
-            order.Division == caller.DivisionCode ? null : Refusal.Of("training-order-own", "点单由提出的单位撤回。") with { OfPerson = true }
+            order.Division == caller.DivisionCode ? null : Refusal.OfCaller("training-order-own", "点单由提出的单位撤回。")
         )
         .House<ServeOrder, TrainingSession>("plan", "安排培训", Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Planned))
         .House<ReopenOrder, TrainingSession>("reopen", "重新等待安排", Way.From(TrainingOrderState.Planned).To(TrainingOrderState.Ordered))

@@ -8,11 +8,8 @@ internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSe
 {
     public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
         thing.TrainerId == work.Caller.PersonId || !Centre.Serves(thing.Division, work.Caller)
-            ? Refusal.Of("training-not-for", "这个班面向本辖区的学员，讲师和辖区以外的人员不报名。") with
-            {
-                OfPerson = true,
-            }
-        : await Enrolment.Own(db, thing.Id, work.Stop) is not null ? Refusal.Of("training-enrolled", "您已经报名了。") with { OfPerson = true }
+            ? Refusal.OfCaller("training-not-for", "这个班面向本辖区的学员，讲师和辖区以外的人员不报名。")
+        : await Enrolment.Own(db, thing.Id, work.Stop) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
         : thing.EndsAt <= work.Now ? Refusal.Of("training-over", "这个班已经结束，请报名下一期。")
         : thing.Enrolled >= thing.Seats ? Refusal.Of("training-full", $"{thing.Seats}个名额已经报满，请本单位负责人点单下一期。")
         : null;

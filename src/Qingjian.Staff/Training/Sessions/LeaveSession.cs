@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Training.Sessions;
 internal sealed class LeaveSession(StaffDb db) : ActOn<TrainingSession, Plain>
 {
     public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
-        await Enrolment.Own(db, thing.Id, work.Stop) is null ? Refusal.Of("training-not-enrolled", "您没有报名这个班。") with { OfPerson = true } : null;
+        await Enrolment.Own(db, thing.Id, work.Stop) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
 
     public override async Task<Refusal?> Do(TrainingSession thing, Plain ask, Work work)
     {

@@ -11,10 +11,7 @@ internal sealed class RateSession(StaffDb db) : ActOn<TrainingSession, RateSessi
     public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
         await Enrolment.Own(db, thing.Id, work.Stop) is { Present: true, Feedback: null }
             ? null
-            : Refusal.Of("training-rater", "到场的学员可以评价一次。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("training-rater", "到场的学员可以评价一次。");
 
     public override async Task<Refusal?> Do(TrainingSession thing, Request ask, Work work)
     {

@@ -13,7 +13,7 @@ internal sealed class RecordAttendance(StaffDb db) : ActOn<TrainingSession, Reco
 
     public override Task<Refusal?> Not(TrainingSession thing, Work work) =>
         Task.FromResult(
-            !thing.IsLedBy(work.Caller) ? Refusal.Of("training-roll", "出勤由讲师或开班单位登记。") with { OfPerson = true }
+            !thing.IsLedBy(work.Caller) ? Refusal.OfCaller("training-roll", "出勤由讲师或开班单位登记。")
             : work.Now < thing.StartsAt ? Refusal.Of("training-early", $"{PaperWords.Of(thing.StartsAt)}开班后才能登记出勤。")
             : null
         );

@@ -30,8 +30,5 @@ internal static class TrainingSessionLife
     private static Refusal? NotTrainer(TrainingSession session, Caller caller) =>
         (session.TrainerId is null ? Centre.IsOf(session.Division, caller) : session.TrainerId == caller.PersonId)
             ? null
-            : Refusal.Of("training-trainer", "由受邀的讲师本人答复；外请讲师的答复由开班单位登记。") with
-            {
-                OfPerson = true,
-            };
+            : Refusal.OfCaller("training-trainer", "由受邀的讲师本人答复；外请讲师的答复由开班单位登记。");
 }

@@ -21,7 +21,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law) : ActOn<RuleD
     public override async Task<Refusal?> Not(RuleDraft thing, Work work)
     {
         if (thing.DraftedBy == work.Caller.PersonId)
-            return Refusal.Of("own-draft", "起草人不能自己施行，请另一名法制人员核对后施行。") with { OfPerson = true };
+            return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制人员核对后施行。");
         if (!await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt != null, work.Stop))
             return Refusal.Of("not-tried", "草案还没有试算。请先选一段历史数据试算，看过差异后再施行。");
         return thing.InForceFrom > work.Today
