@@ -53,7 +53,11 @@ const props = defineProps<{
 }>()
 /** An act whose form the server does not describe: the page asks it. */
 const emit = defineEmits<{ act: [key: string, file: LifeFile<Thing>] }>()
-defineSlots<{ default?: (props: { thing: Thing, reload: () => Promise<void> }) => unknown }>()
+defineSlots<{
+  default?: (props: { thing: Thing, reload: () => Promise<void> }) => unknown
+  /** Long texts, between facts and papers. */
+  texts?: (props: { thing: Thing }) => unknown
+}>()
 
 const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
 const ticked = isTicked(props.path) && useSession().may('readCases')
@@ -112,6 +116,7 @@ defineExpose({ reload: load.reload })
               </el-descriptions-item>
             </template>
           </el-descriptions>
+          <slot name="texts" :thing="data.thing" />
           <PaperLinks v-if="typeof ownPapers === 'function' ? !ownPapers(data.thing) : !ownPapers" :papers="data.papers" />
           <slot :thing="data.thing" :reload="load.reload" />
           <TickRecord v-if="ticked" :id="path.split('/').at(-1)!" :version="data.version" class="ticks" />

@@ -7,8 +7,8 @@ import { plainText } from '../words'
 import type { PlainPages } from './plainRoutes'
 import { textOf, wordsOf, type ShownRow } from './shownFields'
 
-/** The page of one thing whose server says what is shown of it. `path` is that of its list. */
-const props = defineProps<{ path: ShownPath, hint?: string, looks?: PlainPages['looks'] }>()
+/** The page of one thing whose server says what is shown of it. `path` is that of its list, `kind` the title of that. */
+const props = defineProps<{ path: ShownPath, kind: string, hint?: string, looks?: PlainPages['looks'] }>()
 
 // Path and fields come from one document, so there is nothing for types to hold against each other.
 const AnyLife = LifePage as unknown as Component
@@ -21,12 +21,14 @@ const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph &
 </script>
 
 <template>
-  <AnyLife v-slot="{ thing }" :path="`${path}/${id}`" :topic="topic" :looks="looks" :title="(it: ShownRow) => textOf(fields[0]!, it)"
-    :state="(it: ShownRow) => states[it.state as string]" :due="due && ((it: ShownRow) => it[due!.key])"
+  <AnyLife :path="`${path}/${id}`" :topic="topic" :looks="looks" :title="(it: ShownRow) => textOf(fields[0]!, it)"
+    :subtitle="() => kind" :state="(it: ShownRow) => states[it.state as string]" :due="due && ((it: ShownRow) => it[due!.key])"
     :facts="(it: ShownRow) => facts.map(field => [field.label, textOf(field, it)])">
-    <template v-for="field in paragraphs(thing)" :key="field.key">
-      <h3>{{ field.label }}</h3>
-      <p class="paragraph">{{ plainText(textOf(field, thing)) }}</p>
+    <template #texts="{ thing }">
+      <template v-for="field in paragraphs(thing)" :key="field.key">
+        <h3>{{ field.label }}</h3>
+        <p class="paragraph">{{ plainText(textOf(field, thing)) }}</p>
+      </template>
     </template>
     <p v-if="hint" class="hint">{{ hint }}</p>
   </AnyLife>

@@ -21,6 +21,6 @@ export function plainRoutes(path: ShownPath, meta: RouteMeta, { begins, empty, h
   const { title, duty } = meta
   return [
     { path: at, component: () => import('./PlainList.vue'), props: { path, at, title, begins, empty }, meta },
-    { path: `${at}/:id`, component: () => import('./PlainFile.vue'), props: { path, hint, looks }, meta: { title, duty } },
+    { path: `${at}/:id`, component: () => import('./PlainFile.vue'), props: { path, kind: title, hint, looks }, meta: { title, duty } },
   ]
 }
