@@ -11,7 +11,7 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
     internal sealed record Request(
         long Version,
         [Asks("借用人")] string BorrowerId,
-        [Asks("应还日期", DaysAhead = 3650, Code = "loan-until")] DateOnly Until,
+        [Asks("应还日期", DaysAhead = 3653, Code = "loan-until")] DateOnly Until,
         [Asks("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
     ) : IAsk;
 

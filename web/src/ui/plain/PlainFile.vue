@@ -8,7 +8,7 @@ import type { PlainPages } from './plainRoutes'
 import { textOf, wordsOf, type ShownRow } from './shownFields'
 
 /** The page of one thing whose server says what is shown of it. `path` is that of its list, `kind` the title of that. */
-const props = defineProps<{ path: ShownPath, kind: string, hint?: string, looks?: PlainPages['looks'] }>()
+const props = defineProps<{ path: ShownPath, kind: string, name?: PlainPages['name'], hint?: string, looks?: PlainPages['looks'] }>()
 
 // Path and fields come from one document, so there is nothing for types to hold against each other.
 const AnyLife = LifePage as unknown as Component
@@ -21,7 +21,7 @@ const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph &
 </script>
 
 <template>
-  <AnyLife :path="`${path}/${id}`" :topic="topic" :looks="looks" :title="(it: ShownRow) => textOf(fields[0]!, it)"
+  <AnyLife :path="`${path}/${id}`" :topic="topic" :looks="looks" :title="(it: ShownRow) => name?.(it) ?? textOf(fields[0]!, it)"
     :subtitle="() => kind" :state="(it: ShownRow) => states[it.state as string]" :due="due && ((it: ShownRow) => it[due!.key])"
     :facts="(it: ShownRow) => facts.map(field => [field.label, textOf(field, it)])">
     <template #texts="{ thing }">
