@@ -16,7 +16,7 @@ const id = usePage().param('id')
 const { topic, fields } = shown[props.path]
 const states = wordsOf(fields.find(field => field.kind === 'state'))
 const due = fields.find(field => field.kind === 'due')
-const facts = fields.filter(field => field.kind !== 'state' && !field.paragraph)
+const facts = fields.slice(props.name ? 0 : 1).filter(field => field.kind !== 'state' && !field.paragraph)
 const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph && thing[field.key])
 </script>
 
