@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -39,28 +38,7 @@ internal static class ListSamples
         FieldSampleState State
     );
 
-    private static readonly Expression<Func<FieldSample, Row>> View = s => new Row(
-        s.Id,
-        s.Division,
-        s.InspectionId,
-        s.InspectionNumber,
-        s.Target,
-        s.Bottle,
-        s.Reused,
-        s.Seal,
-        s.Point,
-        s.Factors,
-        s.TakenAt,
-        s.TakenBy,
-        s.Holder,
-        s.Handovers,
-        s.Receipt,
-        s.Reports,
-        s.Notices,
-        s.State
-    );
-
-    public static readonly Register<FieldSample, Row> Register = new("样品", Duty.ReadClues, s => s.TakenAt, View)
+    public static readonly Register<FieldSample, Row> Register = new("样品", Duty.ReadClues, s => s.TakenAt)
     {
         ["bottle"] = new("瓶号", row => row.Bottle, 16),
         ["target"] = new("被检查人", row => row.Target, 34),
@@ -88,7 +66,7 @@ internal static class ListSamples
     {
         var bottle = BottleCode.Of(code);
         var bearers = db.Set<FieldSample>().AsNoTracking().Where(sample => sample.Bottle == bottle).OrderByDescending(sample => sample.TakenAt);
-        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(View).ToListAsync(stop));
+        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(Register.View).ToListAsync(stop));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(

@@ -63,7 +63,7 @@ internal static class ReadCareer
                 await db
                     .Mentorings.Where(m => m.MentorId == id || m.LearnerId == id)
                     .OrderByDescending(m => m.BegunAt)
-                    .Select(ListMentorings.View)
+                    .Select(ListMentorings.Register.View)
                     .ToListAsync(stop),
                 await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Register.View).ToListAsync(stop)
             )

@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -37,27 +36,7 @@ internal static class ReadImprovements
 
     internal sealed record Owner(string Id, string Name, string Organisation);
 
-    private static readonly Expression<Func<Improvement, Row>> View = i => new Row(
-        i.Id,
-        i.Division,
-        i.Area,
-        i.EvaluationId,
-        i.EvaluationTitle,
-        i.Title,
-        i.Demand,
-        i.GaugeTitle,
-        i.Unit,
-        i.Target,
-        i.Evaluated,
-        i.Reached,
-        i.OwnerId,
-        i.OwnerName,
-        i.DueAt,
-        i.Report,
-        i.State
-    );
-
-    public static readonly Register<Improvement, Row> Register = new("改进事项", Duty.ReadReports, i => i.AssignedAt, View)
+    public static readonly Register<Improvement, Row> Register = new("改进事项", Duty.ReadReports, i => i.AssignedAt)
     {
         ["title"] = new("薄弱环节", row => row.Title, 36),
         ["area"] = new("地区", row => row.Area),
@@ -82,7 +61,7 @@ internal static class ReadImprovements
             .Where(item => item.EvaluationId == evaluationId)
             .OrderBy(item => item.AssignedAt)
             .ThenBy(item => item.Id)
-            .Select(View)
+            .Select(Register.View)
             .ToListAsync(stop);
 
     private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, IPostHolders holders, CancellationToken stop)

@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
@@ -20,20 +19,7 @@ internal static class ListMentorings
         string? Review
     );
 
-    public static readonly Expression<Func<Mentoring, Row>> View = m => new Row(
-        m.Id,
-        m.Division,
-        m.Mentor,
-        m.Learner,
-        m.Goals,
-        m.State,
-        m.BegunAt,
-        m.DueAt,
-        m.Summary,
-        m.Review
-    );
-
-    public static readonly Register<Mentoring, Row> Register = new("老带新结对", Duty.ReadPeople, m => m.BegunAt, View)
+    public static readonly Register<Mentoring, Row> Register = new("老带新结对", Duty.ReadPeople, m => m.BegunAt)
     {
         ["learner"] = new("徒弟", row => row.Learner, 12),
         ["mentor"] = new("师傅", row => row.Mentor, 12),

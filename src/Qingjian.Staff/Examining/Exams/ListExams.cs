@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
@@ -26,23 +25,7 @@ internal static class ListExams
         ExamState State
     );
 
-    public static readonly Expression<Func<Exam, Row>> View = e => new Row(
-        e.Id,
-        e.Title,
-        e.CourseId,
-        e.Award,
-        e.SessionId,
-        e.MakeUpId,
-        e.Parts,
-        e.FullScore,
-        e.PassScore,
-        e.Minutes,
-        e.OpensAt,
-        e.ClosesAt,
-        e.State
-    );
-
-    public static readonly Register<Exam, Row> Register = new("考试", Duty.ReadPeople, e => e.OpensAt, View)
+    public static readonly Register<Exam, Row> Register = new("考试", Duty.ReadPeople, e => e.OpensAt)
     {
         ["title"] = new("考试", row => row.Title, 40),
         ["state"] = new("状态", row => row.State.InChinese(), 10),
@@ -54,5 +37,5 @@ internal static class ListExams
     };
 
     public static async Task<Ok<List<Row>>> OfSession(string id, StaffDb db, CancellationToken stop) =>
-        TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(View).ToListAsync(stop));
+        TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(Register.View).ToListAsync(stop));
 }

@@ -45,7 +45,7 @@ internal static class ShowOwnTraining
         s.PaperId,
         s.Number
     );
-    private static readonly Func<Exam, ListExams.Row> AsRow = ListExams.View.Compile();
+    private static readonly Func<Exam, ListExams.Row> AsRow = ListExams.Register.View.Compile();
 
     public static async Task<Ok<View>> Handle(StaffDb db, Candidacy candidacy, CancellationToken stop)
     {
@@ -54,7 +54,7 @@ internal static class ShowOwnTraining
         return TypedResults.Ok(
             new View(
                 [.. (await candidacy.Facing(stop)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
-                await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.View).ToListAsync(stop),
+                await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Register.View).ToListAsync(stop),
                 await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(stop)
             )
         );

@@ -16,7 +16,7 @@ internal static class GatherDemand
             .TrainingOrders.Where(o => o.State == TrainingOrderState.Ordered && o.CentreDivision.StartsWith(area))
             .OrderBy(o => o.WishedBy)
             .ThenBy(o => o.Division)
-            .Select(ListTrainingOrders.View)
+            .Select(ListTrainingOrders.Register.View)
             .ToListAsync(stop);
         return TypedResults.Ok(
             waiting

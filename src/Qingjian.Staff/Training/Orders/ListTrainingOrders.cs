@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
@@ -23,23 +22,7 @@ internal static class ListTrainingOrders
         TrainingOrderState State
     );
 
-    public static readonly Expression<Func<TrainingOrder, Row>> View = o => new Row(
-        o.Id,
-        o.Division,
-        o.Unit,
-        o.CourseId,
-        o.CourseTitle,
-        o.People,
-        o.Manner,
-        o.WishedBy,
-        o.Note,
-        o.OrderedByName,
-        o.OrderedAt,
-        o.SessionId,
-        o.State
-    );
-
-    public static readonly Register<TrainingOrder, Row> Register = new("培训点单", Duty.ReadPeople, o => o.OrderedAt, View)
+    public static readonly Register<TrainingOrder, Row> Register = new("培训点单", Duty.ReadPeople, o => o.OrderedAt)
     {
         ["courseTitle"] = new("课程", row => row.CourseTitle, 36),
         ["unit"] = new("点单单位", row => row.Unit, 20),

@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Staff.Training.Orders;
@@ -22,21 +21,7 @@ internal static class ListTrainingSessions
         TrainingSessionState State
     );
 
-    public static readonly Expression<Func<TrainingSession, Row>> View = s => new Row(
-        s.Id,
-        s.CourseId,
-        s.Title,
-        s.Manner,
-        s.Place,
-        s.StartsAt,
-        s.EndsAt,
-        s.Seats,
-        s.Enrolled,
-        s.TrainerName,
-        s.State
-    );
-
-    public static readonly Register<TrainingSession, Row> Register = new("培训班", Duty.ReadPeople, s => s.StartsAt, View)
+    public static readonly Register<TrainingSession, Row> Register = new("培训班", Duty.ReadPeople, s => s.StartsAt)
     {
         ["title"] = new("课程", row => row.Title, 36),
         ["startsAt"] = new("开始时间", row => row.StartsAt, 20),
