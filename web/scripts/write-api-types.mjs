@@ -32,11 +32,12 @@ export const attachments: { readonly most: number, readonly endings: readonly st
 // A body that people fill in is described by its fields: the page makes the form from them.
 const schemaOf = one => (one?.$ref ? document.components.schemas[one.$ref.split('/').at(-1)] : one) ?? {}
 const partOf = one => (one.oneOf ?? one.anyOf ?? [one]).find(part => part.type !== 'null') ?? one
+const among = types => name => [types].flat().includes(name)
 function fieldOf([key, { label, optional, most, hint, example, past, daysAhead }], schema) {
   const part = partOf(schema.properties[key])
   const named = part.$ref?.split('/').at(-1)
   const { type, format, ['x-words']: choices } = schemaOf(part)
-  const is = name => type === name || (Array.isArray(type) && type.includes(name))
+  const is = among(type)
   const kind = choices ? 'choice' : part.items?.$ref?.endsWith('/ReviewItem') ? 'ticks' : key === 'enterpriseId' ? 'firm' : key === 'division' ? 'county'
     : is('boolean') ? 'flag' : is('array') ? 'files' : format === 'date' ? 'day' : format === 'date-time' ? 'moment'
       : is('integer') || is('number') ? 'number' : most > 200 ? 'long' : 'text'
@@ -75,7 +76,7 @@ export const forms: Readonly<Record<string, readonly AskedField[]>> = ${JSON.str
 function shownOf({ due, none, ...field }, row) {
   const part = partOf(row.properties[field.key])
   const { type, format, ['x-words']: choices } = schemaOf(part)
-  const is = name => [type].flat().includes(name)
+  const is = among(type)
   const kind = due ? 'due' : field.key === 'state' ? 'state' : is('boolean') ? 'flag' : format === 'date' ? 'date' : format === 'date-time' ? 'time'
     : is('integer') || is('number') ? 'number' : 'text'
   return { ...field, kind, ...(none && { none }), ...(choices && { words: part.$ref.split('/').at(-1) }) }

@@ -98,12 +98,11 @@ public static class AskedFields
             _ => null,
         };
 
-    private static string? OutOfBounds(AsksAttribute asks, DateOnly day, DateOnly today) =>
-        asks.Past
-            ? day > today
-                ? $"{asks.Label}不能晚于今天，请改正。"
-                : null
-            : day < today || day > today.AddDays(asks.DaysAhead)
-                ? $"{asks.Label}应在今天到{BeijingTime.InChinese(today.AddDays(asks.DaysAhead))}之间，请改正。"
-                : null;
+    private static string? OutOfBounds(AsksAttribute asks, DateOnly day, DateOnly today)
+    {
+        if (asks.Past)
+            return day > today ? $"{asks.Label}不能晚于今天，请改正。" : null;
+        var last = today.AddDays(asks.DaysAhead);
+        return day < today || day > last ? $"{asks.Label}应在今天到{BeijingTime.InChinese(last)}之间，请改正。" : null;
+    }
 }

@@ -38,6 +38,8 @@ public sealed class Register<T, TRow> : SheetColumns<TRow>
             .Select(field => Expression.Lambda<Func<T, string?>>(field, Thing)),
     ];
 
+    private static readonly IReadOnlyList<ShownField> Shown = ShownField.Of(typeof(TRow));
+
     private readonly string title;
     private readonly Expression<Func<T, DateTimeOffset?>> at;
 
@@ -50,7 +52,7 @@ public sealed class Register<T, TRow> : SheetColumns<TRow>
     {
         ArgumentNullException.ThrowIfNull(at);
         (this.title, this.at, Reads, Orders, View) = (title, at, reads, OrdersBy(at), view ?? ByNames());
-        foreach (var field in ShownField.Of(typeof(TRow)))
+        foreach (var field in Shown)
             this[field.Key] = new(field.Shows.Label, row => field.CellOf(row!), field.Width);
     }
 
@@ -72,7 +74,7 @@ public sealed class Register<T, TRow> : SheetColumns<TRow>
             )
             .Requires(Reads)
             .WithSummary($"列出{title}")
-            .WithMetadata(new ShownList(life.Topic, ShownField.Of(typeof(TRow)), Orders.ContainsKey));
+            .WithMetadata(new ShownList(life.Topic, Shown, Orders.ContainsKey));
         group
             .MapGet(
                 "/export",

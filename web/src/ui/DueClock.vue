@@ -32,8 +32,8 @@ const hover = computed(() => (props.due === null || props.due === undefined
 <template>
   <span class="due-clock" :class="[reading.state, { dated }]" :title="hover">
     <span class="word"><i class="dot" aria-hidden="true" />{{ reading.word }}</span>
-    <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>
     <span v-if="provisional" class="mark" title="所跨年份的节假日安排尚未公布，日期可能变化">暂定</span>
+    <span v-if="dated && reading.day" class="day">{{ reading.day }}</span>
     <button v-if="why" type="button" class="as-link no-print" @click.stop="openWhy(why)">依据</button>
   </span>
 </template>

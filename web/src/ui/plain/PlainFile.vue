@@ -36,5 +36,6 @@ const paragraphs = (thing: ShownRow) => fields.filter(field => field.paragraph &
 
 <style scoped>
 h3 { margin: var(--gap-4) 0 var(--gap-1); font-size: var(--text); }
+.hint { margin-top: var(--gap-3); }
 .paragraph { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
 </style>
