@@ -12,6 +12,7 @@ using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Exports;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Inbox;
@@ -68,6 +69,7 @@ public static class PlatformModule
         services.AddScoped(scope => new InformantFiles(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<FileStore>()));
         services.AddStrangers();
         services.AddMany();
+        services.AddExports();
         services.AddAssistant();
         services.AddSingleton(all =>
         {
@@ -132,6 +134,7 @@ public static class PlatformModule
         app.Use(TextGuard.Run);
         app.Use(TakeStatements.Run);
         app.Use(Requiring.Guard);
+        app.Use(PreferBackground.Run);
         app.Use(UploadRoom.Guard);
         app.Use(VisitLooks.Record);
         app.Use(app.ApplicationServices.GetRequiredService<ReadingTurns>().Take);
@@ -171,6 +174,7 @@ public static class PlatformModule
         app.MapPapers();
         PreviewAct.Map(app);
         app.MapMany();
+        app.MapExports();
         app.MapAssistant();
         app.MapSubmissions();
         app.MapOfficialSeals();

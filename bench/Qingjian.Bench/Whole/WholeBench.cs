@@ -19,13 +19,20 @@ internal static class WholeBench
             "sow" => Seed.Sow(place),
             "grow" => Growth.Run(place, Number(100)),
             "ask" => Sweep.Run(place, asked ?? "", exports: false),
-            "exports" => Sweep.Run(place, asked ?? "", exports: true),
+            "exports" => Exports(asked ?? ""),
             "crowd" => Crowd.Run(place, TimeSpan.FromMinutes(Number(5))),
             "day" => Day.Run(place, Number(24)),
             _ => throw new ArgumentException(Usage),
         };
         work.GetAwaiter().GetResult();
         return 0;
+
+        async Task Exports(string only)
+        {
+            if (only != LongExports.Alone)
+                await Sweep.Run(place, only, exports: true);
+            await LongExports.Run(place, only);
+        }
 
         int Number(int unasked) => asked is null ? unasked : IngestLoad.Int(asked);
     }

@@ -10,7 +10,9 @@ namespace Qingjian.Host.Backup;
 internal static class PostgresDump
 {
     public const string Name = "postgres.dump";
-    private static readonly string[] Form = ["--format=custom", "--no-owner", "--no-privileges"];
+
+    // The table of parts holds a cluster's unfinished uploads and exported files, which are in no backup.
+    private static readonly string[] Form = ["--format=custom", "--no-owner", "--no-privileges", "--exclude-table-data=platform_part"];
 
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
     public static Task Write(string database, string folder, CancellationToken stop) =>

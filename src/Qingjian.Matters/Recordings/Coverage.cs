@@ -81,7 +81,8 @@ internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches
         if (file.AddedAt - record.EndedAt is { } waited && waited > TimeSpan.FromHours(rule.StoreWithinHours))
             yield return new(MismatchKind.StoredLate, $"{file.Name} 在检查结束 {Span(waited)}后才存储，时限是 {rule.StoreWithinHours} 小时。");
         if (
-            (file.Longitude, file.Latitude, record.Content.Longitude, record.Content.Latitude) is ({ } east, { } north, { } siteEast, { } siteNorth)
+            file is { Longitude: { } east, Latitude: { } north }
+            && record.Content is { Longitude: { } siteEast, Latitude: { } siteNorth }
             && new Coordinates(east, north).MetresTo(new(siteEast, siteNorth)) is var metres
             && metres > rule.FromSiteMetres
         )

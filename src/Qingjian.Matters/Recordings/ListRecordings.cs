@@ -34,6 +34,15 @@ internal static class ListRecordings
         Texts = [record => record.Target],
         County = record => record.Division,
         Show = Rows,
+        ExportReads = record => new
+        {
+            record.Id,
+            record.Number,
+            record.Target,
+            record.Crew,
+            record.StartedAt,
+            record.EndedAt,
+        },
         Sort = "-startedAt",
         OnlyOwnOrders = true,
         Orders =
@@ -71,6 +80,17 @@ internal static class ListRecordings
             var notes = (await db.Set<RecordingNote>().AsNoTracking().Where(note => ids.Contains(note.InspectionId)).ToListAsync(stop)).ToLookup(note =>
                 note.InspectionId
             );
+            // An export comes without the records' contents. Their positions are needed only beside a file that has one.
+            var located = some.Where(record => record.Content is null && files[record.Id].Any(file => file.Longitude is not null))
+                .ToDictionary(record => record.Id);
+            if (located.Keys.ToList() is [_, ..] wanted)
+                foreach (
+                    var read in await db
+                        .Inspections.Where(record => wanted.Contains(record.Id))
+                        .Select(record => new { record.Id, record.Content })
+                        .ToListAsync(stop)
+                )
+                    located[read.Id].Content = read.Content;
             rows.AddRange(some.Select(record => RowOf(record, [.. files[record.Id]], [.. notes[record.Id]], law.For(record).Body)));
         }
         return rows;

@@ -23,22 +23,36 @@ public sealed class InnerCalls
     {
         await using var scope = outer.RequestServices.CreateAsyncScope();
         using var answer = new MemoryStream();
-        var http = new DefaultHttpContext { RequestServices = scope.ServiceProvider, TraceIdentifier = outer.TraceIdentifier };
+        var http = For(outer, HttpMethods.Post, new PathString(path), scope.ServiceProvider);
         var request = http.Request;
-        foreach (var (name, value) in outer.Request.Headers)
-            request.Headers[name] = value;
-        (request.Method, request.Scheme, request.Host) = (HttpMethods.Post, outer.Request.Scheme, outer.Request.Host);
-        (request.PathBase, request.Path) = (outer.Request.PathBase, new PathString(path));
         (request.Body, request.ContentLength, request.ContentType) = (new MemoryStream(body), body.Length, "application/json; charset=utf-8");
-        http.Features.Set<IHttpRequestBodyDetectionFeature>(new InnerBody());
-        http.Connection.RemoteIpAddress = outer.Connection.RemoteIpAddress;
         http.Response.Body = answer;
-        await pipeline!(http);
-        await http.Response.BodyWriter.FlushAsync();
+        await Send(http);
         var status = http.Response.StatusCode;
         if (status < StatusCodes.Status300MultipleChoices)
             return (status, null);
         return (status, answer.Length == 0 ? new() : JsonSerializer.Deserialize<InnerProblem>(answer.ToArray(), JsonSerializerOptions.Web));
+    }
+
+    /// <summary>A request with the credentials of another, of which it needs nothing afterwards.</summary>
+    internal static HttpContext For(HttpContext outer, string method, PathString path, IServiceProvider services)
+    {
+        var http = new DefaultHttpContext { RequestServices = services, TraceIdentifier = outer.TraceIdentifier };
+        var request = http.Request;
+        foreach (var (name, value) in outer.Request.Headers)
+            request.Headers[name] = value;
+        (request.Method, request.Scheme, request.Host) = (method, outer.Request.Scheme, outer.Request.Host);
+        (request.PathBase, request.Path) = (outer.Request.PathBase, path);
+        http.Features.Set<IHttpRequestBodyDetectionFeature>(new InnerBody());
+        http.Connection.RemoteIpAddress = outer.Connection.RemoteIpAddress;
+        return http;
+    }
+
+    /// <summary>Answers such a request into the body of its response.</summary>
+    internal async Task Send(HttpContext http)
+    {
+        await pipeline!(http);
+        await http.Response.BodyWriter.FlushAsync();
     }
 
     private sealed class InnerBody : IHttpRequestBodyDetectionFeature

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
 
 namespace Qingjian.Platform.Edge;
 
@@ -44,17 +45,30 @@ public static class WholeLists
         rows.Under(tabs, query.State).ToAll(query, orders, stop);
 
     /// <summary>For rows with a text as id that need further questions to be shown: <paramref name="dress"/> is given some hundred at a time.</summary>
-    public static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+    public static Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
         Orders<T> orders,
         Tabs<T> tabs,
         Func<IReadOnlyList<T>, Task<List<TView>>> dress,
         CancellationToken stop
+    ) => rows.Under(tabs, query.State).ToAllDressed(query, orders, row => row, dress, stop);
+
+    /// <summary>The same, where only a <paramref name="part"/> of each row is read.</summary>
+    internal static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
+        this IQueryable<T> rows,
+        ListQuery query,
+        Orders<T> orders,
+        Expression<Func<T, T>> part,
+        Func<IReadOnlyList<T>, Task<List<TView>>> dress,
+        CancellationToken stop
     )
     {
         var id = Listing.Ties<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
-        var ids = (await rows.ToAll(query, orders, tabs, id, stop)).ToList();
+        var ids = await rows.Sorted(query, orders).Select(id).Take(ListQuery.ExportLimit + 1).ToListAsync(stop);
+        if (ids.Count > ListQuery.ExportLimit)
+            throw new TooManyRowsException(await rows.CountAsync(stop));
+        var table = WithoutConditions(rows.Expression) is { } bare ? rows.Provider.CreateQuery<T>(bare) : rows;
         return new Counted<TView>(ids.Count, Dressed(), stop);
 
         async IAsyncEnumerable<TView> Dressed()
@@ -62,7 +76,7 @@ public static class WholeLists
             var idOf = id.Compile();
             foreach (var some in ids.Chunk(AtOnce))
             {
-                var found = (await rows.Where(id.Is(each => EF.Parameter(some).Contains(each))).ToListAsync(stop)).ToDictionary(idOf);
+                var found = (await table.Where(id.Is(each => EF.Parameter(some).Contains(each))).Select(part).ToListAsync(stop)).ToDictionary(idOf);
                 foreach (var row in await dress([.. some.Where(found.ContainsKey).Select(each => found[each])]))
                     yield return row;
             }
@@ -72,13 +86,25 @@ public static class WholeLists
     /// <summary>The rows of a page that was cut for a <see cref="ListQuery.Whole"/> query.</summary>
     internal static IReadOnlyList<T> ToAll<T>(this Page<T> whole) => Allowed(whole.Total) > 0 ? whole.Items : [];
 
+    // The conditions have found the ids. Asked again with each batch, they let the database prefer their index to the key, and read all rows every time.
+    // The filters of what the caller may see stay. Null for a query that is more than one table with conditions.
+    private static Expression? WithoutConditions(Expression query) =>
+        query switch
+        {
+            EntityQueryRootExpression root when root.EntityType.FindPrimaryKey()?.Properties is [{ Name: "Id" }] => root,
+            MethodCallExpression { Method.Name: nameof(Queryable.Where) } where => WithoutConditions(where.Arguments[0]),
+            MethodCallExpression { Method.Name: nameof(EntityFrameworkQueryableExtensions.AsNoTracking) } call
+                when WithoutConditions(call.Arguments[0]) is { } bare => call.Update(null, [bare]),
+            _ => null,
+        };
+
     private static int Allowed(int count) => count <= ListQuery.ExportLimit ? count : throw new TooManyRowsException(count);
 
     private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken stop) : IReadOnlyCollection<T>
     {
         public int Count => count;
 
-        public IEnumerator<T> GetEnumerator() => rows.ToBlockingEnumerable(stop).GetEnumerator();
+        public IEnumerator<T> GetEnumerator() => ReadAhead.Of(rows, stop).GetEnumerator();
 
         IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
     }

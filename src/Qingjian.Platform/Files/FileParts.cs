@@ -89,11 +89,11 @@ public sealed class FileParts
     /// <see cref="FileNotFoundException"/> or <see cref="DirectoryNotFoundException"/>.</summary>
     public Stream Open(string upload, int count)
     {
-        var folder = FolderOf(upload);
-        return new JoinedFiles(
-            Enumerable.Range(0, count).Select<int, Func<Stream>>(index => () => shared?.Open(upload, index) ?? File.OpenRead(PathOf(folder, index)))
-        );
+        _ = FolderOf(upload);
+        return new JoinedFiles(Enumerable.Range(0, count).Select<int, Func<Stream>>(index => () => OpenPart(upload, index)));
     }
+
+    internal Stream OpenPart(string upload, int index) => shared?.Open(upload, index) ?? File.OpenRead(PathOf(FolderOf(upload), index));
 
     /// <summary>Removes all parts of an upload, if it has any.</summary>
     public void Forget(string upload)

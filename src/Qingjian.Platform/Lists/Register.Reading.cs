@@ -5,7 +5,7 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Lists;
 
-// Reads a page of the list, or all of it.
+// Reads a page of the list.
 public sealed partial class Register<T, TRow>
 {
     private readonly ConcurrentDictionary<LambdaExpression, Delegate> compiled = [];
@@ -38,30 +38,6 @@ public sealed partial class Register<T, TRow>
                 var all = Narrowed((IEnumerable<T>)found!, query);
                 var page = Under(all, tabs, query).ToPage(query, tabs.IsEmpty ? null : tabs.CountsOf(all));
                 return page.As(await Shown(page.Items, call));
-        }
-    }
-
-    private async Task<Outcome<Whole>> ReadAll(Delegate from, Tabs<T> declared, ListCall call)
-    {
-        var (found, tabs, query) = await Find(from, declared, call);
-        var stop = call.Stop;
-        switch (found)
-        {
-            case Refusal why:
-                return why;
-            case Page<T> cut:
-                return new Whole(await Shown(cut.ToAll(), call));
-            case IQueryable<T> rows when Show is null:
-                return new Whole(await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, View, stop));
-            case IQueryable<T> rows when ShowsMany && Listing.Ties<T>.TextId is not null:
-                return new Whole(
-                    await Narrowed(rows, query).ToAllDressed(query, OrdersOf(query), tabs, async some => (await Shown(some, call)).ToList(), stop)
-                );
-            case IQueryable<T> rows:
-                var things = await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, stop);
-                return ShowsMany ? new Whole(await Shown([.. things], call)) : new Whole(things.Select(Each(call)), things.Count);
-            default:
-                return new Whole(await Shown(Under(Narrowed((IEnumerable<T>)found!, query), tabs, query), call));
         }
     }
 
@@ -111,12 +87,6 @@ public sealed partial class Register<T, TRow>
     }
 
     private Func<T, TValue> Compiled<TValue>(Expression<Func<T, TValue>> field) => (Func<T, TValue>)compiled.GetOrAdd(field, static each => each.Compile());
-
-    private sealed record Whole(IEnumerable<TRow> Rows, int Count)
-    {
-        public Whole(IReadOnlyCollection<TRow> rows)
-            : this(rows, rows.Count) { }
-    }
 }
 
 /// <summary>What a list's method answers where its tabs depend on the request, e.g. on the present time.</summary>

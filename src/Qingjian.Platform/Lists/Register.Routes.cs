@@ -52,9 +52,12 @@ public sealed partial class Register<T, TRow>
                 ) =>
                 {
                     var call = new ListCall(query with { Whole = true }, filter, http.RequestServices, http.RequestAborted);
-                    if (!(await ReadAll(from, tabs, call)).Try(out var all, out var why))
+                    var ticked = string.IsNullOrEmpty(only) || RowId is null ? null : only.Split(',');
+                    sheet.Progress.Title = Title;
+                    if (!(await ReadAll(from, tabs, ticked, call)).Try(out var all, out var why))
                         return why.ToProblem();
-                    all = Among(all, only);
+                    all = Among(all, ticked);
+                    sheet.Progress.Total = all.Count;
                     var head = Head is null ? new(Title, query.Scope) : (ExportHead)(await call.Call(Head))!;
                     var act = new Act(kind, type, head.ObjectId ?? id, $"导出{head.Title} {all.Count} 条");
                     return await sheet.Answer(head.Title, head.Scope, Sheet, all.Rows, act, call.Stop);
@@ -100,18 +103,10 @@ public sealed partial class Register<T, TRow>
         return RowId is not null && acts?.Duties.Distinct().ToList() is [_, ..] duties ? duties : null;
     }
 
-    // The ticked rows alone.
-    private static Whole Among(Whole all, string? only)
-    {
-        if (string.IsNullOrEmpty(only) || RowId is null)
-            return all;
-        var ids = only.Split(',').ToHashSet();
-        return new(all.Rows.Where(row => ids.Contains($"{RowId.GetValue(row)}")).ToList());
-    }
-
     private ShownList Described(Type filter, Tabs<T> tabs, string? topic)
     {
         // The build writes the interface document, so a declaration that does not hold together fails there.
+        _ = ExportedPart();
         if (Show is null)
             _ = View;
         else if (

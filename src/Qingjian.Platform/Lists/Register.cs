@@ -57,6 +57,10 @@ public sealed partial class Register<T, TRow>
     /// are given as those of <see cref="From"/>.</summary>
     public Delegate? Show { get; init; }
 
+    /// <summary>For a large table with wide rows: the only fields that an export reads, as <c>c => new { c.Id, c.Title }</c>. <see cref="Show"/> then gets
+    /// things whose other fields are unset.</summary>
+    public Expression<Func<T, object>>? ExportReads { get; init; }
+
     /// <summary>A method that answers the <see cref="ExportHead"/>, where that depends on the request. Its parameters are given as those of
     /// <see cref="From"/>.</summary>
     public Delegate? Head { get; init; }

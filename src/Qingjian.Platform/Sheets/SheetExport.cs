@@ -59,8 +59,13 @@ public static class SheetExport
             yield return [new(head.Title, CellLook.Title)];
             yield return [new(head.Line, CellLook.Note)];
             yield return [.. columns.Select(c => new SheetCell(c.Title, CellLook.Head))];
+            var cells = new SheetCell[columns.Count];
             foreach (var row in rows)
-                yield return [.. columns.Select(c => new SheetCell(c.Value(row)))];
+            {
+                for (var at = 0; at < cells.Length; at++)
+                    cells[at] = new(columns[at].Value(row));
+                yield return cells;
+            }
         }
     }
 

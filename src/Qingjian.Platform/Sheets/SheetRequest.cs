@@ -10,9 +10,17 @@ namespace Qingjian.Platform.Sheets;
 /// <param name="Trail">Where the export is remembered.</param>
 /// <param name="Caller">Who asks.</param>
 /// <param name="Clock">When.</param>
+/// <param name="Progress">How far it has come.</param>
 /// <param name="Format"><c>csv</c>, or anything else for xlsx.</param>
 /// <param name="Columns">Keys of the columns on the page, in its order.</param>
-public sealed record SheetRequest(AuditTrail Trail, CallerContext Caller, TimeProvider Clock, string? Format = null, string? Columns = null)
+public sealed record SheetRequest(
+    AuditTrail Trail,
+    CallerContext Caller,
+    TimeProvider Clock,
+    ExportProgress Progress,
+    string? Format = null,
+    string? Columns = null
+)
 {
     /// <summary>Hands out rows that a list's own filter found.</summary>
     public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, Act act, CancellationToken stop) =>
@@ -35,7 +43,13 @@ public sealed record SheetRequest(AuditTrail Trail, CallerContext Caller, TimePr
     )
     {
         await Trail.Note(act, stop);
+        (Progress.Title, Progress.Scope) = (title, scope);
         var who = Caller.Current;
-        return SheetExport.Answer(Format, new SheetHead(title, scope, $"{who.PostTitle} {who.Name}".Trim(), Clock.GetUtcNow()), columns.Chosen(Columns), rows);
+        return SheetExport.Answer(
+            Format,
+            new SheetHead(title, scope, $"{who.PostTitle} {who.Name}".Trim(), Clock.GetUtcNow()),
+            columns.Chosen(Columns),
+            Progress.Counting(rows, stop)
+        );
     }
 }

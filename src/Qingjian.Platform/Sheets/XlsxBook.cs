@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.IO.Packaging;
 using System.Text;
+using System.Xml;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Spreadsheet;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 
@@ -26,7 +26,7 @@ public sealed class XlsxBook : IDisposable
     {
         // Write access only: a package opened for reading too (which SpreadsheetDocument asks for) would hold every sheet in memory until the end.
         package = Package.Open(target, FileMode.Create, FileAccess.Write);
-        Part("styles.xml", "styles+xml", writer => writer.WriteElement(XlsxStyles.Sheet()));
+        Part("styles.xml", "styles+xml", writer => Write(writer, XlsxStyles.Sheet()));
     }
 
     /// <summary>Writes one sheet.</summary>
@@ -37,12 +37,13 @@ public sealed class XlsxBook : IDisposable
         sheets.Add(plan);
         Part($"worksheets/sheet{sheets.Count}.xml", "worksheet+xml", writer =>
         {
-            writer.WriteStartElement(new Worksheet());
+            Open(writer, new Worksheet());
             if (plan.OnePageWide)
-                writer.WriteElement(new SheetProperties(new PageSetupProperties { FitToPage = true }));
+                Write(writer, new SheetProperties(new PageSetupProperties { FitToPage = true }));
             if (plan.FrozenRows > 0 || plan.FrozenColumns > 0)
-                writer.WriteElement(Frozen(plan));
-            writer.WriteElement(
+                Write(writer, Frozen(plan));
+            Write(
+                writer,
                 new Columns(
                     plan.Widths.Select(
                         (width, at) =>
@@ -56,19 +57,20 @@ public sealed class XlsxBook : IDisposable
                     )
                 )
             );
-            writer.WriteStartElement(new SheetData());
-            var number = 0;
+            Open(writer, new SheetData());
+            var written = new XlsxRows(writer);
             foreach (var row in rows)
-                WriteRow(writer, ++number, row);
+                written.Write(row);
             writer.WriteEndElement();
             if (plan.FilterRow is { } heads)
-                writer.WriteElement(new AutoFilter { Reference = $"A{heads}:{Column(plan.Widths.Count - 1)}{Math.Max(heads, number)}" });
+                Write(writer, new AutoFilter { Reference = $"A{heads}:{Column(plan.Widths.Count - 1)}{Math.Max(heads, written.Count)}" });
             if (plan.WideRows.Count > 0 && plan.Widths.Count > 1)
-                writer.WriteElement(new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{Column(plan.Widths.Count - 1)}{row}" })));
+                Write(writer, new MergeCells(plan.WideRows.Select(row => new MergeCell { Reference = $"A{row}:{Column(plan.Widths.Count - 1)}{row}" })));
             if (plan.Rules.Count > 0)
-                writer.WriteElement(Rules(plan));
+                Write(writer, Rules(plan));
             if (plan.OnePageWide)
-                writer.WriteElement(
+                Write(
+                    writer,
                     new PageSetup
                     {
                         PaperSize = A4,
@@ -78,7 +80,7 @@ public sealed class XlsxBook : IDisposable
                     }
                 );
             if (plan.Chart is not null)
-                writer.WriteElement(new Drawing { Id = "rId1" });
+                Write(writer, new Drawing { Id = "rId1" });
             writer.WriteEndElement();
         });
         if (plan.Chart is { } chart)
@@ -99,8 +101,9 @@ public sealed class XlsxBook : IDisposable
     {
         Part("workbook.xml", "sheet.main+xml", writer =>
         {
-            writer.WriteStartElement(new Workbook());
-            writer.WriteElement(
+            Open(writer, new Workbook());
+            Write(
+                writer,
                 new DocumentFormat.OpenXml.Spreadsheet.Sheets(
                     sheets.Select(
                         (sheet, at) =>
@@ -130,12 +133,12 @@ public sealed class XlsxBook : IDisposable
         package.Close();
     }
 
-    private void Part(string name, string kind, Action<OpenXmlWriter> write)
+    private void Part(string name, string kind, Action<XmlWriter> write)
     {
         var part = package.CreatePart(new Uri("/xl/" + name, UriKind.Relative), Main + kind, CompressionOption.Fast);
         parts[name] = part;
         using var content = part.GetStream(FileMode.Create, FileAccess.Write);
-        using var writer = OpenXmlWriter.Create(content);
+        using var writer = XmlWriter.Create(content);
         write(writer);
     }
 
@@ -163,56 +166,9 @@ public sealed class XlsxBook : IDisposable
         return part;
     }
 
-    private static void WriteRow(OpenXmlWriter writer, int number, IReadOnlyList<SheetCell> cells)
-    {
-        var row = number.ToString(CultureInfo.InvariantCulture);
-        writer.WriteStartElement(new Row(), [new OpenXmlAttribute("r", "", row)]);
-        for (var at = 0; at < cells.Count; at++)
-        {
-            var (value, look) = cells[at];
-            if (value is null && look == CellLook.Plain)
-                continue;
-            var place = new OpenXmlAttribute("r", "", Column(at) + row);
-            var (number_, style) = Number(value, look);
-            var styled = new OpenXmlAttribute("s", "", style.ToString(CultureInfo.InvariantCulture));
-            if (number_ is not null)
-            {
-                writer.WriteStartElement(new Cell(), [place, styled]);
-                writer.WriteElement(new CellValue(number_));
-            }
-            else
-            {
-                writer.WriteStartElement(new Cell(), [place, styled, new OpenXmlAttribute("t", "", "inlineStr")]);
-                var text = SheetText.Fitting(
-                    value switch
-                    {
-                        null => "",
-                        bool yes => yes ? "是" : "否",
-                        _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
-                    }
-                );
-                writer.WriteElement(new InlineString(new Text(text) { Space = SpaceProcessingModeValues.Preserve }));
-            }
-            writer.WriteEndElement();
-        }
-        writer.WriteEndElement();
-    }
+    private static void Open(XmlWriter writer, OpenXmlElement element) => writer.WriteStartElement(element.Prefix, element.LocalName, element.NamespaceUri);
 
-    private static (string? Number, int Style) Number(object? value, CellLook look)
-    {
-        var plain = XlsxStyles.Of(look);
-        return value switch
-        {
-            int or long or short or decimal => (Convert.ToString(value, CultureInfo.InvariantCulture), plain),
-            double d when double.IsFinite(d) => (d.ToString("R", CultureInfo.InvariantCulture), plain),
-            DateOnly day => (Serial(day.ToDateTime(TimeOnly.MinValue)), look == CellLook.Plain ? XlsxStyles.Date : plain),
-            DateTimeOffset at => (Serial(at.ToOffset(BeijingTime.Offset).DateTime), look == CellLook.Plain ? XlsxStyles.Time : plain),
-            string text when look == CellLook.Plain && SheetText.StartsLikeFormula(text) => (null, XlsxStyles.Quoted),
-            _ => (null, plain),
-        };
-    }
-
-    private static string Serial(DateTime clock) => Math.Round((clock - new DateTime(1899, 12, 30)).TotalDays, 9).ToString("R", CultureInfo.InvariantCulture);
+    private static void Write(XmlWriter writer, OpenXmlElement element) => element.WriteTo(writer);
 
     private static SheetViews Frozen(SheetPlan plan) =>
         new(

@@ -188,6 +188,7 @@ internal sealed class PlatformDb(DbContextOptions<PlatformDb> options, CallerCon
         modelBuilder.Entity<Running.Alarms.SystemAlarm>().Property(alarm => alarm.Programs).AsJson();
         modelBuilder.Entity<Running.BackupNote>().ToTable("platform_backup");
         modelBuilder.Entity<Settings.SettingRow>().ToTable("platform_setting");
+        modelBuilder.Entity<Exports.KeptExport>();
         modelBuilder.Entity<Menu.Favourites>().Property(row => row.Paths).AsJson();
         modelBuilder.Entity<Assistant.ModelCall>().Property(call => call.About).AsJson();
         modelBuilder.Entity<Running.DrillNote>().ToTable("platform_backup_drill");

@@ -1,6 +1,6 @@
 import { asProblem, Problem, toProblem } from './problem'
 import { readResult, type Progress } from './progress'
-import type { Answer, BodyOf, Given, LifeFile, Page, QueryOf, Served, Verb } from './served'
+import type { Answer, BodyOf, Given, LifeFile, Page, QueryOf, Schemas, Served, Verb } from './served'
 import { readInSteps } from './steps'
 
 let signedOut: () => void = () => {}
@@ -23,6 +23,11 @@ let beforeEntry: (path: string, body: unknown) => Promise<void> = () => Promise.
 
 /** Called once by the frame: runs before something is posted, and may stop it by throwing. */
 export function onEntry(ask: typeof beforeEntry) { beforeEntry = ask }
+
+let goesOn: ((begun: Schemas['ExportView']) => void) | undefined
+
+/** Called once by the frame: what to do with an export that goes on in the background. Without it, every export is waited for. */
+export function onLongExport(follow: typeof goesOn) { goesOn = follow }
 
 let unasked: Promise<unknown>[] | undefined
 let wroteAt = -Infinity
@@ -164,15 +169,18 @@ export const downloadList = (path: string, query: Query) => save(`${path}/export
 
 /** What a path answers as a file, for a page that hands it on. */
 export function fetchFile<const P extends string>(path: P & Served<'get', P>): Promise<File>
-export function fetchFile(path: string) { return fileAt(path) }
+export async function fetchFile(path: string) { return fileOf(await send(new Request(new URL(path, location.origin)))) }
 
 async function save(path: string): Promise<void> {
-  const fetched = await fileAt(path)
+  const address = new URL(path, location.origin)
+  const follow = address.pathname.endsWith('/export') ? goesOn : undefined
+  const answer = await send(new Request(address, { headers: follow ? { Prefer: 'respond-async' } : {} }))
+  if (follow && answer.status === 202) return follow(await answer.json() as Schemas['ExportView'])
+  const fetched = await fileOf(answer)
   keep(fetched, fetched.name)
 }
 
-async function fileAt(path: string): Promise<File> {
-  const answer = await send(new Request(new URL(path, location.origin)))
+async function fileOf(answer: Response): Promise<File> {
   if (!answer.ok) throw toProblem(answer.status, await answer.json().catch(() => undefined))
   const said = answer.headers.get('Content-Disposition') ?? ''
   const name = /filename\*=UTF-8''([^;]+)/i.exec(said)?.[1] ?? /filename="?([^";]+)/i.exec(said)?.[1] ?? '下载'

@@ -17,6 +17,7 @@ import { useInbox } from '@/features/platform/inbox/boxes'
 import { useDivisions } from './divisions'
 import { functionAt, useFunctions } from './functions'
 import { useMenuChoices } from './menuChoices'
+import MyExports from './MyExports.vue'
 import { shellFor } from './PageShell'
 import PageTabs from './PageTabs.vue'
 import PlantPicker from './PlantPicker.vue'
@@ -88,6 +89,7 @@ useLive('inbox', () => void inbox.ask())
         <SegmentPicker v-if="session.may('readSources') && !session.post?.enterpriseId" />
         <DivisionPicker v-if="session.plants.length < 2" />
         <a class="manual" :href="`/manual/${route.meta.manual ?? ''}`" target="_blank" rel="noopener">帮助</a>
+        <MyExports v-if="session.post" :key="session.post.id" />
         <Bell />
         <PostSwitcher />
       </header>

@@ -6,7 +6,7 @@ import { asProblem } from '@/api/problem'
 
 let kept = 0
 
-/** It was filled in and waits for a signature: until the page has had its say, nothing else is called done. */
+/** It waits for a signature, or goes on in the background: until the page has had its say, nothing else is called done. */
 export function sayKept(text: string) {
   kept = Date.now()
   ElMessage({ type: 'success', message: text, grouping: true, duration: 6000 })

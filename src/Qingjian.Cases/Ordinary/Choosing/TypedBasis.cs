@@ -116,7 +116,13 @@ internal static class TypedBases
     public static bool HasTypedBasis(this Case file) => file.Violations().Any(IsTyped);
 
     /// <summary>The name of its cause for the agency's own lists and forms.</summary>
-    public static string Marked(this Violation one) => one.IsTyped() ? one.CauseName + TypedBasis.Mark : one.CauseName;
+    public static string Marked(this Violation one) => Marked(one.CauseCode, one.CauseName);
+
+    /// <summary>The same of all violations of a case, each cause once. It reads nothing of the case but its causes.</summary>
+    public static string MarkedCauses(this Case file) =>
+        string.Join('；', file.Further.Select(one => one.Marked()).Prepend(Marked(file.CauseCode, file.CauseName)).Distinct());
+
+    private static string Marked(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
 
     /// <summary>Whether it has one that no legal review of the present facts has confirmed.</summary>
     public static bool AwaitsConfirmation(this Case file) => file.HasTypedBasis() && !(file.Stands(file.LegalReview) && file.LegalReview!.ConfirmsTypedBasis);

@@ -36,7 +36,21 @@ internal static class ListInspections
 
     private static readonly Register<Inspection, Row> Register = new("检查笔录", Duty.ReadClues, ("inspection.export", "inspection", "list"), Rows)
     {
-        Show = View,
+        Show = Views,
+        ExportReads = r => new
+        {
+            r.Id,
+            r.Number,
+            r.State,
+            r.Target,
+            r.Crew,
+            r.StartedAt,
+            r.EndedAt,
+            r.Content,
+            r.ChecklistSha256,
+            r.SealedAt,
+            r.Sha256,
+        },
         Topic = "inspections",
         Numbers = [r => r.Number],
         Texts = [r => r.Target],
@@ -76,7 +90,16 @@ internal static class ListInspections
         return rows;
     }
 
-    private static Row View(Inspection r) =>
+    // Each record holds a copy of its whole checklist. An export reads one of those that have the same digest.
+    private static async Task<List<Row>> Views(IReadOnlyList<Inspection> records, MattersDb db, CancellationToken stop)
+    {
+        List<string> ids = [.. records.Where(r => r is { Checklist: null, ChecklistSha256: not null }).DistinctBy(r => r.ChecklistSha256).Select(r => r.Id)];
+        var copies = db.Inspections.Where(r => ids.Contains(r.Id)).Select(r => new { r.ChecklistSha256, r.Checklist });
+        var titles = ids.Count == 0 ? [] : await copies.ToDictionaryAsync(r => r.ChecklistSha256!, r => r.Checklist?.Title, stop);
+        return [.. records.Select(r => View(r, r.Checklist?.Title ?? titles.GetValueOrDefault(r.ChecklistSha256 ?? "")))];
+    }
+
+    private static Row View(Inspection r, string? checklist) =>
         new(
             r.Id,
             r.Number,
@@ -88,7 +111,7 @@ internal static class ListInspections
             r.StartedAt,
             r.EndedAt,
             r.Content.Found,
-            r.Checklist?.Title,
+            checklist,
             r.SealedAt,
             r.Sha256,
             r.Content.PutRight?.Count ?? 0

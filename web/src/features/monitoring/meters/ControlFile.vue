@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { call, get } from '@/api/client'
+import { call, download, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import ActDialog from '@/ui/ActDialog.vue'
@@ -11,6 +11,7 @@ import SeriesChart from '@/ui/SeriesChart.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import type { ChartBand, ChartSeries, LimitLine } from '@/ui/chart/series'
+import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, toMillis } from '@/ui/words'
@@ -78,7 +79,7 @@ async function receive() {
           <div>
             <el-button v-if="data.order.awaitsReceipt && session.may('answerOrders')" type="primary" @click="receive">签收</el-button>
             <el-button v-if="data.order.own && data.order.phase !== 'over' && session.may('checkOrders')" @click="lifting = true">提前解除</el-button>
-            <a class="el-button" :href="`/api/control-orders/${id}/export`">导出逐日核查</a>
+            <el-button @click="act(() => download(`/api/control-orders/${id}/export`))">导出逐日核查</el-button>
           </div>
         </header>
         <section class="card">

@@ -1,0 +1,41 @@
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Secrets;
+
+namespace Qingjian.Platform.Exports;
+
+/// <summary>The files of finished exports. They lie among the parts of uploads, which every process reaches and no backup holds. They are encrypted,
+/// because they may show what encrypted columns hold.</summary>
+internal sealed class ExportFiles(FileParts parts, DataKeys keys)
+{
+    private const int PartSize = 1 << 20;
+
+    public async Task Put(KeptExport export, Stream file, CancellationToken stop)
+    {
+        var key = keys.Newest ?? throw new InvalidOperationException("The installation has no data key.");
+        file.Position = 0;
+        for (var index = 0; index < PartsOf(file.Length); index++)
+        {
+            var clear = new byte[Math.Min(PartSize, file.Length - file.Position)];
+            await file.ReadExactlyAsync(clear, stop);
+            await parts.Put(export.StoredAs, index, key.Encrypt(clear), stop);
+        }
+    }
+
+    /// <summary>False before it is finished, and after a restore, which brings back the row alone.</summary>
+    public bool Has(KeptExport export) => export.Size is { } size && parts.Have(export.StoredAs).Count == PartsOf(size);
+
+    public Stream Open(KeptExport export) =>
+        new JoinedFiles(Enumerable.Range(0, PartsOf(export.Size!.Value)).Select<int, Func<Stream>>(index => () => Decrypted(export, index)));
+
+    public void Forget(KeptExport export) => parts.Forget(export.StoredAs);
+
+    private static int PartsOf(long size) => (int)((size + PartSize - 1) / PartSize);
+
+    private MemoryStream Decrypted(KeptExport export, int index)
+    {
+        using var part = parts.OpenPart(export.StoredAs, index);
+        var stored = new byte[part.Length];
+        part.ReadExactly(stored);
+        return new(keys.Of(DataKey.HeadOf(stored) ?? throw new IOException($"Part {index} of the export {export.Id} is damaged.")).Decrypt(stored));
+    }
+}

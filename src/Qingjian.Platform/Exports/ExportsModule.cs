@@ -1,0 +1,91 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Sheets;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Exports;
+
+/// <summary>我的导出: the caller's exports that went on in the background.</summary>
+internal static class ExportsModule
+{
+    public const string Root = "/api/my/exports";
+
+    private const string Interrupted = "导出因服务器重启或故障而中断，请回到列表重新导出。",
+        Gone = "文件已不在服务器上，请回到列表重新导出。";
+
+    public static void AddExports(this IServiceCollection services)
+    {
+        services.AddScoped<ExportProgress>().AddSingleton<ExportFiles>().AddSingleton<RunningExports>().AddRecurring<ForgetExports>(ForgetExports.Every);
+        if (Background.Wanted)
+            services.AddHostedService(all => all.GetRequiredService<RunningExports>());
+    }
+
+    public static void MapExports(this IEndpointRouteBuilder app)
+    {
+        var exports = app.MapGroup(Root).WithTags("files");
+        exports.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("本人在当前岗位的后台导出及其进度");
+        exports.MapGet("/{id}/file", Fetch).Requires(Duty.SignedIn).WithSummary("下载后台导出的文件");
+        exports.MapDelete("/{id}", Delete).Requires(Duty.SignedIn).WithSummary("取消后台导出，或者删除它的文件");
+    }
+
+    /// <summary>Those that the caller began in his present post, and whose time is not over.</summary>
+    public static IQueryable<KeptExport> OwnExports(this PlatformDb db)
+    {
+        var (person, post, since) = (db.Caller.PersonId, KeptExport.PostOf(db.Caller), db.Now - KeptExport.KeptFor);
+        return db.Set<KeptExport>().AsNoTracking().Where(each => each.PersonId == person && each.Post == post && each.BegunAt > since);
+    }
+
+    private static async Task<Ok<List<ExportView>>> List(PlatformDb db, Leases leases, ExportFiles files, CancellationToken stop)
+    {
+        var own = db.OwnExports().OrderByDescending(each => each.BegunAt).ThenBy(each => each.Id);
+        var exports = await own.ToListAsync(stop);
+        HashSet<string> unheld = [];
+        foreach (var export in exports)
+            if (export is { Size: null, Failure: null } && !await leases.IsHeld(KeptExport.LeaseOf(export.Id), stop))
+                unheld.Add(export.Id);
+        // One may have given back its lease because it ended just now.
+        if (unheld.Count > 0)
+            exports = await own.ToListAsync(stop);
+        return TypedResults.Ok(exports.ConvertAll(export => export.View(Lost(export))));
+
+        string? Lost(KeptExport export) =>
+            export.Size is null ? (unheld.Contains(export.Id) ? Interrupted : null)
+            : files.Has(export) ? null
+            : Gone;
+    }
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Fetch(
+        string id,
+        PlatformDb db,
+        ExportFiles files,
+        HttpResponse response,
+        CancellationToken stop
+    )
+    {
+        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } export)
+            return Problems.NotFound();
+        if (!files.Has(export))
+            return Problems.Make(422, "export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone));
+        await db.Commit(new Act("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), stop);
+        response.ContentLength = export.Size;
+        return TypedResults.File(files.Open(export), export.MediaType, export.FileName);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Delete(string id, PlatformDb db, ExportFiles files, CancellationToken stop)
+    {
+        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } export)
+            return Problems.NotFound();
+        db.Remove(export);
+        await db.Commit(new Act("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), stop);
+        files.Forget(export);
+        return TypedResults.NoContent();
+    }
+}

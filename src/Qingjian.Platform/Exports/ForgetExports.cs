@@ -1,0 +1,22 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Exports;
+
+/// <summary>Deletes the exports whose time is over, with their files.</summary>
+[Job("清除过期的导出文件")]
+internal sealed class ForgetExports(PlatformDb db, ExportFiles files) : IRecurring
+{
+    public static readonly TimeSpan Every = TimeSpan.FromHours(1);
+
+    public async Task Run(CancellationToken stop)
+    {
+        var before = db.Now - KeptExport.KeptFor;
+        foreach (var export in await db.Set<KeptExport>().AsNoTracking().Where(each => each.BegunAt <= before).ToListAsync(stop))
+        {
+            files.Forget(export);
+            await db.Set<KeptExport>().Where(each => each.Id == export.Id).ExecuteDeleteAsync(stop);
+        }
+    }
+}

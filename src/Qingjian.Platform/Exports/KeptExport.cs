@@ -1,0 +1,85 @@
+using Qingjian.Platform.Access;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Exports;
+
+/// <summary>An export that went on in the background. It has ended when it has a size or a failure.</summary>
+internal sealed class KeptExport
+{
+    /// <summary>It is handed out for so long after it began.</summary>
+    public static readonly TimeSpan KeptFor = TimeSpan.FromHours(24);
+
+    public required string Id { get; init; }
+    public required string PersonId { get; init; }
+
+    /// <summary>See <see cref="PostOf"/>.</summary>
+    public required string Post { get; init; }
+    public string? Title { get; init; }
+    public string? Scope { get; init; }
+    public DateTimeOffset BegunAt { get; init; }
+    public int Done { get; init; }
+    public int? Total { get; init; }
+
+    /// <summary>Name of its file's parts. No caller learns it, so no upload can be given the same.</summary>
+    public required string StoredAs { get; init; }
+    public string? FileName { get; init; }
+    public string? MediaType { get; init; }
+    public long? Size { get; init; }
+    public string? Failure { get; init; }
+
+    /// <summary>The caller's post with all that its rights depend on: once role, area or enterprises have changed, it counts as another.</summary>
+    public static string PostOf(Caller caller) =>
+        caller.Together.Count > 0
+            ? string.Join('|', caller.Together.Select(PostOf).Order(StringComparer.Ordinal))
+            : $"{caller.PostId} {caller.Role} {caller.OrganisationId} {caller.Division} {caller.EnterpriseId}";
+
+    /// <summary>The lease that the process holds which works on it.</summary>
+    public static string LeaseOf(string id) => $"export {id}";
+
+    /// <param name="lost">Why it will give no file, although no failure is stored.</param>
+    public ExportView View(string? lost = null) =>
+        new(
+            Id,
+            Title ?? FileName ?? "表格",
+            Scope,
+            (Failure ?? lost) is not null ? ExportState.Failed
+                : Size is null ? ExportState.Running
+                : ExportState.Ready,
+            Done,
+            Total,
+            BegunAt,
+            BegunAt + KeptFor,
+            Size,
+            Failure ?? lost
+        );
+}
+
+internal enum ExportState
+{
+    [Says("正在导出", Tone.Blue)]
+    Running,
+
+    [Says("可以下载", Tone.Good)]
+    Ready,
+
+    [Says("需重新导出", Tone.Bad)]
+    Failed,
+}
+
+/// <param name="Scope">Which rows, in words.</param>
+/// <param name="Done">Rows that are written.</param>
+/// <param name="Total">Rows in all; null until they are counted.</param>
+/// <param name="Size">Of the finished file, in bytes.</param>
+/// <param name="Failure">Why there is no file, in Chinese.</param>
+internal sealed record ExportView(
+    string Id,
+    string Title,
+    string? Scope,
+    ExportState State,
+    int Done,
+    int? Total,
+    DateTimeOffset BegunAt,
+    DateTimeOffset KeptUntil,
+    long? Size,
+    string? Failure
+);

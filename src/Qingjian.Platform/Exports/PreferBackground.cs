@@ -1,0 +1,64 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Exports;
+
+/// <summary>Any <c>GET …/export</c> with <c>Prefer: respond-async</c> (RFC 7240) is answered as usual if it ends within a few seconds. Otherwise it is
+/// answered with 202 and goes on in the background.</summary>
+internal static class PreferBackground
+{
+    private const string Preference = "respond-async";
+    private const int UsualSeconds = 3,
+        MostSeconds = 60;
+
+    public static Task Run(HttpContext http, RequestDelegate next)
+    {
+        if (WaitOf(http.Request) is not { } wait)
+            return next(http);
+        var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
+        // The session may have changed its post between the outer request and the inner one.
+        if (http.Features.Get<ExportCall>() is { } call)
+            return call.Post == KeptExport.PostOf(caller) ? next(http) : Problems.Make(409, "post-changed", "您刚切换了岗位，请重新导出。").ExecuteAsync(http);
+        // The key of another system has no list of exports.
+        return caller is { Role: not null, Granted: null } ? Answer(http, caller, wait) : next(http);
+    }
+
+    private static async Task Answer(HttpContext http, Caller caller, TimeSpan wait)
+    {
+        var services = http.RequestServices;
+        var call = new ExportCall(http, KeptExport.PostOf(caller), services.GetRequiredService<InnerCalls>().Send);
+        // A tab that is closed meanwhile does not end it.
+        if (wait > TimeSpan.Zero && await call.EndsWithin(wait, CancellationToken.None))
+        {
+            await using (call)
+                await call.CopyTo(http);
+        }
+        else if (
+            (await services.GetRequiredService<RunningExports>().TakeOver(call, services.GetRequiredService<PlatformDb>())).Try(out var export, out var why)
+        )
+        {
+            http.Response.Headers["Preference-Applied"] = Preference;
+            await TypedResults.Accepted(ExportsModule.Root, export.View()).ExecuteAsync(http);
+        }
+        else
+            await why.ToProblem(StatusCodes.Status429TooManyRequests).ExecuteAsync(http);
+    }
+
+    // Null unless it is such a request.
+    private static TimeSpan? WaitOf(HttpRequest request)
+    {
+        if (!HttpMethods.IsGet(request.Method) || request.Path.Value?.EndsWith("/export", StringComparison.OrdinalIgnoreCase) != true)
+            return null;
+        var preferences = request.Headers.GetCommaSeparatedValues("Prefer");
+        if (!preferences.Contains(Preference, StringComparer.OrdinalIgnoreCase))
+            return null;
+        var asked = Array.Find(preferences, each => each.StartsWith("wait=", StringComparison.OrdinalIgnoreCase))?["wait=".Length..];
+        return TimeSpan.FromSeconds(
+            int.TryParse(asked, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds) ? Math.Min(seconds, MostSeconds) : UsualSeconds
+        );
+    }
+}

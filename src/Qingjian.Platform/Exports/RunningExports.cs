@@ -1,0 +1,166 @@
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Http;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Exports;
+
+/// <summary>The exports on which this process works in the background. Leases count them over all processes, and end with a process that is killed.</summary>
+internal sealed class RunningExports(
+    Leases leases,
+    ExportFiles files,
+    IServiceScopeFactory scopes,
+    IHostApplicationLifetime program,
+    ILogger<RunningExports> log
+) : IHostedService
+{
+    public const int MostOfPerson = 2,
+        MostInAll = 4,
+        MostKept = 20;
+
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
+    private readonly ConcurrentDictionary<string, Task> running = [];
+
+    /// <summary>Completes when those that are running now have ended.</summary>
+    public Task Ended => Task.WhenAll(running.Values);
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public async Task StopAsync(CancellationToken cancellationToken) =>
+        await Ended.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    /// <summary>Lets a call go on in the background, or ends it where a limit is reached. Either way it is disposed of here.</summary>
+    public async Task<Outcome<KeptExport>> TakeOver(ExportCall call, PlatformDb db)
+    {
+        List<Lease> held = [];
+        var taken = false;
+        try
+        {
+            var export = new KeptExport
+            {
+                Id = NewId.Make(),
+                PersonId = db.Caller.PersonId,
+                Post = call.Post,
+                Title = call.Progress.Title,
+                Scope = call.Progress.Scope,
+                Done = call.Progress.Done,
+                Total = call.Progress.Total,
+                BegunAt = db.Now,
+                StoredAs = NewId.Make(),
+            };
+            if (await db.OwnExports().CountAsync() >= MostKept)
+                return Refusal.Of("exports-kept", $"“我的导出”最多保留{MostKept}份。请在页面顶部打开它，删除不再需要的，再重新导出。");
+            if (!await HoldOne(Enumerable.Range(0, MostOfPerson).Select(place => $"export place {place} of {export.PersonId}")))
+                return Refusal.Of("exports-running", $"您已有{MostOfPerson}份表格正在导出。请等它们完成，或者在页面顶部的“我的导出”中取消一份。");
+            if (!await HoldOne(Enumerable.Range(0, MostInAll).Select(place => $"export place {place}")) || !await HoldOne([KeptExport.LeaseOf(export.Id)]))
+                return Refusal.Of("exports-busy", $"系统最多同时导出{MostInAll}份大表，现在已满。请稍后再试，或者缩小筛选范围。");
+            db.Add(export);
+            await db.Commit(new Act("export.background", "list", export.Id, $"转入后台导出{export.Title}"), CancellationToken.None);
+            var work = running[export.Id] = Task.Run(() => Follow(export, call, held));
+            taken = true;
+            _ = work.ContinueWith(ended => running.TryRemove(KeyValuePair.Create(export.Id, ended)), TaskScheduler.Default);
+            return export;
+        }
+        finally
+        {
+            if (!taken)
+                await Release(call, held);
+        }
+
+        async Task<bool> HoldOne(IEnumerable<string> names)
+        {
+            foreach (var name in names)
+                if (await leases.TryTake(name, CancellationToken.None) is { } lease)
+                {
+                    held.Add(lease);
+                    return true;
+                }
+            return false;
+        }
+    }
+
+    private static async Task Release(ExportCall call, List<Lease> held)
+    {
+        try
+        {
+            await call.DisposeAsync();
+        }
+        finally
+        {
+            foreach (var lease in held)
+                await lease.DisposeAsync();
+        }
+    }
+
+    // A row that is left without an end and without its lease is shown as interrupted.
+    private async Task Follow(KeptExport export, ExportCall call, List<Lease> held)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(program.ApplicationStopping, held[^1].Lost);
+        try
+        {
+            await using var scope = scopes.AsHouse();
+            var row = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<KeptExport>().Where(each => each.Id == export.Id);
+            for (var ended = false; !ended; )
+            {
+                ended = await call.EndsWithin(ReportEvery, stop.Token);
+                // Whoever cancels it, in whatever process, deletes the row.
+                if (await Report(row, call, stop.Token) == 0)
+                    return;
+            }
+            if ((await call.Failure() ?? await Store(export, row, call.Response, stop.Token)) is { } failure)
+                await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Failure, failure), stop.Token);
+        }
+        catch (Exception fault) when (!stop.IsCancellationRequested)
+        {
+            log.LogError(fault, "Export {Id} broke off.", export.Id);
+        }
+        finally
+        {
+            await Release(call, held);
+        }
+    }
+
+    private static Task<int> Report(IQueryable<KeptExport> row, ExportCall call, CancellationToken stop)
+    {
+        var (title, scope, done, total) = (call.Progress.Title, call.Progress.Scope, call.Progress.Done, call.Progress.Total);
+        return row.ExecuteUpdateAsync(
+            set =>
+                set.SetProperty(each => each.Title, title)
+                    .SetProperty(each => each.Scope, scope)
+                    .SetProperty(each => each.Done, done)
+                    .SetProperty(each => each.Total, total),
+            stop
+        );
+    }
+
+    /// <returns>Why it could not be stored, or null.</returns>
+    private async Task<string?> Store(KeptExport export, IQueryable<KeptExport> row, HttpResponse answer, CancellationToken stop)
+    {
+        var (name, type, size) = (answer.GetTypedHeaders().ContentDisposition?.FileNameStar.Value, answer.ContentType, (long?)answer.Body.Length);
+        var stored = 0;
+        try
+        {
+            await files.Put(export, answer.Body, stop);
+            stored = await row.ExecuteUpdateAsync(
+                set => set.SetProperty(each => each.FileName, name).SetProperty(each => each.MediaType, type).SetProperty(each => each.Size, size),
+                stop
+            );
+            return null;
+        }
+        catch (Exception fault) when (fault is DiskReserveException || fault.IsDiskFull())
+        {
+            return "服务器的磁盘空间不足，文件没有保存。请告诉系统管理员腾出空间，再重新导出。";
+        }
+        finally
+        {
+            if (stored == 0)
+                files.Forget(export);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+namespace Qingjian.Platform.Sheets;
+
+/// <summary>How far the export of the present request has come. Another thread may read it meanwhile.</summary>
+public sealed class ExportProgress
+{
+    private volatile int done,
+        total = -1;
+
+    /// <summary>Title of the table; null until it is known.</summary>
+    internal string? Title { get; set; }
+
+    /// <summary>Which rows, in words; null for all.</summary>
+    internal string? Scope { get; set; }
+
+    /// <summary>Rows that are written.</summary>
+    internal int Done => done;
+
+    /// <summary>Rows in all; null until they are counted.</summary>
+    internal int? Total
+    {
+        get => total < 0 ? null : total;
+        set => total = value ?? -1;
+    }
+
+    /// <summary>The same rows, counted as they are taken.</summary>
+    internal IEnumerable<T> Counting<T>(IEnumerable<T> rows, CancellationToken stop)
+    {
+        Total ??= (rows as IReadOnlyCollection<T>)?.Count;
+        foreach (var row in rows)
+        {
+            stop.ThrowIfCancellationRequested();
+            yield return row;
+            done++;
+        }
+    }
+}

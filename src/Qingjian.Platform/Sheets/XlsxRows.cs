@@ -1,0 +1,66 @@
+using System.Globalization;
+using System.Text;
+using System.Xml;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Sheets;
+
+/// <summary>Writes the rows of a worksheet as XML text. The Open XML SDK makes several objects for each cell, and an export has millions of cells.</summary>
+/// <param name="xml">Stands within <c>x:sheetData</c>.</param>
+internal sealed class XlsxRows(XmlWriter xml)
+{
+    private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
+    private static readonly DateTime DayZero = new(1899, 12, 30);
+
+    private readonly StringBuilder line = new();
+    private readonly List<string> letters = [];
+    private char[] buffer = [];
+
+    /// <summary>Rows that are written.</summary>
+    public int Count { get; private set; }
+
+    public void Write(IReadOnlyList<SheetCell> cells)
+    {
+        var row = (++Count).ToString(Invariant);
+        while (letters.Count < cells.Count)
+            letters.Add(XlsxBook.Column(letters.Count));
+        line.Clear().Append("<x:row r=\"").Append(row).Append("\">");
+        for (var at = 0; at < cells.Count; at++)
+        {
+            var (value, look) = cells[at];
+            if (value is null && look == CellLook.Plain)
+                continue;
+            var (number, style) = Number(value, look);
+            line.Append("<x:c r=\"").Append(letters[at]).Append(row).Append("\" s=\"").Append(style);
+            if (number is not null)
+                line.Append("\"><x:v>").Append(number).Append("</x:v></x:c>");
+            else
+                line.Append("\" t=\"inlineStr\"><x:is><x:t xml:space=\"preserve\">").Append(Escaped(Text(value))).Append("</x:t></x:is></x:c>");
+        }
+        line.Append("</x:row>");
+        if (buffer.Length < line.Length)
+            buffer = new char[2 * line.Length];
+        line.CopyTo(0, buffer, line.Length);
+        xml.WriteRaw(buffer, 0, line.Length);
+    }
+
+    private static string Text(object? value) => value is bool yes ? (yes ? "是" : "否") : SheetText.Fitting(Convert.ToString(value, Invariant) ?? "");
+
+    private static string Escaped(string text) => text.AsSpan().ContainsAny('&', '<', '>') ? System.Security.SecurityElement.Escape(text) : text;
+
+    private static (string? Number, int Style) Number(object? value, CellLook look)
+    {
+        var plain = XlsxStyles.Of(look);
+        return value switch
+        {
+            string text => (null, look == CellLook.Plain && SheetText.StartsLikeFormula(text) ? XlsxStyles.Quoted : plain),
+            int or long or short or decimal => (Convert.ToString(value, Invariant), plain),
+            double d when double.IsFinite(d) => (d.ToString("R", Invariant), plain),
+            DateOnly day => (Serial(day.ToDateTime(TimeOnly.MinValue)), look == CellLook.Plain ? XlsxStyles.Date : plain),
+            DateTimeOffset at => (Serial(at.ToOffset(BeijingTime.Offset).DateTime), look == CellLook.Plain ? XlsxStyles.Time : plain),
+            _ => (null, plain),
+        };
+    }
+
+    private static string Serial(DateTime clock) => Math.Round((clock - DayZero).TotalDays, 9).ToString("R", Invariant);
+}
