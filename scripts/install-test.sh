@@ -47,6 +47,8 @@ try "it holds the bill of materials" grep -q pkg:nuget/Npgsql@ "$root/usr/share/
 try "the archive holds the same files" \
   diff <(tar -tzf "$packages"/qingjian-*-"$arch".tar.gz | sort) <(dpkg-deb --fsys-tarfile "$packages"/qingjian_*_"$arch".deb | tar -t | sed 's:^\./::; /^$/d' | sort)
 sed "s:^ExecStart=:&$root:" "$root/usr/lib/systemd/system/qingjian.service" >"$work/qingjian.service"
+try "it makes the settings of a cluster" bare QINGJIAN_CLUSTER_CONF="$work/cluster.conf" QINGJIAN_DB="$work/none" \
+  "$root/usr/bin/qingjian-cluster" settings 127.0.0.11 127.0.0.12 127.0.0.13 "$work/archive"
 try "systemd understands every line of the unit" eval '! systemd-analyze verify --man=no "$work/qingjian.service" 2>&1 | grep .'
 
 # The service as its unit says. Whoever starts it is called systemd and hears when it is ready; its settings name this root in place of the machine's.

@@ -24,6 +24,9 @@ need_node() {
   esac
 }
 
+patroni_packages=(patroni python3-etcd etcd-server etcd-client pgbackrest jq)
+has_patroni() { type patroni etcd etcdctl pgbackrest jq >/dev/null 2>&1; }
+
 # What the unit of systemd sets for the program.
 as_the_service() { export $(sed -n 's/^Environment=//p' scripts/debian/qingjian.service); }
 

@@ -1,5 +1,8 @@
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Running;
 
 namespace Qingjian.Host;
 
@@ -16,6 +19,7 @@ internal static class Health
             .ExcludeFromDescription()
             .Open();
         app.MapGet("/health/ready", Ready).ExcludeFromDescription().Open();
+        app.MapGet("/health/standby", Standby).ExcludeFromDescription().Open();
         app.MapGet("/health", Ready).ExcludeFromDescription().Open();
         app.MapFallback("/health/{**path}", () => Problems.NotFound()).Open();
     }
@@ -27,6 +31,18 @@ internal static class Health
             new View(Word(report.Status), report.Entries.ToDictionary(entry => entry.Key, entry => Word(entry.Value.Status))),
             statusCode: report.Status == HealthStatus.Unhealthy ? 503 : 200
         );
+    }
+
+    // From memory, because every open page asks, and most of all when the database does not answer.
+    private static JsonHttpResult<View> Standby(StandbyWatch watch, Node node)
+    {
+        var word = Word(
+            watch.CannotCommit ? HealthStatus.Unhealthy
+            : watch.Synchronous == 0 ? HealthStatus.Degraded
+            : HealthStatus.Healthy
+        );
+        Dictionary<string, string> checks = node.Clustered ? new() { ["standby"] = word } : [];
+        return TypedResults.Json(new View(word, checks), statusCode: watch.CannotCommit ? 503 : 200);
     }
 
     private static string Word(HealthStatus status) => status.ToString().ToLowerInvariant();

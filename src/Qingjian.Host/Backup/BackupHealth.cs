@@ -9,6 +9,7 @@ namespace Qingjian.Host.Backup;
 internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<BackupOptions> options, TimeProvider clock) : IHealthSource
 {
     private static readonly TimeSpan DrillOverdue = TimeSpan.FromDays(35);
+    private static readonly TimeSpan BaseOverdue = TimeSpan.FromDays(2);
 
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
         [.. new[] { await OfBackups(stop), await OfDrills(stop), await OfArchive(stop) }.OfType<HealthPart>()];
@@ -61,20 +62,31 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
         await using var ask = house.Postgres.CreateCommand(
             """
             SELECT CASE WHEN current_setting('archive_mode') <> 'off'
-                THEN last_failed_time IS NULL OR last_failed_time < coalesce(last_archived_time, '-infinity') END
+                THEN last_failed_time IS NULL OR last_failed_time < coalesce(last_archived_time, '-infinity') END,
+                (SELECT to_timestamp(substring(shobj_description(oid, 'pg_database') FROM '^qingjian base backup ([0-9]+)$')::bigint)
+                    FROM pg_database WHERE datname = 'postgres'),
+                CASE WHEN current_setting('qingjian.servers', true) IS NOT NULL THEN pg_postmaster_start_time() END
             FROM pg_stat_archiver
             """
         );
-        var works = await ask.ExecuteScalarAsync(stop) as bool?;
+        await using var row = await ask.ExecuteReaderAsync(stop);
+        await row.ReadAsync(stop);
+        // Only the servers of qingjian-cluster note their base backups.
+        var (works, based, started, now) = (row[0] as bool?, row[1] as DateTime?, row[2] as DateTime?, clock.GetUtcNow().UtcDateTime);
         return Part(
                 "日志归档",
                 works is null ? "未开启"
                     : works.Value ? "正在归档"
                     : "归档失败",
-                "数据库日志随时存入归档，所有机器都损坏时靠它恢复。"
+                "数据库日志随时存入归档，所有机器都损坏时靠它恢复。" + (based is null ? "" : $"最近的基础备份：{Ago(now - based.Value)}。")
             )
             .Unless(works is null, Soundness.Doubtful, "请按备份手册给数据库服务器设置归档目录。")
-            .Unless(works is false, Soundness.Faulty, "日志存不进归档，并且正在占用主库的磁盘。请检查归档目录是否已挂载、是否已满。");
+            .Unless(works is false, Soundness.Faulty, "日志存不进归档，并且正在占用主库的磁盘。请检查归档目录是否已挂载、是否已满。")
+            .Unless(
+                now - (based ?? started) > BaseOverdue,
+                Soundness.Faulty,
+                "太久没有做成基础备份。请在主库上执行 qingjian-cluster backup，按它的提示排除原因。"
+            );
     }
 
     private static HealthPart Part(string name, string figure, string detail) =>

@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Running;
 
 /// <summary>The metrics of the plumbing. Reading them never asks the database, so they answer while it is away; what lies there is as of the last
 /// minute.</summary>
-internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, TimeProvider clock) : IHostedService
+internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, StandbyWatch watch, TimeProvider clock) : IHostedService
 {
     /// <param name="LogLag">How long the oldest entry has waited for the evidence log.</param>
     internal sealed record Figures(
@@ -39,6 +39,7 @@ internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, TimeProvide
         Gauge("evidence.lag", "s", "How long the oldest entry has waited for the evidence log", () => Last?.LogLag.TotalSeconds);
         Gauge("evidence.checkpoint.age", "s", "Since the last checkpoint was signed", () => Age(Last?.SignedAt));
         Gauge("backup.age", "s", "Since the last good backup began", () => Age(Last?.BackedUpAt));
+        Gauge("standbys.synchronous", null, "Standbys of PostgreSQL that can confirm a commit", () => watch.Synchronous);
         Gauge("alarms", null, "Alarms about the installation that have not ended", () => Last?.Alarms);
         meter.CreateObservableGauge(
             "qingjian.standby.lag",

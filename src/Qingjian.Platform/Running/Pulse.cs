@@ -133,6 +133,8 @@ internal sealed class Pulse(
             jobs.Recall(earlier.Jobs);
         await (await Measure(db, stop)).Keep(db, stop);
         var own = (await Look(stop)).After(earlier);
+        foreach (var part in own.Lasting.Where(part => node.Clustered && Last?.Lasting.Any(before => before.Name == part.Name) != true))
+            log.LogWarning("{Part}需处理：{Advice}", part.Name, part.Advice);
         var text = JsonSerializer.Serialize(own, JsonSerializerOptions.Web);
         await db.Database.ExecuteSqlAsync(
             $"INSERT INTO platform_program (id, report) VALUES ({Id}, {text}) ON CONFLICT (id) DO UPDATE SET report = excluded.report",

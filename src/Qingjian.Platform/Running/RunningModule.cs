@@ -20,14 +20,17 @@ internal static class RunningModule
         services.AddScoped<IHealthSource, BacklogHealth>().AddScoped<IHealthSource, MachineHealth>();
         services.AddScoped<IHealthSource, ClockHealth>().AddScoped<IHealthSource, MissedPrograms>();
         services.AddScoped<IHealthSource, KeyHealth>();
-        services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>();
+        services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>().AddSingleton<StandbyWatch>();
         services.AddLife<PlatformDb, SystemAlarm>(SystemAlarmLife.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
         services.AddSingleton(TellAlarm.Message);
         services.AddSingleton<HouseMeters>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
         services.AddScoped(all => new BackupBook(all.GetRequiredService<PlatformDb>()));
         services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<Pulse>().EarlierRuns));
         if (Background.Wanted)
-            services.AddHostedService(all => all.GetRequiredService<Jobs>()).AddHostedService(all => all.GetRequiredService<HouseMeters>());
+            services
+                .AddHostedService(all => all.GetRequiredService<Jobs>())
+                .AddHostedService(all => all.GetRequiredService<HouseMeters>())
+                .AddHostedService(all => all.GetRequiredService<StandbyWatch>());
     }
 
     public static void MapRunning(this IEndpointRouteBuilder app)

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
@@ -32,7 +33,7 @@ internal sealed record Standby(string Name, StandbyState State, double? LagSecon
 
 /// <summary>The standbys that follow the database, and those that its settings name and that do not. A program that serves alone and has none has no
 /// such part.</summary>
-internal sealed partial class Standbys(HouseStore house, Node node) : IHealthSource
+internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb db) : IHealthSource
 {
     // What a cluster may lose with its primary.
     private const int LongestLagSeconds = 60;
@@ -43,16 +44,24 @@ internal sealed partial class Standbys(HouseStore house, Node node) : IHealthSou
         FROM pg_stat_replication WHERE state IS NULL OR (state <> 'backup' AND replay_lsn IS NOT NULL)
         """;
 
+    // Patroni names only the standby that it has chosen, so its servers say in settings of ours who belongs to them.
+    private const string Expected = """
+        SELECT coalesce(current_setting('qingjian.servers', true), current_setting('synchronous_standby_names')),
+            coalesce(current_setting('qingjian.server', true), current_setting('cluster_name'))
+        """;
+
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
-        await Read(stop) is var all && (all.Count > 0 || node.Clustered) ? [Part(all)] : [];
+        await Read(stop) is var all && (all.Count > 0 || node.Clustered) ? [Part(all, await Needed(stop))] : [];
+
+    // One program on one database server is no cluster, even if it has roles.
+    private async Task<bool> Needed(CancellationToken stop) =>
+        house.Postgres.Several || (node.Clustered && await db.Set<ProgramRow>().CountAsync(row => row.Id.StartsWith("named "), stop) > 1);
 
     public async Task<IReadOnlyList<Standby>> Read(CancellationToken stop)
     {
         if (house.Kind != StorageKind.Postgres)
             return [];
-        await using var ask = house.Postgres.CreateCommand(
-            $"{Followers}; SELECT current_setting('synchronous_standby_names'), current_setting('cluster_name')"
-        );
+        await using var ask = house.Postgres.CreateCommand($"{Followers}; {Expected}");
         await using var rows = await ask.ExecuteReaderAsync(stop);
         List<Standby> there = [];
         while (await rows.ReadAsync(stop))
@@ -83,16 +92,23 @@ internal sealed partial class Standbys(HouseStore house, Node node) : IHealthSou
         return [.. there.Concat(missing).OrderBy(one => one.Name, StringComparer.Ordinal)];
     }
 
-    public static HealthPart Part(IReadOnlyList<Standby> all)
+    /// <param name="needed">The installation is meant to outlive a machine, so the lack of a synchronous standby is an alarm of the highest level.</param>
+    public static HealthPart Part(IReadOnlyList<Standby> all, bool needed = false)
     {
+        var none = !all.Any(one => one.State is StandbyState.Synchronous or StandbyState.Hidden);
         var missing = all.Count(one => one.State == StandbyState.Missing);
         var detail = all.Count == 0 ? "数据库没有备库。" : string.Join("，", all.Select(one => $"{one.Name} {one.State.InChinese()}")) + "。";
-        return new HealthPart("数据库备库", Soundness.Sound, $"{all.Count - missing} / {all.Count} 台在线", detail) { OfHouse = true }
+        return new HealthPart("数据库备库", Soundness.Sound, none && needed ? "没有同步备库" : $"{all.Count - missing} / {all.Count} 台在线", detail)
+        {
+            OfHouse = true,
+            Grave = none && needed,
+        }
             .Unless(
                 all.All(one => one.State == StandbyState.Asynchronous),
-                Soundness.Doubtful,
-                "没有同步备库，主库损坏会丢失已应答的报文。请增加备库，并把它写入 PostgreSQL 的 synchronous_standby_names。"
+                needed ? Soundness.Faulty : Soundness.Doubtful,
+                "没有同步备库，主库损坏会丢失已应答的报文。请按手册《三台服务器》建立备库；自行管理数据库的，把备库写入 PostgreSQL 的 synchronous_standby_names。"
             )
+            .Unless(none && needed, Soundness.Faulty, "没有同步备库，数据库不能安全写入。请立即恢复备库所在的服务器。")
             .Unless(all.Any(one => one.State == StandbyState.CatchingUp), Soundness.Doubtful, "有备库正在追赶，追上之前不能接替主库。")
             .Unless(missing > 0, Soundness.Faulty, "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务。")
             .Unless(all.Any(one => one.LagSeconds > LongestLagSeconds), Soundness.Faulty, "有备库落后一分钟以上。请检查它的磁盘和网络。");

@@ -48,6 +48,9 @@ public sealed class PostgresServers : DbDataSource
     /// <exception cref="NpgsqlException">No server is the primary; so with all that connects here.</exception>
     public override string ConnectionString => Primary.Address;
 
+    /// <summary>Whether the connection string names more than one server.</summary>
+    public bool Several => servers.Length > 1;
+
     private Server Primary
     {
         get

@@ -29,6 +29,7 @@ public abstract class HealthTests(HostFixture host)
         {
             gateway.Recover();
         }
+        (await anyone.GetStringAsync("/health/standby")).ShouldBe("""{"status":"healthy","checks":{}}""");
         (await anyone.GetAsync("/health/other")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
     }
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
+import DatabaseBanner from '@/frame/DatabaseBanner.vue'
 
 const Frame = defineAsyncComponent(() => import('@/frame/Frame.vue'))
 </script>
@@ -7,4 +8,5 @@ const Frame = defineAsyncComponent(() => import('@/frame/Frame.vue'))
 <template>
   <RouterView v-if="$route.meta.bare" />
   <Frame v-else />
+  <DatabaseBanner />
 </template>

@@ -4,13 +4,14 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Running;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Reference tokens: 256 random bits, kept hashed. A browser session ends as the policy says, a personal token on its day.</summary>
-internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policies, CallerContext caller, IOptions<AccessOptions> options)
+internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policies, CallerContext caller, IOptions<AccessOptions> options, StandbyWatch database)
 {
     public const string Cookie = "qj_session";
     public const string TokenPrefix = "qj_";
@@ -76,7 +77,8 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             return null;
         if (found.session.Kind == Browser && (await policies.InForce(stop)).HasEnded(found.session, found.post.Role, now))
             return null;
-        if (asked && now - found.session.SeenAt > TimeSpan.FromMinutes(1))
+        // A commit that waits for a standby would hold up a request that only reads.
+        if (asked && !database.CannotCommit && now - found.session.SeenAt > TimeSpan.FromMinutes(1))
             await KeepAlive(hash, now, stop);
         return (found.session, found.account, found.session.Together ? await PostsOf(found.account.PersonId, stop) : [found.post]);
     }

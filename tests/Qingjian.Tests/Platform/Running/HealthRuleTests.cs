@@ -66,6 +66,7 @@ public sealed class HealthRuleTests
     [Theory]
     [InlineData("ANY 1 (s1, s2, s3)", "s1", "s3")]
     [InlineData("FIRST 1 (\"S2\",\"db-4\")", "", "db-4")]
+    [InlineData("s1,s2,s3", "s3", "s1")]
     [InlineData("s2, s3", "", "s3")]
     [InlineData("ANY 1 (*)", "", "")]
     [InlineData("", "", "")]
@@ -82,6 +83,22 @@ public sealed class HealthRuleTests
         Standbys.Part([]).State.ShouldBe(Soundness.Doubtful);
         Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0)]).Advice!.ShouldContain("synchronous_standby_names");
         Standbys.Part([new("s2", StandbyState.Asynchronous, 0, 0), new("s3", StandbyState.Synchronous, 0, 0)]).State.ShouldBe(Soundness.Sound);
+    }
+
+    [Fact]
+    public void A_cluster_without_a_synchronous_standby_raises_the_highest_alarm()
+    {
+        Of().ShouldBe((Soundness.Faulty, true));
+        Of(StandbyState.Asynchronous).ShouldBe((Soundness.Faulty, true));
+        Of(StandbyState.CatchingUp).ShouldBe((Soundness.Faulty, true));
+        Of(StandbyState.Synchronous, StandbyState.Missing).ShouldBe((Soundness.Faulty, false));
+        Of(StandbyState.Synchronous, StandbyState.Asynchronous).ShouldBe((Soundness.Sound, false));
+
+        static (Soundness, bool) Of(params StandbyState[] states)
+        {
+            var part = Standbys.Part([.. states.Select(state => new Standby("s", state, 0, 0))], needed: true);
+            return (part.State, part.Grave);
+        }
     }
 
     [Fact]

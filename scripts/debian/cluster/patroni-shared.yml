@@ -1,0 +1,24 @@
+# The settings that Patroni keeps in etcd for all three servers. Each start of the service writes them there.
+
+# A silent primary is replaced after ttl seconds. Patroni demands loop_wait + 2 * retry_timeout <= ttl.
+ttl: 15
+loop_wait: 2
+retry_timeout: 6
+# A crashed primary is replaced at once, because its own recovery may take minutes.
+primary_start_timeout: 0
+primary_stop_timeout: 15
+# While all three servers see each other, a slow etcd does not stop the primary.
+failsafe_mode: true
+
+# Every commit waits for one standby, also when there is none, and only that standby may be promoted.
+synchronous_mode: true
+synchronous_mode_strict: true
+# What that standby lacks was never answered, however much it is, so no lag may keep it from being promoted.
+maximum_lag_on_failover: 1099511627776
+
+postgresql:
+  # A standby that was away reads the archive, so that it cannot fill the disk of the primary.
+  use_slots: false
+  parameters:
+    max_connections: 400
+    wal_keep_size: 2GB
