@@ -25,6 +25,7 @@ internal static class Day
         Console.WriteLine($"work that was due at the start: {await RunJobs(house, longest, queries):0} s");
         Say(longest);
         longest.Clear();
+        await WorkOffBacklog(house, queries);
         var loggers = Place.Plants.Select(each => (each.Plant, Uploads: new Uploads(each.Plant, each.Place))).ToList();
         for (var hour = 1; hour <= hours; hour++)
         {
@@ -46,11 +47,16 @@ internal static class Day
                         Interlocked.Increment(ref unanswered);
             });
             await Judged(house);
-            var (data, work) = (watch.Elapsed.TotalSeconds, await RunJobs(house, longest, queries));
+            var first = new Dictionary<string, (double Seconds, long Queries)>();
+            var (data, work) = (watch.Elapsed.TotalSeconds, await RunJobs(house, first, queries));
+            foreach (var (job, run) in first.Where(each => each.Value.Seconds > longest.GetValueOrDefault(each.Key).Seconds))
+                longest[job] = run;
             watch.Restart();
             foreach (var path in Asked)
                 await lead.GetByteArrayAsync(path);
             Console.WriteLine($"{now:HH}:00 data {data:0} s, {unanswered} unanswered; work {work:0} s; pages {watch.ElapsedMilliseconds} ms; {Place.Memory}");
+            await SayAsScheduled(house, first, queries);
+            await WorkOffBacklog(house, queries);
         }
         Say(longest);
     }
@@ -73,21 +79,61 @@ internal static class Day
         foreach (
             var job in rooms
                 .SelectMany(room => System.Reflection.Assembly.Load(room).GetTypes())
-                .Where(type => type.IsClass && type.IsAssignableTo(typeof(IRecurring)))
+                .Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IRecurring)))
         )
         {
-            await using var scope = house.Services.CreateAsyncScope();
-            scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
-            var (watch, asked) = (Stopwatch.StartNew(), queries?.Count ?? 0);
-            queries?.Asking = job.Name;
-            if (scope.ServiceProvider.GetService(job) is IRecurring work)
-                await work.Run(default);
-            if (watch.Elapsed.TotalSeconds > longest.GetValueOrDefault(job.Name).Seconds)
-                longest[job.Name] = (watch.Elapsed.TotalSeconds, (queries?.Count ?? 0) - asked);
+            var (seconds, asked, _) = await RunJob(house, job, queries);
+            if (seconds > longest.GetValueOrDefault(NameOf(job)).Seconds)
+                longest[NameOf(job)] = (seconds, asked);
         }
-        queries?.Asking = "";
         return all.Elapsed.TotalSeconds;
     }
+
+    private static async Task<(double Seconds, long Queries, bool HasBacklog)> RunJob(CrowdHouse house, Type job, Queries? queries)
+    {
+        await using var scope = house.Services.AsHouse();
+        var (watch, asked) = (Stopwatch.StartNew(), queries?.Count ?? 0);
+        queries?.Asking = job.Name;
+        var work = scope.ServiceProvider.GetService(job) as IRecurring;
+        if (work is not null)
+            await work.Run(default);
+        queries?.Asking = "";
+        return (watch.Elapsed.TotalSeconds, (queries?.Count ?? 0) - asked, work is QueuedJob { HasBacklog: true });
+    }
+
+    // The further portions after an upgrade and after midnight, without the rests between them.
+    private static async Task WorkOffBacklog(CrowdHouse house, Queries queries)
+    {
+        var sums = new Dictionary<string, (double Seconds, long Queries)>();
+        foreach (var job in house.Services.GetServices<JobKind>().Where(job => job.Type.IsAssignableTo(typeof(QueuedJob))))
+        {
+            var (watch, asked) = (Stopwatch.StartNew(), queries.Count);
+            while ((await RunJob(house, job.Type, queries)).HasBacklog) { }
+            sums[NameOf(job.Type)] = (watch.Elapsed.TotalSeconds, queries.Count - asked);
+        }
+        Console.Write($"  further portions {sums.Values.Sum(sum => sum.Seconds):0.0} s: ");
+        Say(sums);
+    }
+
+    // A job's first run finds the hour's data. Each of its other runs in the hour counts as the middle one of three runs that find nothing new.
+    private static async Task SayAsScheduled(CrowdHouse house, Dictionary<string, (double Seconds, long Queries)> first, Queries queries)
+    {
+        var hour = new Dictionary<string, (double Seconds, long Queries)>();
+        foreach (var job in house.Services.GetServices<JobKind>())
+        {
+            var (times, once) = (TimeSpan.FromHours(1) / job.Every, first.GetValueOrDefault(NameOf(job.Type)));
+            List<(double Seconds, long Queries, bool HasBacklog)> idle = [];
+            while (times > 1 && idle.Count < 3)
+                idle.Add(await RunJob(house, job.Type, queries));
+            var (again, share) = (idle.Order().ElementAtOrDefault(1), Math.Min(1, times));
+            hour[NameOf(job.Type)] = (share * once.Seconds + (times - share) * again.Seconds, (long)(share * once.Queries + (times - share) * again.Queries));
+        }
+        Console.Write($"  as often as scheduled {hour.Values.Sum(job => job.Seconds):0} s, {hour.Values.Sum(job => job.Queries)} queries: ");
+        Say(hour);
+    }
+
+    // Two projects have a job of the same name.
+    private static string NameOf(Type job) => new JobKind(job, default).Key;
 
     private static void Say(Dictionary<string, (double Seconds, long Queries)> longest) =>
         Console.WriteLine(

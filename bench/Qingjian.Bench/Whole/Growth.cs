@@ -35,6 +35,8 @@ internal static class Growth
             "INSERT INTO platform_audit_batch SELECT position, '', 0, '' FROM platform_audit WHERE position > (SELECT max(position) - 10000 FROM platform_audit) "
                 + "AND position NOT IN (SELECT row_position FROM platform_audit_batch)"
         );
+        // Triggers saw the copies on SQLite only. On both engines the jobs now find them as after an upgrade.
+        await copies.Run("DELETE FROM platform_job_item; DELETE FROM platform_job_pass");
         await copies.Run(copies.OnPostgres ? "VACUUM ANALYZE" : "PRAGMA journal_mode = WAL");
     }
 

@@ -11,6 +11,8 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>归档 (办法30 arts 78, 80). Nothing is added afterwards, so it waits for all that may still come: money, a suit, a side track.</summary>
 internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tracks, Debts debts, Volumes volumes) : ActOnCase<ArchiveCase.Request>(office)
 {
+    public const string SuitOpen = "suit-open";
+
     private const string Because = "案卷归档后不得增加材料（生态环境行政处罚办法第八十条）";
 
     internal sealed record Request(
@@ -31,7 +33,7 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
         if (debts.BookOf(file, clocks).On(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 })
             return Refusal.Of("unpaid", $"尚有款项没有缴清、核销或者退还，{Because}，请了结后归档。");
         return file.Decision is { NoPenalty: false } && CourtWindow.ContestedUntil(file, clocks) is { } last && db.Today <= last
-            ? Refusal.Of("suit-open", $"当事人到{BeijingTime.InChinese(last)}仍可以起诉，{Because}，请在期满后归档。")
+            ? Refusal.Of(SuitOpen, $"当事人到{BeijingTime.InChinese(last)}仍可以起诉，{Because}，请在期满后归档。")
             : null;
     }
 

@@ -1,32 +1,43 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Summary;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>Gives each closed case and penalty on the spot its volume, also those that an earlier release closed or archived. A case that was imported as
 /// closed has no papers here, and gets none.</summary>
 [Job("列出待归档的案卷")]
-internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, Desk<CaseVolume> desk) : IRecurring
+internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, Desk<CaseVolume> desk) : QueuedJob("closed")
 {
-    public async Task Run(CancellationToken stop)
+    protected override ModuleDb Db => db;
+
+    // Each volume has a commit of its own.
+    protected override int Portion => 100;
+
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
     {
-        var cases = await db.Set<Case>()
+        var cases = db.Set<Case>()
             .Where(file => file.State == CaseState.Closed && !db.Set<CaseVolume>().Any(volume => volume.CaseId == file.Id))
             .Where(file => file.ImportedOn == null || db.Set<Paper>().Any(paper => paper.OwnerId == file.Id))
             .OrderBy(file => file.ActedAt)
-            .Select(file => file.Id)
-            .ToListAsync(stop);
-        var spots = await db.Set<SpotPenalty>()
+            .Select(file => file.Id);
+        var spots = db.Set<SpotPenalty>()
             .Where(spot => (spot.State == SpotState.Closed || spot.State == SpotState.Revoked) && !db.Set<CaseVolume>().Any(volume => volume.CaseId == spot.Id))
-            .Select(spot => spot.Id)
-            .ToListAsync(stop);
-        foreach (var id in cases.Concat(spots))
+            .Select(spot => spot.Id);
+        return [.. await Among(cases, changed, stop), .. await Among(spots, changed, stop)];
+    }
+
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    {
+        foreach (var id in ids)
         {
-            if (await volumes.CaseOf(id, stop) is { } file && await volumes.Find(id, stop) is null)
+            // A penalty on the spot has to wait until an agency covers its division again.
+            if (await volumes.CaseOf(id, stop) is not { } file)
+                await LookAgain(id, db.Now.AddHours(1), stop);
+            else if (await volumes.Find(id, stop) is null)
                 await Open(file, stop);
             db.ChangeTracker.Clear();
         }

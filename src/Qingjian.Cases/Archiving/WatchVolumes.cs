@@ -1,36 +1,70 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>Marks the volumes whose case has changed since their package was made, and notes why others cannot be archived yet.
 /// The page of a volume and a hand-over look for themselves.</summary>
 [Job("核对档案包是否过时")]
-internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, Desk<CaseVolume> desk) : IRecurring
+internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, SideTracks tracks, Debts debts, Desk<CaseVolume> desk)
+    : QueuedJob("volume")
 {
-    public async Task Run(CancellationToken stop)
+    protected override ModuleDb Db => db;
+
+    protected override int Portion => 500;
+
+    // The queue names cases and the things in their files; the answer names cases.
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
     {
+        var watched = db.Set<CaseVolume>().Where(each => each.State == VolumeState.Waiting || CaseVolume.WithPackage.Contains(each.State));
+        // Only a change gives a waiting volume its first obstacle.
+        if (changed is null)
+            return await watched.Where(each => each.State != VolumeState.Waiting || each.Obstacle != null).Select(each => each.CaseId).ToListAsync(stop);
+        var packed =
+            from source in db.Set<VolumeSource>()
+            where changed.Contains(source.ObjectId)
+            join volume in db.Set<CaseVolume>() on source.VolumeId equals volume.Id
+            select volume.CaseId;
+        var ordered = db.Set<SiteOrder>().Where(order => changed.Contains(order.Id) && order.CaseId != null).Select(order => order.CaseId!);
+        string[] cases = [.. changed, .. await tracks.CasesOf(changed, stop), .. await packed.ToListAsync(stop), .. await ordered.ToListAsync(stop)];
+        return await Among(watched.Select(each => each.CaseId), cases, stop);
+    }
+
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    {
+        var found = await db.Set<CaseVolume>().AsNoTracking().Where(each => ids.Contains(each.CaseId)).ToListAsync(stop);
+        string[] packed = [.. found.Where(volume => volume.HasPackage()).Select(volume => volume.Id)];
         await desk.Each<MoveVolume, MoveVolume.To>(
-            await VolumeSource
-                .Outdated(db)
-                .Where(id => db.Set<CaseVolume>().Any(each => each.Id == id && CaseVolume.WithPackage.Contains(each.State)))
-                .Distinct()
-                .ToListAsync(stop),
+            (await Among(VolumeSource.Outdated(db), packed, stop)).Distinct(),
             volume => volume.HasPackage() ? new(VolumeState.Outdated, "档案包需要重新制作", VolumeSource.Changed) : null,
             stop
         );
-        var waiting = db.Set<CaseVolume>().AsNoTracking().Where(each => each.State == VolumeState.Waiting);
-        foreach (var volume in await waiting.ToListAsync(stop))
-        {
-            db.ChangeTracker.Clear();
-            var why = await volumes.CaseOf(volume.CaseId, stop) is { } file
-                ? await volumes.Held(file, stop) ?? await archive.Awaits(file, stop)
-                : Volumes.NoCase;
-            var said = why?.Message;
-            // It only repeats what the case says, so it takes no version and no audit record.
-            if (said != volume.Obstacle)
-                await waiting.Where(each => each.Id == volume.Id).ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, said), stop);
-        }
+        foreach (var volume in found.Where(each => each.State == VolumeState.Waiting))
+            await NoteObstacle(volume, stop);
+    }
+
+    private async Task NoteObstacle(CaseVolume volume, CancellationToken stop)
+    {
+        db.ChangeTracker.Clear();
+        var (today, file) = (db.Today, await volumes.CaseOf(volume.CaseId, stop));
+        var why = file is null ? Volumes.NoCase : await volumes.Held(file, stop) ?? await archive.Awaits(file, stop);
+        var said = why?.Message;
+        // It only repeats what the case says, so it takes no version and no audit record.
+        if (said != volume.Obstacle)
+            await db.Set<CaseVolume>()
+                .Where(each => each.Id == volume.Id && each.State == VolumeState.Waiting)
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, said), stop);
+        if (why is null)
+            return;
+        // Most wait for months until the time to sue is over. The few others are looked at daily.
+        var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(file!, await debts.ClocksOf(file!, stop)) : null;
+        await LookAgain(volume.CaseId, BeijingTime.StartOf((last ?? today).AddDays(1)), stop);
     }
 }

@@ -204,10 +204,12 @@ internal sealed class Case : ILiving<CaseState>, IOfEnterprise
     public ClockOwner ClockOwner() => new(OnTheSpot ? "spot-penalty" : "case", Id, Division);
 
     /// <summary>The decision that stands as it was first made. Its day is the day of the penalty: a change is no new penalty.</summary>
-    public Decision? FirstDecision() =>
-        Decision is null
+    public Decision? FirstDecision() => FirstDecision(Decision, Undone);
+
+    public static Decision? FirstDecision(Decision? standing, IEnumerable<UndoneDecision> undone) =>
+        standing is null
             ? null
-            : Enumerable.Reverse(Undone).TakeWhile(each => each.How is UndoneHow.Changed or UndoneHow.HeldUnlawful).LastOrDefault()?.Decision ?? Decision;
+            : undone.Reverse().TakeWhile(each => each.How is UndoneHow.Changed or UndoneHow.HeldUnlawful).LastOrDefault()?.Decision ?? standing;
 
     /// <summary>Ids under which its papers and clocks lie: its own, those of its side tracks, and of the orders that were made on site.</summary>
     public List<string> Owners() => [Id, .. Companions().Select(each => each.Id)];

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -15,23 +16,45 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
     {
         if (kind is not ("penalty" or "open-case" or "false-data" or "evasion"))
             return [];
-        // Whatever happened to a case on a day, it was last acted on no earlier. Cases are large, so they are read one by one.
-        var (since, deeds) = (BeijingTime.StartOf(from), new List<Deed>());
         var cases = db.OnRecord<Case>().Where(c => c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)));
-        cases = kind == "open-case" ? cases.Where(c => c.Closing == null && c.FiledOn >= from) : cases.Where(c => c.ActedAt >= since);
-        var causes = kind switch
+        // Whatever happened to a case on a day, it was last acted on no earlier.
+        var since = BeijingTime.StartOf(from);
+        var lately = cases.Where(c => c.ActedAt >= since);
+        var deeds = kind switch
         {
-            "false-data" => False,
-            "evasion" => Evading,
-            _ => null,
+            "open-case" => cases
+                .Where(c => c.Closing == null && c.FiledOn >= from)
+                .Select(c => new Deed(c.EnterpriseId!, c.FiledOn!.Value, c.Number, "/cases/" + c.Id))
+                .AsAsyncEnumerable(),
+            // Cases are large, so only their decisions are read.
+            "penalty" => lately
+                .Select(c => new
+                {
+                    c.Id,
+                    c.EnterpriseId,
+                    c.Decision,
+                    c.Undone,
+                })
+                .AsAsyncEnumerable()
+                .SelectMany(c => PenaltyOf(c.Id, c.EnterpriseId!, c.Decision, c.Undone)),
+            _ => PenalisedFor(lately, kind == "false-data" ? False : Evading),
         };
-        if (causes is not null)
-            cases = cases.Where(c => causes.Contains(c.CauseCode) || (string)(object)c.Further != "[]");
-        await foreach (var one in cases.AsAsyncEnumerable().WithCancellation(stop))
-            if ((kind == "open-case" ? one.FiledOn : Penalised(one)) is { } day && day >= from && day <= to && causes?.Intersect(Causes(one)).Any() != false)
-                deeds.Add(new(one.EnterpriseId!, day, kind == "open-case" ? one.Number : one.Decision!.Number, $"/cases/{one.Id}"));
-        return [.. deeds.OrderByDescending(deed => deed.On)];
+        return await deeds
+            .Where(deed => deed.On >= from && deed.On <= to)
+            .OrderByDescending(deed => deed.On)
+            .ThenBy(deed => deed.What, StringComparer.Ordinal)
+            .ToListAsync(stop);
     }
+
+    private static IAsyncEnumerable<Deed> PenalisedFor(IQueryable<Case> cases, string[] causes) =>
+        cases
+            .Where(c => causes.Contains(c.CauseCode) || (string)(object)c.Further != "[]")
+            .AsAsyncEnumerable()
+            .Where(c => causes.Intersect(Causes(c)).Any())
+            .SelectMany(c => PenaltyOf(c.Id, c.EnterpriseId!, c.Decision, c.Undone));
+
+    private static Deed[] PenaltyOf(string id, string enterpriseId, Decision? standing, IEnumerable<UndoneDecision> undone) =>
+        Case.FirstDecision(standing, undone) is { NoPenalty: false } first ? [new(enterpriseId, first.On, standing!.Number, $"/cases/{id}")] : [];
 
     private static IEnumerable<string> Causes(Case one) => one.Punished(one.Decision?.Penalty).Select(each => each.CauseCode);
 

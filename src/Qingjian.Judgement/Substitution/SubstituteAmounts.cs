@@ -100,6 +100,12 @@ public static class SubstituteAmounts
         for (var at = from; at < end; at++)
         {
             var capture = rates[CaptureRate.QuarterOf(hours[at].Start)] ?? 0m;
+            // The hours of a run differ only where it crosses into another quarter.
+            if (at > from && CaptureRate.QuarterOf(hours[at].Start) == CaptureRate.QuarterOf(hours[at - 1].Start))
+            {
+                found.Add(found[^1] with { Start = hours[at].Start });
+                continue;
+            }
             var band = rule.BandFor(capture, run);
             var amounts = band is null ? [] : LastValid(hours, before, band.Values);
             found.Add(

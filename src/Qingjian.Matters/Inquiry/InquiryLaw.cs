@@ -35,6 +35,9 @@ internal sealed class InquiryLaw(IOptions<HouseOptions> house, OwnLaw? own = nul
     /// <summary>The limits of task steps that begin on a day, with the digest of their file.</summary>
     public LawVersion<TaskSteps> Steps(DateOnly day) => steps.On(day);
 
+    /// <summary>The highest percentage of a step's time at which any version reminds.</summary>
+    public int LastEscalation => steps.Ever.SelectMany(each => each.Body.EscalateAtPercent).DefaultIfEmpty().Max();
+
     /// <summary>How often enterprises may be visited in the year of a day.</summary>
     public VisitCaps Caps(DateOnly day) => caps.On(day).Body;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -16,9 +15,19 @@ internal sealed class PermitReminder : IScoped
 
 /// <summary>Tells each enterprise once of what will soon be due. Nothing is sent about a day that has passed.</summary>
 [Job("排污许可事项提醒")]
-internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : IRecurring
+internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : QueuedJob("permit")
 {
     public const string Kind = "permit.due";
+
+    // For more enterprises than these it is quicker to work out the calendar of all.
+    private const int OneByOne = 200;
+
+    private ILookup<string, PermitDue>? ofAll;
+    private List<PermitDue> untold = [];
+
+    protected override ModuleDb Db => db;
+
+    protected override bool Daily => true;
 
     public static string Named(IReadOnlyList<PermitDue> dues) => dues[0].Title + (dues.Count > 1 ? $"等{dues.Count}项" : "");
 
@@ -33,15 +42,18 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : I
         };
     }
 
-    public async Task Run(CancellationToken stop)
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
     {
-        var today = db.Today;
-        var told = await db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id).ToHashSetAsync(stop);
-        foreach (
-            var same in (await calendar.Dues(null, stop))
-                .Where(due => due.State == PermitDueState.Soon && !told.Contains(KeyOf(due)))
-                .GroupBy(due => due.Firm.Id)
-        )
+        var soon = await Soon(changed, stop);
+        var (today, keys) = (db.Today, changed is null ? null : soon.Select(KeyOf).ToArray());
+        var told = (await Among(db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id), keys, stop)).ToHashSet();
+        untold = soon.FindAll(due => !told.Contains(KeyOf(due)));
+        return [.. untold.Select(due => due.Firm.Id).Distinct()];
+    }
+
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    {
+        foreach (var same in untold.GroupBy(due => due.Firm.Id))
         {
             db.AddRange(
                 same.Select(due => new PermitReminder
@@ -54,7 +66,21 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : I
             await db.Commit(new Act("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}").Tell(Notice([.. same])), stop);
             db.ChangeTracker.Clear();
         }
-
-        static string KeyOf(PermitDue due) => PermitKey.Of(due.Id, $"{due.DueOn:O}");
     }
+
+    private async Task<List<PermitDue>> Soon(string[]? firms, CancellationToken stop)
+    {
+        if (firms is null)
+            return await Of(null);
+        if (firms.Length > OneByOne)
+            ofAll ??= (await Of(null)).ToLookup(due => due.Firm.Id);
+        List<PermitDue> soon = [];
+        foreach (var firm in firms)
+            soon.AddRange(ofAll?[firm] ?? await Of(firm));
+        return soon;
+
+        async Task<List<PermitDue>> Of(string? firm) => (await calendar.Dues(firm, stop)).FindAll(due => due.State == PermitDueState.Soon);
+    }
+
+    private static string KeyOf(PermitDue due) => PermitKey.Of(due.Id, $"{due.DueOn:O}");
 }

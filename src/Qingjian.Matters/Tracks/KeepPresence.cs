@@ -19,6 +19,7 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
         var from = rules.KeptFrom(db.Now);
         var behind = await db
             .Inspections.Where(record => record.State == InspectionState.Sealed && record.StartedAt >= from)
+            .Where(record => db.Set<TrackStretch>().Any(stretch => stretch.TaskId == record.TaskId))
             .Where(record =>
                 db.Set<TrackStretch>().Count(stretch => stretch.TaskId == record.TaskId)
                 > (db.Set<Presence>().Where(seen => seen.InspectionId == record.Id).Max(seen => (int?)seen.Stretches) ?? 0)

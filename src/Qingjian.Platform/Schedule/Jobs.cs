@@ -48,6 +48,8 @@ internal sealed record JobRun(string Key)
 /// of the house is done by the one worker that holds the lease of the schedule.</summary>
 public sealed class Jobs : BackgroundService
 {
+    // A job with a backlog rests so many times as long as its last portion took.
+    private const int RestAfterPortion = 4;
     private const int LongestFault = 500;
     private const string News = "job.";
     private static readonly ActivitySource Traces = new("Qingjian.Jobs");
@@ -149,7 +151,16 @@ public sealed class Jobs : BackgroundService
         try
         {
             await using var scope = scopes.AsHouse();
-            await ((IRecurring)scope.ServiceProvider.GetRequiredService(job)).Run(stop);
+            var work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
+            slot.NextPortion?.Dispose();
+            await work.Run(stop);
+            if (work is QueuedJob { HasBacklog: true })
+                slot.NextPortion = clock.CreateTimer(
+                    _ => asked.Writer.TryWrite(until => RunDue(job, null, until)),
+                    null,
+                    RestAfterPortion * Stopwatch.GetElapsedTime(began),
+                    Timeout.InfiniteTimeSpan
+                );
             slot.Change(run => run with { Failing = 0 });
         }
         catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
@@ -218,6 +229,8 @@ public sealed class Jobs : BackgroundService
     private sealed record Slot(JobKind Kind, SemaphoreSlim Turn)
     {
         private readonly Lock gate = new();
+
+        public ITimer? NextPortion { get; set; }
 
         public JobRun Last { get; private set; } = new(Kind.Key);
 

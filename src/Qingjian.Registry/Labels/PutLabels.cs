@@ -24,11 +24,12 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
     {
         // A label is the house's: whose post makes it, and how far that reaches, does not matter.
         var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(stop);
-        var bearing = await db.Labelled.Where(l => l.LabelId == label.Id && l.Until == null).ToListAsync(stop);
-        var today = db.Today;
-        var off = bearing.Where(each => !meeting.Contains(each.EnterpriseId)).ToList();
+        var current = db.Labelled.Where(l => l.LabelId == label.Id && l.Until == null);
+        var bearing = await current.Select(l => l.EnterpriseId).ToListAsync(stop);
+        var (today, lost) = (db.Today, bearing.FindAll(id => !meeting.Contains(id)));
+        var off = lost.Count == 0 ? [] : await current.Where(l => EF.Parameter(lost).Contains(l.EnterpriseId)).ToListAsync(stop);
         off.ForEach(each => each.Until = today);
-        meeting.ExceptWith(bearing.Select(each => each.EnterpriseId));
+        meeting.ExceptWith(bearing);
         foreach (var source in meeting)
             db.Add(
                 new Labelled

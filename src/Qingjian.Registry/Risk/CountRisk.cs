@@ -9,11 +9,18 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Risk;
 
-/// <summary>Works out the risk of every source and writes what has changed.</summary>
+/// <summary>Works out the risk of the sources whose file or record has changed, and of all once a day, because old conduct stops counting.</summary>
 [Job("污染源风险计分")]
-internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct> rooms, LiveSignals live) : IRecurring
+internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct> rooms, LiveSignals live) : QueuedJob("risk")
 {
-    public async Task Run(CancellationToken stop)
+    protected override ModuleDb Db => db;
+
+    protected override bool Daily => true;
+
+    protected override Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
+        Among(db.Enterprises.Where(e => e.State != EnterpriseState.Closed).Select(e => e.Id), changed, stop);
+
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
     {
         var table = law.Now;
         var today = db.Today;
@@ -22,21 +29,25 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
         {
             var found = new List<Deed>();
             foreach (var room in rooms)
-                found.AddRange(await room.Of(rule.Conduct!, null, today.AddDays(-rule.Days), today, stop));
+                found.AddRange(await room.Of(rule.Conduct!, ids, today.AddDays(-rule.Days), today, stop));
             deeds[rule] = found.ToLookup(deed => deed.EnterpriseId);
         }
         List<string> kinds = [.. table.Rules.Select(rule => rule.Entry).OfType<string>().Distinct()];
-        var entries = (await db.Entries.AsNoTracking().Where(e => kinds.Contains(e.Kind)).ToListAsync(stop)).ToLookup(e => e.EnterpriseId!);
-        var keyUnits = await KeyUnits.Of(db).Select(e => e.Id).ToHashSetAsync(stop);
-        var known = await db.Risks.ToDictionaryAsync(r => r.Id, stop);
+        var entries = (await db.Entries.AsNoTracking().Where(e => ids.Contains(e.EnterpriseId!) && kinds.Contains(e.Kind)).ToListAsync(stop))
+            .OrderBy(e => e.Name, StringComparer.Ordinal)
+            .ToLookup(e => e.EnterpriseId!);
+        var keyUnits = await KeyUnits.Of(db).Where(e => ids.Contains(e.Id)).Select(e => e.Id).ToHashSetAsync(stop);
+        var known = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, stop);
         var changed = 0;
-        foreach (var source in await db.Enterprises.AsNoTracking().Where(e => e.State != EnterpriseState.Closed).ToListAsync(stop))
+        foreach (var source in await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToListAsync(stop))
         {
             List<RiskPart> parts = [.. table.Rules.Select(rule => Part(rule, source)).OfType<RiskPart>()];
             if (known.TryGetValue(source.Id, out var before) && before.Parts.SequenceEqual(parts))
                 continue;
             if (before is null)
                 db.Add(before = new() { Id = source.Id, Parts = parts });
+            else
+                db.Attach(before);
             before.Points = parts.Sum(part => part.Points);
             (before.Parts, before.Level, before.Since) = (parts, table.LevelOf(before.Points), db.Now);
             changed++;

@@ -18,7 +18,7 @@ internal enum RiskLevel
     Low,
 }
 
-/// <summary>How risky a source is, with what it is made of. Worked out anew each hour.</summary>
+/// <summary>How risky a source is, with what it is made of. It follows a change within the hour.</summary>
 internal sealed class RiskScore
 {
     /// <summary>Id of the source.</summary>

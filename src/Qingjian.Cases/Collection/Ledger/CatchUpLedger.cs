@@ -11,48 +11,45 @@ namespace Qingjian.Cases.Collection.Ledger;
 
 /// <summary>Posts the cases that changed without an act on their money: those of older builds, and those whose last day moved with a calendar.</summary>
 [Job("补记罚款台账")]
-internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Desk<Case> desk, LiveSignals live) : IRecurring
+internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Desk<Case> desk, LiveSignals live) : QueuedJob("ledger")
 {
-    private const int AtOnce = 500;
-
     private static readonly CaseState[] Owing = [CaseState.Served, CaseState.InExecution, CaseState.Demanded];
     private static readonly CaseState[] Served = [.. Owing, CaseState.Court, CaseState.Closed];
 
-    public async Task Run(CancellationToken stop)
-    {
-        var behind = await db.Set<Case>()
+    protected override ModuleDb Db => db;
+
+    private IQueryable<string> Behind =>
+        db.Set<Case>()
             .IgnoreQueryFilters()
             .Where(file => Served.Contains(file.State))
             .Where(file => !db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.PostedVersion == file.Version && row.NotYetDue != null))
-            .Select(file => file.Id)
-            .ToListAsync(stop);
-        foreach (var ids in behind.Chunk(AtOnce))
-            await Post(ids, stop);
-        var unwatched = await db.Set<Case>()
+            .Select(file => file.Id);
+
+    private IQueryable<string> Unwatched =>
+        db.Set<Case>()
             .Where(file => Owing.Contains(file.State) && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == file.Id && clock.Key == CourtWindow.Key))
             .Where(file => db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.Unsettled && row.UntilDay == FineStretch.Never))
-            .Select(file => file.Id)
-            .ToListAsync(stop);
-        await desk.Each<OpenCourtWindow, Plain>(unwatched, file => new(file.Version), stop);
-        if (behind.Count > 0)
-            live.Raise("cases");
+            .Select(file => file.Id);
+
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
+        [.. (await Among(Behind, changed, stop)).Union(await Among(Unwatched, changed, stop))];
+
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    {
+        if (await Among(Behind, [.. ids], stop) is { Count: > 0 } behind)
+            await Post(behind, stop);
+        await desk.Each<OpenCourtWindow, Plain>(await Among(Unwatched, [.. ids], stop), file => new(file.Version), stop);
     }
 
-    private async Task Post(string[] ids, CancellationToken stop)
+    private async Task Post(List<string> ids, CancellationToken stop)
     {
         var files = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(stop);
         var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => ids.Contains(clock.OwnerId)).ToListAsync(stop)).ToLookup(clock =>
             clock.OwnerId
         );
         await ledger.Post([.. files.Select(file => (Debts.DebtorOf(file, file.Version), debts.BookOf(file, [.. clocks[file.Id]])))], stop);
-        try
-        {
-            await db.Commit(new Act("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), stop);
-        }
-        catch (DbUpdateException)
-        {
-            // An act posted one of them meanwhile; the next run takes the others.
-        }
+        await db.Commit(new Act("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), stop);
         await db.Forget();
+        live.Raise("cases");
     }
 }

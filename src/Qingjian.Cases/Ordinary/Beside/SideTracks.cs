@@ -1,3 +1,4 @@
+using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
@@ -72,12 +73,24 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
         return null;
     }
 
+    /// <summary>The cases of those ids that name a track, whatever its kind and area.</summary>
+    public Task<List<string>> CasesOf(string[] ids, CancellationToken stop)
+    {
+        var all = string.Join(
+            " UNION ALL ",
+            kinds.Select(kind => $"SELECT id AS \"Id\", case_id AS \"CaseId\" FROM {db.Model.FindEntityType(kind.Row)!.GetTableName()}")
+        );
+        return db.Database.SqlQueryRaw<OfCase>(all).Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(stop);
+    }
+
     /// <summary>Tells the track whose paper it is that it was served.</summary>
     public async Task<Refusal?> Served(CaseWork work, Paper paper, DateOnly on)
     {
         var name = new TrackName(paper.OwnerType, paper.OwnerId);
         return KindOf(name).Served is { } tell ? await tell(work, (await Find(name, work.Stop))!, new(paper, on)) : null;
     }
+
+    private sealed record OfCase(string Id, string CaseId);
 
     private TrackKind KindOf(TrackName name) => kinds.Single(kind => kind.Type == name.Type);
 }

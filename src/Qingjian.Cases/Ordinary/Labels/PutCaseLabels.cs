@@ -23,8 +23,10 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
     {
         var meeting = await CaseFilter.Meeting(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(stop);
         // Whoever set the same word by hand keeps it.
-        var bearing = await db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.Name == label.Name).ToListAsync(stop);
-        var off = bearing.Where(each => each.LabelId is not null && !meeting.Contains(each.CaseId)).ToList();
+        var named = db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.Name == label.Name);
+        var bearing = await named.Select(l => new { l.CaseId, ByRule = l.LabelId != null }).ToListAsync(stop);
+        var lost = bearing.Where(each => each.ByRule && !meeting.Contains(each.CaseId)).Select(each => each.CaseId).ToList();
+        var off = lost.Count == 0 ? [] : await named.Where(l => l.LabelId != null && EF.Parameter(lost).Contains(l.CaseId)).ToListAsync(stop);
         db.RemoveRange(off);
         meeting.ExceptWith(bearing.Select(each => each.CaseId));
         foreach (var file in meeting)

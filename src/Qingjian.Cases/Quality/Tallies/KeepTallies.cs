@@ -13,34 +13,25 @@ namespace Qingjian.Cases.Quality.Tallies;
 /// <summary>Makes the tally of every case that has none or an older one: every few minutes, and at once when a case is decided or closed.</summary>
 [StoredName("Qingjian.Cases.Quality.KeepTallies", Title = "更新案件统计")]
 [Job("更新案件统计")]
-internal sealed class KeepTallies(MattersDb db, LiveSignals live) : IRecurring, IHear<CaseDecided>, IHear<CaseClosed>
+internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("tally"), IHear<CaseDecided>, IHear<CaseClosed>
 {
-    private const int Batch = 500;
+    protected override ModuleDb Db => db;
 
-    public async Task Run(CancellationToken stop)
-    {
-        var behind = await db.Set<Case>()
-            .IgnoreQueryFilters()
-            .Where(file => !db.Set<CaseTally>().Any(tally => tally.Id == file.Id && tally.CaseVersion == file.Version))
-            .Select(file => file.Id)
-            .ToListAsync(stop);
-        foreach (var ids in behind.Chunk(Batch))
-            try
-            {
-                await Keep([.. ids], stop);
-            }
-            catch (DbUpdateException)
-            {
-                // A fact made one of these rows meanwhile; the next run makes the others.
-                await db.Forget();
-            }
-    }
+    protected override Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
+        Among(
+            db.Set<Case>()
+                .IgnoreQueryFilters()
+                .Where(file => !db.Set<CaseTally>().Any(tally => tally.Id == file.Id && tally.CaseVersion == file.Version))
+                .Select(file => file.Id),
+            changed,
+            stop
+        );
 
-    public Task Hear(CaseDecided fact, CancellationToken stop) => Keep([fact.CaseId], stop);
+    public Task Hear(CaseDecided fact, CancellationToken stop) => WorkOn([fact.CaseId], stop);
 
-    public Task Hear(CaseClosed fact, CancellationToken stop) => Keep([fact.CaseId], stop);
+    public Task Hear(CaseClosed fact, CancellationToken stop) => WorkOn([fact.CaseId], stop);
 
-    private async Task Keep(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
     {
         var files = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(stop);
         if (files.Count == 0)

@@ -12,8 +12,11 @@ internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, TaskClock cloc
     public async Task Run(CancellationToken stop)
     {
         await Retime(stop);
-        var now = db.Now;
-        var open = await db.Tasks.AsNoTracking().Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State)).ToListAsync(stop);
+        var (now, last) = (db.Now, law.LastEscalation);
+        var open = await db
+            .Tasks.AsNoTracking()
+            .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && task.Escalated < last)
+            .ToListAsync(stop);
         await desk.Each<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, stop);
 
         EscalateTask.Late? Late(FieldTask task) => Reached(task, law.Steps(BeijingTime.DayOf(task.StepSince)).Body, now) is { } percent ? new(percent) : null;

@@ -53,7 +53,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
             var passed = await PassedChecks.Of(db, outlet, stop);
             var from = PassedChecks.HistoryFrom(quarter, passed);
             var known = (
-                await db.DayAmounts.Where(row => row.OutletId == outlet && row.SupersededAt == null && row.Day >= from).ToListAsync(stop)
+                await db.DayAmounts.AsNoTracking().Where(row => row.OutletId == outlet && row.SupersededAt == null && row.Day >= from).ToListAsync(stop)
             ).ToDictionary(row => (row.Factor, row.Day));
             foreach (var row in Rows(days, known, quarter, passed, why))
             {
@@ -61,7 +61,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
                 {
                     if (before.SameAs(row))
                         continue;
-                    before.SupersededAt = db.Now;
+                    db.Attach(before).Entity.SupersededAt = db.Now;
                 }
                 db.DayAmounts.Add(row);
                 changed++;
@@ -75,7 +75,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         db.ChangeTracker.Clear();
     }
 
-    /// <summary>Every day of the touched quarters and after, measured now or before, with its substitution as it comes out now.</summary>
+    /// <summary>The days that were measured now, and those of the touched quarters and after whose substitution comes out otherwise now.</summary>
     private IEnumerable<DayAmount> Rows(
         List<MeasuredDay> days,
         Dictionary<(string Factor, DateOnly Day), DayAmount> known,
@@ -103,6 +103,9 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
                 var measured = fresh.GetValueOrDefault((factor, day));
                 var before = known.GetValueOrDefault((factor, day));
                 var replaced = byDay[day].Where(each => each.Amount is not null).ToList();
+                var substituted = DayAmount.Scaled(replaced.Sum(each => each.Amount!.Value));
+                if (measured is null && before?.Substituted == substituted && before.SubstitutedHours == replaced.Count)
+                    continue;
                 yield return new DayAmount
                 {
                     Id = NewId.Make(),
@@ -119,7 +122,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
                     Differing = measured?.Differing ?? before?.Differing ?? 0,
                     Measured = DayAmount.Scaled(items.Sum(item => item.Amount ?? 0m)),
                     Recomputed = measured is null ? before?.Recomputed ?? 0 : DayAmount.Scaled(measured.Recomputed),
-                    Substituted = DayAmount.Scaled(replaced.Sum(each => each.Amount!.Value)),
+                    Substituted = substituted,
                     SubstitutedHours = replaced.Count,
                     Because = replaced.Count > 0 ? replaced[^1].Because : byDay[day].LastOrDefault()?.Because ?? "",
                     CountedAt = db.Now,

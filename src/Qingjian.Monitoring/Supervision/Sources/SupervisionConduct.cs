@@ -10,6 +10,8 @@ namespace Qingjian.Monitoring.Supervision.Sources;
 /// <summary>Tells whose exceedance an officer has found to be true, who answered an order late, and who stood on the public list of cards.</summary>
 internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
 {
+    private sealed record OrderTimes(string Id, string? EnterpriseId, string Number, DateTimeOffset? CheckedAt, DateTimeOffset? FirstDueAt);
+
     public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
     {
         var (begin, end, now) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to), db.Now);
@@ -34,10 +36,16 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
             _ => [],
         };
 
-        async Task<IReadOnlyList<Deed>> Orders(Func<SupervisionOrder, DateTimeOffset?> at, IQueryable<SupervisionOrder> orders) =>
+        async Task<IReadOnlyList<Deed>> Orders(Func<OrderTimes, DateTimeOffset?> at, IQueryable<SupervisionOrder> orders) =>
             [
-                .. (await orders.Where(o => o.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(o.EnterpriseId))).ToListAsync(stop))
+                .. (
+                    await orders
+                        .Where(o => o.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(o.EnterpriseId)))
+                        .Select(o => new OrderTimes(o.Id, o.EnterpriseId, o.Number, o.CheckedAt, o.FirstDueAt))
+                        .ToListAsync(stop)
+                )
                     .OrderByDescending(at)
+                    .ThenBy(o => o.Number, StringComparer.Ordinal)
                     .Select(o => new Deed(o.EnterpriseId!, BeijingTime.DayOf(at(o)!.Value), $"督办单{o.Number}", $"/orders/{o.Id}")),
             ];
 

@@ -1,0 +1,61 @@
+using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Schedule;
+
+/// <summary>The ids that wait for one <see cref="QueuedJob"/>. Writers only append, so they never wait for each other. The job deletes exactly the rows that
+/// it has read, so a change that commits late, or during the work, stays for the next run. These are no business data and leave no audit record.</summary>
+internal sealed class JobQueue(string name, ModuleDb db)
+{
+    internal sealed record Item(long Position, string SubjectId);
+
+    public async Task<bool> HasBegun(string pass, CancellationToken stop) =>
+        (await db.Database.SqlQuery<string>($"""SELECT pass AS "Value" FROM platform_job_pass WHERE queue = {name}""").ToListAsync(stop)).Contains(pass);
+
+    /// <summary>Queues a pass over everything, behind all changes and instead of what is left of the pass before.</summary>
+    public async Task Begin(string pass, IEnumerable<string> ids, CancellationToken stop)
+    {
+        string[] lastFirst = [.. ids.Reverse()];
+        await using var transaction = await db.Database.BeginTransactionAsync(stop);
+        await db.Database.ExecuteSqlAsync($"DELETE FROM platform_job_item WHERE queue = {name} AND due_at = -1", stop);
+        if (db.Database.IsSqlite())
+            await db.Database.ExecuteSqlAsync(
+                $"INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, value, -1 FROM json_each({JsonSerializer.Serialize(lastFirst)})",
+                stop
+            );
+        else
+            await db.Database.ExecuteSqlAsync($"INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, unnest({lastFirst}), -1", stop);
+        await db.Database.ExecuteSqlAsync(
+            $"INSERT INTO platform_job_pass (queue, pass) VALUES ({name}, {pass}) ON CONFLICT (queue) DO UPDATE SET pass = excluded.pass",
+            stop
+        );
+        await transaction.CommitAsync(stop);
+    }
+
+    public Task Add(string id, DateTimeOffset at, CancellationToken stop) =>
+        db.Database.ExecuteSqlAsync(
+            $"""
+            INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, {id}, {at.ToUnixTimeMilliseconds()}
+            WHERE NOT EXISTS (SELECT 1 FROM platform_job_item WHERE queue = {name} AND due_at = {at.ToUnixTimeMilliseconds()} AND subject_id = {id})
+            """,
+            stop
+        );
+
+    /// <summary>The newest first, so that today's work does not wait behind a large import.</summary>
+    public Task<List<Item>> Due(int most, CancellationToken stop) =>
+        db
+            .Database.SqlQuery<Item>(
+                $"""
+                SELECT position AS "Position", subject_id AS "SubjectId" FROM platform_job_item
+                WHERE queue = {name} AND due_at <= {db.Now.ToUnixTimeMilliseconds()} ORDER BY due_at DESC, position DESC LIMIT {most}
+                """
+            )
+            .ToListAsync(stop);
+
+    public Task Remove(IEnumerable<long> positions, CancellationToken stop)
+    {
+        var delete = $"DELETE FROM platform_job_item WHERE position IN ({string.Join(',', positions)})";
+        return db.Database.ExecuteSqlRawAsync(delete, stop);
+    }
+}
