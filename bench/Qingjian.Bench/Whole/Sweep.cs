@@ -27,6 +27,9 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
         Role.SecurityAdministrator,
     ];
 
+    // Two characters, half the name of a firm, the end of a number, two words, and a word that nearly every matter has.
+    private static readonly string[] Typed = ["水泥", "弘毅印染", "4217", "印染 42厂", "公司"];
+
     private readonly List<Timed> timed = [];
     private readonly List<string> unasked = [];
 
@@ -52,6 +55,13 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
             if (verbs!["get"] is { } get && Regex.IsMatch(route, only) && route.EndsWith("/export", StringComparison.Ordinal) == exports)
                 await sweep.Ask(route, get["parameters"]?.AsArray() ?? []);
         sweep.Sum();
+        // These come after the sum, which so counts the same kinds of questions for every route.
+        foreach (var search in (string[])["/api/search?matters=false&", "/api/search/matters?"])
+        foreach (var text in !exports && Regex.IsMatch(search.Split('?')[0], only) ? Typed : [])
+            await sweep.Time(people[0], $"{search}q={Uri.EscapeDataString(text)}", $"{search}q={text}");
+        Console.WriteLine("the slowest:");
+        foreach (var each in sweep.timed.OrderByDescending(each => each.P95).Take(15))
+            Console.WriteLine($"  {each.Path}: {each.P95:0} ms");
     }
 
     private static async Task<Dictionary<string, string>> Known(CrowdHouse house, Seed seed)

@@ -16,6 +16,7 @@ namespace Qingjian.Cases.Ordinary;
 /// 案件: one penalty case of the ordinary procedure. What each stage found is kept as that stage's record; nothing that an earlier stage or the
 /// registry knows is typed again. Papers, evidence and deadlines are rows of their own.
 /// </summary>
+[SearchIndex(nameof(Number), nameof(ClueNumber), nameof(Title))]
 internal sealed class Case : ILiving<CaseState>, IOfEnterprise
 {
     [UnderSeal]

@@ -1,11 +1,13 @@
 using Qingjian.Judgement;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>公开: the masked text of one decision on its way to the public site. The published copy is a row of its own.</summary>
+[SearchIndex(nameof(Number), nameof(Title), nameof(ConfirmedByName))]
 internal sealed class Publication : ILiving<PublicationState>
 {
     public required string Id { get; init; }

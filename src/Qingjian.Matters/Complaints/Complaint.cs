@@ -118,6 +118,17 @@ internal enum Satisfaction
 }
 
 /// <summary>信访举报: what somebody complains of, and what became of it. Who he is lies apart (<see cref="Informant"/>).</summary>
+[SearchIndex(
+    nameof(Number),
+    nameof(OuterNumber),
+    nameof(Place),
+    nameof(Text),
+    nameof(EnterpriseName),
+    nameof(ForwardedTo),
+    nameof(Reply),
+    nameof(Remark),
+    nameof(CalledBack)
+)]
 internal sealed class Complaint : ILiving<ComplaintState>, IWithdrawable
 {
     public required string Id { get; init; }

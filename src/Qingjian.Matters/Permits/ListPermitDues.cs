@@ -72,11 +72,17 @@ internal static class ListPermitDues
             due.CanRemind(today)
         );
 
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, PermitCalendar calendar, CancellationToken stop) =>
+    private static async Task<List<Row>> Read(Filter filter, MattersDb db, PermitCalendar calendar, CancellationToken stop)
+    {
+        var today = db.Today;
+        var dues = filter.Earlier ? await calendar.Dues(filter.EnterpriseId, stop) : await calendar.CurrentDues(filter.EnterpriseId, stop);
+        return
         [
-            .. (await calendar.Dues(filter.EnterpriseId, stop))
-                .Where(due => due.Current || (filter.Earlier && due.DueOn < db.Today))
-                .OrderBy(due => (due.State, due.DueOn))
-                .Select(due => RowOf(due, db.Today)),
+            .. dues.Where(due => due.Current || due.DueOn < today)
+                .GroupBy(due => (due.State, due.DueOn))
+                .OrderBy(same => same.Key)
+                .SelectMany(same => same)
+                .Select(due => RowOf(due, today)),
         ];
+    }
 }

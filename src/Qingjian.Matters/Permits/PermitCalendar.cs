@@ -70,14 +70,22 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
 {
     public async Task<List<PermitDue>> Dues(string? enterpriseId, CancellationToken stop) => [.. (await Of(enterpriseId, stop)).SelectMany(each => each.Dues)];
 
-    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(string? enterpriseId, CancellationToken stop)
+    /// <summary>Only those that are <see cref="PermitDue.Current"/>, which spares judging most of the others.</summary>
+    public async Task<List<PermitDue>> CurrentDues(string? enterpriseId, CancellationToken stop) =>
+        [.. (await Judged(enterpriseId, onlyCurrent: true, stop)).SelectMany(each => each.Dues)];
+
+    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(string? enterpriseId, CancellationToken stop) =>
+        [.. await Judged(enterpriseId, onlyCurrent: false, stop)];
+
+    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> Judged(string? enterpriseId, bool onlyCurrent, CancellationToken stop)
     {
         var holders = (await files.Of(enterpriseId, stop)).FindAll(file => file.HasDuties);
         if (holders.Count == 0)
             return [];
         var (stated, plans) = (await files.Entries("permit-duty", enterpriseId, stop), await files.Entries("self-monitoring", enterpriseId, stop));
         var notes = await PermitNotes.Read(db, enterpriseId, stop);
-        var (today, since) = (db.Today, holders.Min(FirstYear));
+        var today = db.Today;
+        var (since, rules) = (holders.Min(FirstYear), law.Duties.On(today).Body);
         var sampled = (await samples.Since(new(since, 1, 1), enterpriseId, stop)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
         var reports = (
             await db.Set<ReportedAmount>()
@@ -93,15 +101,15 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                 .ToListAsync(stop)
         ).ToLookup(line => (line.EnterpriseId, line.Period), line => line.SubmittedOn);
         var periods = reports.ToLookup(same => same.Key.EnterpriseId, same => PermitPeriod.Read(same.Key.Period)!.Value);
-        return
-        [
-            .. from file in holders.Select(SinceFirstPermit)
-            from duty in PermitDuty.Of(file, stated[file.Firm.Id], plans[file.Firm.Id], day => law.Duties.On(day).Body, today, FirstYear(file))
-            select (duty, DuesOf(file.Firm, duty)),
-        ];
+        var rulesOn = new Dictionary<DateOnly, PermitDutyRules>();
+        return from file in holders.Select(SinceFirstPermit)
+            from duty in PermitDuty.Of(file, stated[file.Firm.Id], plans[file.Firm.Id], RulesOn, today, FirstYear(file))
+            select (duty, duty.Days.Count == 0 ? [] : DuesOf(file.Firm, duty));
+
+        PermitDutyRules RulesOn(DateOnly day) => rulesOn.TryGetValue(day, out var known) ? known : rulesOn[day] = law.Duties.On(day).Body;
 
         // What an officer has checked stays in sight when the year turns.
-        int FirstYear(PermitFile file) => notes.CheckedOn[file.Firm.Id].Append(db.Today).Min().Year - 1;
+        int FirstYear(PermitFile file) => notes.CheckedOn[file.Firm.Id].Append(today).Min().Year - 1;
 
         // A renewed permit has a new day of issue. Reports and findings from before that day show that the duties are older.
         PermitFile SinceFirstPermit(PermitFile file) =>
@@ -116,18 +124,26 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
         {
             var next = duty.Days.Count(day => day.Due < today);
             var plan = duty.Plan.Select(line => (line.From, Days: SampleDays(line))).ToList();
-            return
-            [
-                .. duty
-                    .Days.Select(day => Judge(new(firm, duty, day.Period, day.Due)))
-                    .Select((due, at) => due with { Current = at == next || at == next - 1 || due.State is PermitDueState.Missed or PermitDueState.Soon }),
-            ];
+            List<PermitDue> dues = [];
+            foreach (var (at, day) in duty.Days.Index())
+            {
+                var nearest = at == next || at == next - 1;
+                // Only a note makes a past day missed.
+                if (onlyCurrent && !nearest && (day.Due < today ? !notes.AreAbout(firm.Id) : day.Due > SoonUntil(duty, today, rules)))
+                    continue;
+                var due = Judge(new(firm, duty, day.Period, day.Due));
+                if (nearest || due.State is PermitDueState.Missed or PermitDueState.Soon)
+                    dues.Add(due with { Current = true });
+                else if (!onlyCurrent)
+                    dues.Add(due);
+            }
+            return dues;
 
             PermitDue Judge(PermitDue due)
             {
                 if (due.Period is not { } period)
-                    return ByNotes(due, notes);
-                if (duty.Kind == PermitDuty.Report && reports[(firm.Id, period.Name)].ToList() is [_, ..] days)
+                    return ByNotes(due, notes, today, rules);
+                if (duty.Kind == PermitDuty.Report && periods.Contains(firm.Id) && reports[(firm.Id, period.Name)].ToList() is [_, ..] days)
                     return due with
                     {
                         // Only the permit's own day can make a report late.
@@ -139,7 +155,7 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                 var came = wanted.Count(line => line.Days.Exists(sample => sample >= period.First && sample <= period.Last));
                 if (came > 0)
                     due = due with { Remark = $"{wanted.Count}项中{came}项已有监测结果" };
-                return came > 0 && came == wanted.Count ? due with { State = PermitDueState.Done, OnFile = true } : ByNotes(due, notes);
+                return came > 0 && came == wanted.Count ? due with { State = PermitDueState.Done, OnFile = true } : ByNotes(due, notes, today, rules);
             }
         }
 
@@ -151,12 +167,20 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
             ];
     }
 
-    private PermitDue ByNotes(PermitDue due, PermitNotes notes)
+    private static DateOnly SoonUntil(PermitDuty duty, DateOnly today, PermitDutyRules rules) =>
+        today.AddDays(duty.Kind == PermitDuty.Renewal ? rules.RenewalRemindDays : rules.RemindDays);
+
+    private PermitDue ByNotes(PermitDue due, PermitNotes notes, DateOnly today, PermitDutyRules rules)
     {
-        var (id, today, rules) = (due.Id, db.Today, law.Duties.On(db.Today).Body);
+        var unnoted =
+            due.DueOn < today ? PermitDueState.Unknown
+            : due.DueOn <= SoonUntil(due.Duty, today, rules) && !due.IsTooEarly(today) ? PermitDueState.Soon
+            : PermitDueState.Later;
+        if (!notes.AreAbout(due.Firm.Id))
+            return due with { State = unnoted };
+        var id = due.Id;
         var finding = notes.Last(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived);
         var claim = notes.Last(id, PermitNoteKind.Claimed) is { } said && !(said.Position < finding?.Position) ? said : null;
-        var soon = due.DueOn <= today.AddDays(due.Duty.Kind == PermitDuty.Renewal ? rules.RenewalRemindDays : rules.RemindDays) && !due.IsTooEarly(today);
         var ofFirm = db.Caller.EnterpriseId is not null;
         return due with
         {
@@ -166,8 +190,7 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                 PermitNoteKind.Waived => PermitDueState.Waived,
                 PermitNoteKind.Missed when due.DueOn < today => PermitDueState.Missed,
                 _ when claim is not null => PermitDueState.Claimed,
-                _ when due.DueOn < today => PermitDueState.Unknown,
-                _ => soon ? PermitDueState.Soon : PermitDueState.Later,
+                _ => unnoted,
             },
             Remark = claim is null ? finding?.InWords() ?? due.Remark : $"企业称已完成，{claim.InWords()}",
             Claimed = claim is not null,

@@ -29,6 +29,11 @@ internal enum PermitQuestionState
 /// <summary>The notes of one source or of all, as one request reads and adds them.</summary>
 internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> notes, Dictionary<string, MaterialRequest> requests, HashSet<string> withdrawn)
 {
+    private HashSet<string> Noted => field ??= [.. notes.Select(same => same.First().EnterpriseId)];
+
+    /// <summary>Whether a source has any note.</summary>
+    public bool AreAbout(string enterpriseId) => Noted.Contains(enterpriseId);
+
     /// <summary>The days on which an officer found a duty done or missed, by source.</summary>
     public ILookup<string, DateOnly> CheckedOn =>
         field ??= notes

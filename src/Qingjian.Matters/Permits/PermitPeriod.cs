@@ -9,7 +9,7 @@ internal readonly partial record struct PermitPeriod(DateOnly First, int Months)
 {
     private static readonly string[] Numerals = ["一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二"];
 
-    public DateOnly Last => First.AddMonths(Months).AddDays(-1);
+    public DateOnly Last { get; } = First.AddMonths(Months).AddDays(-1);
 
     public string Name =>
         $"{First.Year}年"

@@ -42,7 +42,8 @@ internal static class AuditEndpoints
     /// <param name="Days">Only so many last Beijing days, today included; not heeded beside <c>from</c> or <c>to</c>.</param>
     internal sealed record Filter(string? Person = null, string? ObjectType = null, string? ObjectId = null, string? Kind = null, int? Days = null);
 
-    private const int MostDays = 36_500;
+    private const int MostDays = 36_500,
+        FewMatches = 20_000;
 
     private static readonly Orders<AuditRow> Orders = new("-position") { ["position"] = r => r.Position, ["at"] = r => r.At };
 
@@ -134,6 +135,10 @@ internal static class AuditEndpoints
             .Between(Bounded(query, filter.Days, db.Today), r => r.At);
         if (query.Text is not { } text)
             return rows;
+        // A search index would cost every act, so the records of the asked days are read, and where few match, only once.
+        var found = await rows.Select(r => r.Position).Take(FewMatches).ToListAsync(stop);
+        if (found.Count < FewMatches)
+            rows = db.Audit.AsNoTracking().Where(r => found.Contains(r.Position));
         // What is hidden in a line must not find it either.
         var masked = await rows.Where(r => KeptLines.Types.Contains(r.ObjectType) || db.Set<InformantFile>().Any(file => file.Id == r.ObjectId))
             .Select(Row(db))

@@ -43,10 +43,16 @@ public static class ListFilters
         if (exactly is not null)
             said = said.Append(exactly.Is(value => value!.ToLower() == text));
 #pragma warning restore CA1304, CA1311, CA1862
+        if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
+            rows = rows.BySearchIndex(text);
         return rows.Where(
             said.Aggregate((one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.On(one.Parameters[0])), one.Parameters))
         );
     }
+
+    /// <summary>Speeds up a condition of the caller's own that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not take
+    /// the place of that condition.</summary>
+    public static IQueryable<T> BySearchIndex<T>(this IQueryable<T> rows, string text) => rows.WithPairsOf(text.Split((char[]?)null).SelectMany(Parts));
 
     /// <summary>Rows of a division and of all divisions below it.</summary>
     public static IQueryable<T> In<T>(this IQueryable<T> rows, string? division)

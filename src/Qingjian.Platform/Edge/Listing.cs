@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
@@ -136,15 +137,19 @@ public static class Listing
         return await under.PageOf(total, query, orders, view, counts, stop);
     }
 
-    // A search reads every row. Where it finds few, counts and page ask for these alone.
+    // Where a search finds few rows, counts and page ask for these alone.
     private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken stop)
     {
         const int few = 1_000;
         if (Ties<T>.TextId is not { } id)
             return rows;
-        var found = await rows.Select(id).AsAsyncEnumerable().Take(few).ToListAsync(stop);
-        return found.Count < few ? rows.Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
+        var found = await rows.Select(id).Take(few).ToListAsync(stop);
+        return found.Count < few ? rows.WithoutSearchIndex().Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
     }
+
+    // Where a search finds very many, a page of them is soonest found by reading the list in its order.
+    private static IQueryable<T> ForPage<T>(this IQueryable<T> rows, int total, ListQuery query) =>
+        query.Text is not null && total > 10_000 ? rows.WithoutSearchIndex() : rows;
 
     /// <summary>The page of rows that are counted already.</summary>
     internal static async Task<Page<TView>> PageOf<T, TView>(
@@ -157,7 +162,7 @@ public static class Listing
         CancellationToken stop
     ) =>
         new(
-            total == 0 ? [] : await rows.Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop),
+            total == 0 ? [] : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop),
             total,
             Math.Max(1, query.Page),
             query.Take,

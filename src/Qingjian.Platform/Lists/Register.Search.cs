@@ -42,34 +42,13 @@ public sealed partial class Register<T, TRow>
             return new([], [], 0);
         // A list without searched fields would let every row through.
         var searches = FiltersItself || (searched ??= Searched).Length > 0;
+        var words = new List<ListSearch<T>.Word>();
         foreach (var word in sought.Words)
-        {
-            var (said, named) = (searches ? (await saying(word))?.Select(IdField) : null, sought.Named?.Invoke(word));
-            if (
-                (
-                    said is null ? named
-                    : named is null ? said
-                    : said.Concat(named)
-                )
-                is not { } fitting
-            )
-                return new([], [], 0);
-            // Not by IdField, whose parameter is that of the inner query.
-            rows = rows.Where(thing => fitting.Contains(EF.Property<string>(thing, "Id")));
-        }
+            words.Add(new(searches ? await saying(word) : null, sought.Named?.Invoke(word)));
         var query = new ListQuery();
-        var ids = await First(rows);
-        return new(
-            ids,
-            ids.Count > 0 && Numbers.Count > 0 && sought.Ending is { } end ? await First(rows.Where(EndsIn(end))) : [],
-            ids.Count < sought.Most ? ids.Count : await rows.CountAsync(sought.Stop)
-        );
-
-        Task<List<string>> First(IQueryable<T> some) =>
-            (OrdersOf(query) is { Count: > 0 } known ? some.Sorted(query, known) : some.OrderByDescending(IdField))
-                .Select(IdField)
-                .Take(sought.Most)
-                .ToListAsync(sought.Stop);
+        var known = OrdersOf(query);
+        var search = new ListSearch<T>(rows, words, some => known.Count > 0 ? some.Sorted(query, known) : some.OrderByDescending(IdField), sought);
+        return await search.Find(Numbers.Count > 0 && sought.Ending is { } end ? EndsIn(end) : null);
     }
 
     private Expression<Func<T, bool>> EndsIn(string end)

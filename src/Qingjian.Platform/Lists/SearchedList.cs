@@ -22,6 +22,9 @@ internal sealed record SearchedList(
 /// <param name="Stop">Cancels.</param>
 internal sealed record Sought(IReadOnlyList<string> Words, Func<string, IQueryable<string>>? Named, int Most, IServiceProvider Services, CancellationToken Stop)
 {
+    /// <summary>From so many matches in one list on, they are no longer all read and counted.</summary>
+    public int Many { get; init; } = 3_000;
+
     /// <summary>The end of a number, where that is what was typed.</summary>
     public string? Ending => Words is [var one] && one.Any(char.IsAsciiDigit) ? one.TrimEnd('号').ToLowerInvariant() : null;
 }
@@ -29,7 +32,8 @@ internal sealed record Sought(IReadOnlyList<string> Words, Func<string, IQueryab
 /// <param name="Ids">The first in the order of the list.</param>
 /// <param name="ByNumber">Those with a number that ends as was typed.</param>
 /// <param name="Total">How many there are.</param>
-internal sealed record FoundIds(IReadOnlyList<string> Ids, IReadOnlyList<string> ByNumber, int Total);
+/// <param name="More">Counting stopped at <paramref name="Total"/>.</param>
+internal sealed record FoundIds(IReadOnlyList<string> Ids, IReadOnlyList<string> ByNumber, int Total, bool More = false);
 
 internal sealed record DescribedRow(string Id, IReadOnlyList<string> Numbers, IReadOnlyList<ListedFact> Facts);
 

@@ -84,6 +84,7 @@ public sealed record Turn(string Step, DateTimeOffset Since)
 }
 
 /// <summary>One turn as it lies in the house, found by whoever opens his inbox. The row of <see cref="InboxBox.Done"/> stands for the thing itself.</summary>
+[SearchIndex(nameof(Title), nameof(Matter), nameof(FromWhom), nameof(Tag), nameof(Kind))]
 internal sealed class TurnRow : ITellsOfTask
 {
     public required string ObjectType { get; init; }

@@ -25,6 +25,14 @@ internal sealed class MatterSearch(
         MostRelated = 20,
         MostSources = 3;
 
+    // Leaps from one type to the next in the primary key. DISTINCT would read all of it.
+    private const string UsedTypes = """
+        WITH RECURSIVE used(name) AS (
+          SELECT min(object_type) FROM platform_turn
+          UNION ALL SELECT (SELECT min(object_type) FROM platform_turn WHERE object_type > used.name) FROM used WHERE name IS NOT NULL)
+        SELECT name AS "Value" FROM used WHERE name IS NOT NULL
+        """;
+
     // The titles of the inbox, and what the bureau does next, are for its own people.
     private bool Official => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
 
@@ -37,7 +45,7 @@ internal sealed class MatterSearch(
             return new([], 0, [], [], []);
         var asked = new Sought(words, null, most, services, stop);
         // Most bureaus use a third of the kinds.
-        var used = await db.Set<TurnRow>().IgnoreQueryFilters().Select(row => row.ObjectType).Distinct().ToHashSetAsync(stop);
+        var used = await db.Database.SqlQueryRaw<string>(UsedTypes).ToHashSetAsync(stop);
         var found = new List<(SearchedKind Kind, FoundIds Ids)>();
         foreach (var kind in kinds.For(db.Caller).Where(kind => kind.Life is null || used.Contains(kind.Life.Type)))
             if (await kind.List.Find(asked with { Named = Named(kind, words.Length > 1) }) is { Total: > 0 } ids)
@@ -52,8 +60,7 @@ internal sealed class MatterSearch(
             .Take(most);
         var matters = (await Hits(first, stop)).ConvertAll(hit => hit with { ByNumber = byNumber.Contains(hit.Id) });
 
-        var papers = words.Aggregate(NumberedPapers(), (rows, word) => rows.Saying(new(word), paper => paper.Number));
-        var numbered = asked.Ending is null && words.Length == 1 ? [] : await PaperHits(papers, most, stop);
+        var numbered = asked.Ending is null && words.Length == 1 ? [] : await PapersByNumber(asked);
         List<MatterHit> hits =
         [
             .. matters
@@ -71,7 +78,21 @@ internal sealed class MatterSearch(
             related,
             [.. own.OrderByDescending(each => each.Ids.Total).Select(each => new KindFound(each.Kind.Life!.Word, each.Ids.Total))],
             await Sources(hits.UnionBy(related, hit => hit.Id), stop)
-        );
+        )
+        {
+            More = own.Exists(each => each.Ids.More),
+        };
+    }
+
+    private async Task<List<MatterHit>> PapersByNumber(Sought asked)
+    {
+        if (!db.Caller.May(ReadPaper.Reads))
+            return [];
+        var papers = asked.Words.Aggregate(NumberedPapers(), (rows, word) => rows.Saying(new(word), paper => paper.Number));
+        // A case has about ten papers.
+        var many = asked.Many * 5;
+        var common = db.Database.IsNpgsql() && await papers.Take(many).CountAsync(asked.Stop) == many;
+        return await PaperHits(common ? papers.WithoutSearchIndex() : papers, asked.Most, asked.Stop);
     }
 
     private async Task<List<ConcernedSource>> Sources(IEnumerable<MatterHit> hits, CancellationToken stop)
@@ -89,7 +110,7 @@ internal sealed class MatterSearch(
     {
         if (kind.Life is not { Type: var type } life || !Official)
             return null;
-        var rows = life.Db(services).Set<TurnRow>().Where(row => row.ObjectType == type && row.Ordinal == 0);
+        var rows = life.Db(services).Set<TurnRow>().Where(row => row.ObjectType == type && row.Ordinal == 0).Where(row => SearchIndex.Is(row.ObjectType, type));
         Expression<Func<TurnRow, string?>>[] about = [row => row.Title, row => row.Matter],
             origin = [row => row.FromWhom, row => row.Tag, row => row.Kind];
         return word => rows.Saying(new(word), several ? [.. about, .. origin] : about).Select(row => row.ObjectId);

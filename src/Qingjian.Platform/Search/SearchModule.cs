@@ -27,7 +27,11 @@ internal sealed record FoundMatters(
     IReadOnlyList<MatterHit> Related,
     IReadOnlyList<KindFound> Kinds,
     IReadOnlyList<ConcernedSource> Sources
-);
+)
+{
+    /// <summary>A word is so common that counting stopped: there are more than the counts say.</summary>
+    public bool More { get; init; }
+}
 
 internal sealed record ConcernedSource(string Id, string Name, int Count);
 

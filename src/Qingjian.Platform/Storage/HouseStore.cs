@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Options;
@@ -98,6 +99,8 @@ public sealed class HouseStore : IDisposable
     /// <summary>Points a module's context at the house.</summary>
     public void Configure(DbContextOptionsBuilder builder)
     {
+        // A search takes a limited number of matches in any order, to learn whether they are few.
+        builder.ConfigureWarnings(warnings => warnings.Ignore(CoreEventId.RowLimitingOperationWithoutOrderByWarning));
         if (Kind == StorageKind.Embedded)
             builder
                 // One parameter for a list, whatever its length: else every length is a query of its own to translate and compile.

@@ -147,6 +147,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     {
         PlatformTables.Map(modelBuilder);
         MapIsAbsent(modelBuilder);
+        SearchIndex.Map(modelBuilder, Database.IsNpgsql());
         foreach (var type in modelBuilder.Model.GetEntityTypes())
         {
             if (type.IsOwned() || type.BaseType is not null)

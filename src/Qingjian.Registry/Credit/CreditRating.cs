@@ -51,6 +51,7 @@ internal enum RatingState
 internal sealed record Deduction(string Code, string Name, int Points, bool Veto, DateOnly On, string What, string Path, string? StruckFor = null);
 
 /// <summary>企业环境信用评价: one enterprise in one year, from the first result to publication and repair.</summary>
+[SearchIndex(nameof(EnterpriseName), nameof(Objection), nameof(Answer))]
 internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
 {
     public required string Id { get; init; }

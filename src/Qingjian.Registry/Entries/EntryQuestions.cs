@@ -11,11 +11,27 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
     public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, string? enterpriseId, DateOnly day, CancellationToken stop)
     {
         var known = law.Now.Find(kind)!;
-        var rows = await db.Entries.AsNoTracking().Where(e => e.Kind == kind).In(division).Being(e => e.EnterpriseId, enterpriseId).ToListAsync(stop);
+        var rows = await db
+            .Entries.AsNoTracking()
+            .Where(e => e.Kind == kind)
+            .In(division)
+            .Being(e => e.EnterpriseId, enterpriseId)
+            .Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until))
+            .Select(e => new
+            {
+                e.Id,
+                e.EnterpriseId,
+                e.Division,
+                e.Name,
+                e.Origin,
+                e.Answers,
+                e.From,
+                e.RenewBy,
+            })
+            .ToListAsync(stop);
         return
         [
-            .. rows.Where(row => row.HoldsOn(day))
-                .GroupBy(row => (row.EnterpriseId, row.Name))
+            .. rows.GroupBy(row => (row.EnterpriseId, row.Name))
                 .Select(same => same.MinBy(row => known.RankOf(row.Origin))!)
                 .Select(row => new HeldEntry(row.Id, row.EnterpriseId!, row.Division, row.Answers, row.From)
                 {

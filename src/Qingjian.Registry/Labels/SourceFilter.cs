@@ -44,7 +44,7 @@ internal record SourceFilter(
                     EF.Functions.Like(e.SearchText, pattern, "\\")
                     || db.Monitors.Where(m => EF.Functions.Like(m.Mn, mn, "\\")).Select(m => m.EnterpriseId).Contains(e.Id)
                 )
-                : rows.Where(e => EF.Functions.Like(e.SearchText, pattern, "\\"));
+                : rows.BySearchIndex(text.ToLowerInvariant()).Where(e => EF.Functions.Like(e.SearchText, pattern, "\\"));
         }
         if (Industry is { Length: > 0 } industry)
         {

@@ -23,6 +23,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
         // What begins with the text comes first; a search line begins with the name.
         var enterprises = await db
             .Enterprises.AsNoTracking()
+            .BySearchIndex(lower)
             .Where(e => e.MergedInto == null && EF.Functions.Like(e.SearchText, pattern, "\\"))
             .OrderByDescending(e => EF.Functions.Like(e.SearchText, begins, "\\"))
             .ThenBy(e => e.Name)
@@ -63,7 +64,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
         var named = Listing.Contains(text);
         var code = text.ToUpperInvariant();
         var outlets = await (
-            from o in db.Outlets.AsNoTracking()
+            from o in db.Outlets.AsNoTracking().BySearchIndex(text)
             join e in db.Enterprises on o.EnterpriseId equals e.Id
             where EF.Functions.Like(o.Name, named, "\\") || o.Code == code
             orderby e.Name, o.Code

@@ -9,6 +9,7 @@ namespace Qingjian.Registry.Sources;
 
 /// <summary>A source (源): mostly an 排污单位, else a place such as a river outfall or a building site. Its own id scopes it to its users (see <see cref="RegistryDb"/>).</summary>
 [StoredName("registry.enterprise")]
+[SearchIndex(nameof(SearchText), nameof(Name))]
 internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
 {
     /// <summary>企业事业单位.</summary>

@@ -7,6 +7,7 @@ namespace Qingjian.Registry.Sources;
 
 /// <summary>排放口.</summary>
 [StoredName("registry.outlet")]
+[SearchIndex(nameof(Code), nameof(Name))]
 internal sealed class Outlet : IScoped, IOfEnterprise, IVersioned, IKept
 {
     public required string Id { get; init; }

@@ -15,6 +15,9 @@ internal static class ListCustomers
 
     private const int HitDays = 90;
 
+    // Beyond so many customers it is quicker to ask about all sources than to name them in each query.
+    private const int MostNamed = 10_000;
+
     /// <summary>The hits of one model at a customer.</summary>
     /// <param name="Path">Console address of exactly these.</param>
     internal sealed record ModelHits(string Model, int Count, string Path);
@@ -39,10 +42,21 @@ internal static class ListCustomers
             .ToList();
         List<string> kinds = [.. named.Select(each => each.Kind.Code)];
         var keys = body.Names.Select(Typed.NameKey).ToHashSet();
-        var services = (await db.Entries.AsNoTracking().Where(e => kinds.Contains(e.Kind)).ToListAsync(stop))
-            .Where(e => named.Exists(each => each.Kind.Code == e.Kind && keys.Contains(Typed.NameKey(e.Answers.GetValueOrDefault(each.Code, "")))))
-            .ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
-        List<string> ids = [.. services.Select(each => each.Key)];
+        var compared = new Dictionary<string, bool>();
+        bool IsItsName(string name) => compared.TryGetValue(name, out var same) ? same : compared[name] = keys.Contains(Typed.NameKey(name));
+        var services = (
+            await db
+                .Entries.AsNoTracking()
+                .Where(e => kinds.Contains(e.Kind))
+                .Select(e => new
+                {
+                    e.EnterpriseId,
+                    e.Kind,
+                    e.Answers,
+                })
+                .ToListAsync(stop)
+        ).Where(e => named.Exists(each => each.Kind.Code == e.Kind && IsItsName(e.Answers.GetValueOrDefault(each.Code, "")))).ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
+        List<string>? ids = services.Count > MostNamed ? null : [.. services.Select(each => each.Key)];
         var today = db.Today;
         var deeds = new List<Deed>();
         foreach (var kind in Kinds)
@@ -55,10 +69,21 @@ internal static class ListCustomers
             .OrderByDescending(same => same.Count())
             .ToLookup(same => same.Key.EnterpriseId, same => new ModelHits(same.First().What, same.Count(), same.Key.Path));
         var against = deeds.ToLookup(deed => deed.EnterpriseId);
-        var found = await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).OrderBy(e => e.Name).ToListAsync(stop);
+        var found = await db
+            .Enterprises.AsNoTracking()
+            .Where(e => ids == null || ids.Contains(e.Id))
+            .OrderBy(e => e.Name)
+            .Select(e => new
+            {
+                e.Id,
+                e.Name,
+                e.Division,
+            })
+            .ToListAsync(stop);
         // Those with something on record first.
         return TypedResults.Ok(
             found
+                .Where(e => services.Contains(e.Id))
                 .Select(e => new Customer(
                     e.Id,
                     e.Name,

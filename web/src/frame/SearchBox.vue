@@ -11,7 +11,7 @@ import SearchPreview from './search/SearchPreview.vue'
 import { useSearch } from './search/useSearch'
 
 const router = useRouter()
-const { typed, text, only, sections, counts, answers, problem, asking } = useSearch()
+const { typed, text, only, sections, counts, more, answers, problem, asking } = useSearch()
 const icons = { 事项: Document, 污染源: OfficeBuilding, 人员: User, 功能: Grid, 法条: Reading, 帮助: Help }
 const apple = /Mac|iPhone|iPad/.test(navigator.platform)
 const open = ref(false)
@@ -88,8 +88,10 @@ onBeforeUnmount(() => removeEventListener('keydown', shortcut))
       </div>
     </template>
     <div v-if="counts.length" class="chips">
-      <button type="button" :aria-pressed="!only" @click="only = undefined">全部 {{ counts.reduce((sum, each) => sum + each.count, 0) }}</button>
-      <button v-for="{ sort, count } in counts" :key="sort" type="button" :aria-pressed="only === sort" @click="only = sort">{{ sort }} {{ count }}</button>
+      <button type="button" :aria-pressed="!only" @click="only = undefined">全部 {{ counts.reduce((sum, each) => sum + each.count, 0) }}{{ more }}</button>
+      <button v-for="{ sort, count } in counts" :key="sort" type="button" :aria-pressed="only === sort" @click="only = sort">
+        {{ sort }} {{ count }}{{ sort === '事项' ? more : '' }}
+      </button>
     </div>
     <div v-show="chosen" class="panes">
       <div id="search-hits" class="search-hits" role="listbox" aria-label="搜索结果" tabindex="-1">

@@ -9,6 +9,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>线索 (DOC01). A sign of a violation that somebody must look into; the start of the filing clock.</summary>
+[SearchIndex(nameof(Number), nameof(OrderNumber), nameof(Target), nameof(Content))]
 internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
 {
     [UnderSeal]

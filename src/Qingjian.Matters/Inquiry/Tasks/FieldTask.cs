@@ -8,6 +8,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>任务 (三监联动): from the unit that saw something to the officers who look, and back.</summary>
+[SearchIndex(nameof(Number), nameof(Target), nameof(Title))]
 internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWithdrawable
 {
     [UnderSeal, NamesVisit]

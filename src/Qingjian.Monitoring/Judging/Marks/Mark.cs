@@ -8,6 +8,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>标记: an enterprise's statement about a stretch of time, made on the desk, by its own system, or in an answer to an order. Its words never change;
 /// a change is a further mark in place of it. Only one that a logger reports grows, for as long as the logger goes on reporting the state.</summary>
+[SearchIndex(nameof(EnterpriseName), nameof(OutletName), nameof(Name), nameof(Note))]
 internal sealed class Mark : ILiving<MarkState>, IOfEnterprise
 {
     public required string Id { get; init; }

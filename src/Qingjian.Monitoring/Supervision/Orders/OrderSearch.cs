@@ -19,6 +19,7 @@ internal sealed class OrderSearch(MonitoringDb db) : ISourceSearch
         var like = Listing.Contains(text);
         var found = await db
             .Orders.AsNoTracking()
+            .BySearchIndex(text)
             .Where(o => EF.Functions.Like(o.Number, like, "\\"))
             .OrderByDescending(o => o.IssuedAt)
             .Take(most)

@@ -48,7 +48,7 @@ public abstract class SearchTests(HostFixture host)
         (await Find(lead, "装卸 烧烤")).Each("hits", "id").ShouldBeEmpty();
         var cut = await lead.Read("/api/search/matters?q=幸福小区&most=1");
         cut.GetProperty("hits").GetArrayLength().ShouldBe(1);
-        cut.GetProperty("total").GetInt32().ShouldBe((await Find(lead, "幸福小区")).GetProperty("hits").GetArrayLength());
+        cut.GetProperty("total").GetInt32().ShouldBe((await lead.Read("/api/search/matters?q=幸福小区&most=100")).GetProperty("hits").GetArrayLength());
 
         foreach (var secret in new[] { "张三丰", "13812345678", "5678", "%%", "__" })
             (await Find(lead, secret)).Each("hits", "id").ShouldBeEmpty(secret);
@@ -66,6 +66,44 @@ public abstract class SearchTests(HostFixture host)
             foreach (var text in new[] { "1500123", "砂石料", "2026" })
                 (await Find(who, text)).Each("hits", "id").ShouldBeEmpty($"{role} {text}");
         }
+    }
+
+    [Fact]
+    public async Task Any_part_of_a_text_finds_it()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        using var lead = await (await MattersScene.Set(host)).Lead();
+        var id = (await Order(lead, "QT77", "𠮷祥喷漆房（东区）VOCs超出30%_a")).Id();
+        foreach (var text in new[] { "漆", "喷漆", "𠮷", "𠮷祥", "vocS", "房[东区]v", "喷漆 超出", "喷 超", "30%_", "qt77" })
+            (await lead.Read($"/api/complaints?q={Uri.EscapeDataString(text)}")).Each("items", "id").ShouldBe([id], text);
+        foreach (var text in new[] { "漆喷", "超出 喷漆", "喷漆超出" })
+            (await lead.Read($"/api/complaints?q={Uri.EscapeDataString(text)}")).Each("items", "id").ShouldBeEmpty(text);
+    }
+
+    [Fact]
+    public async Task A_common_word_finds_the_same_first_matters_without_counting_them_all()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        using var lead = await (await MattersScene.Set(host)).Lead();
+        // One of the two words is missing from the top of the list.
+        for (var at = 0; at < 10; at++)
+        {
+            host.Clock.SetBeijing(2026, 11, 18, 10, at);
+            await Order(lead, at % 2 == 0 ? $"K{at}W88" : $"W88K{at}", at < 5 ? "猪场恶臭" : "鸡场恶臭");
+        }
+        var kind = host.Services.GetRequiredService<SearchedKinds>().All.First(each => each.Path == "/api/complaints");
+        foreach (var (text, total) in new[] { ("猪场", 5), ("鸡场", 5), ("恶臭 鸡场", 5), ("w88", 10) })
+        {
+            var (counted, cut) = (await Ask(text, many: 100), await Ask(text, many: 4));
+            (counted.Total, counted.More, counted.Ids.Count, counted.ByNumber.Count).ShouldBe((total, false, 2, text == "w88" ? 2 : 0), text);
+            cut.Ids.ShouldBe(counted.Ids, text);
+            cut.ByNumber.ShouldBe(counted.ByNumber, text);
+            cut.More.ShouldBeTrue(text);
+            cut.Total.ShouldBeLessThan(total, text);
+        }
+
+        Task<FoundIds> Ask(string text, int many) =>
+            host.InScope(all => kind.List.Find(new Sought(text.Split(' '), _ => Named(all, kind, () => { }), 2, all, default) { Many = many }));
     }
 
     [Fact]

@@ -57,11 +57,13 @@ export function useSearch() {
     const count = all.value.filter(each => each.sort === sort).reduce((sum, each) => sum + each.results.length, total - hits.length)
     return count ? [{ sort, count }] : []
   }))
+  // The server stops counting the matters that have a very common word.
+  const more = computed(() => answers.value.matters?.more ? '+' : '')
   const sections = computed(() => all.value.filter(each => !only.value || each.sort === only.value).map(each => {
     const whole = only.value !== undefined || (each.sort === '事项' && each.heading !== '事项')
     const results = whole ? each.results : each.results.slice(0, all.value.length > 2 ? ofEach : 3 * ofEach)
     return { ...each, results, more: results.length < each.results.length }
   }))
 
-  return { typed, text, only, sections, counts, answers, problem, asking }
+  return { typed, text, only, sections, counts, more, answers, problem, asking }
 }

@@ -1,0 +1,85 @@
+using System.Linq.Expressions;
+using System.Reflection;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query.SqlExpressions;
+using Microsoft.EntityFrameworkCore.Storage;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>On PostgreSQL the table has an index over the pairs of characters in these fields. A search within any of them uses it.</summary>
+/// <param name="fields">In the order in which the migration hands them to <c>search_pairs</c>.</param>
+[AttributeUsage(AttributeTargets.Class, Inherited = false)]
+public sealed class SearchIndexAttribute(params string[] fields) : Attribute
+{
+    /// <summary>Names of the properties.</summary>
+    public IReadOnlyList<string> Fields { get; } = fields;
+}
+
+/// <summary>Conditions that lead PostgreSQL to a search index. They stand beside the real condition, and every row that meets it meets them too, so they
+/// never change a result. On SQLite they are left out of the SQL.</summary>
+internal static class SearchIndex
+{
+    private static readonly MethodInfo PairsMethod = ((Delegate)Pairs).Method;
+
+    /// <summary>Whether all these fields are in the index of their table.</summary>
+    public static bool Covers<T>(IEnumerable<Expression<Func<T, string?>>> fields) =>
+        fields.All(field => field.Body is MemberExpression { Expression: ParameterExpression, Member.Name: var name } && Of<T>.Fields.Contains(name));
+
+    /// <summary>Rows whose indexed fields have every pair of characters of the words.</summary>
+    public static IQueryable<T> WithPairsOf<T>(this IQueryable<T> rows, IEnumerable<string> words)
+    {
+        var paired = string.Join(' ', words.Where(word => word.EnumerateRunes().Count() > 1));
+        if (paired.Length == 0 || Of<T>.Fields.Count == 0)
+            return rows;
+        var row = Expression.Parameter(typeof(T), "row");
+        Expression pairs = Expression.Constant("");
+        foreach (var field in Of<T>.Fields)
+            pairs = Expression.Call(PairsMethod, pairs, Expression.Property(row, field));
+        Expression<Func<string>> parameter = () => paired;
+        return rows.Where(Expression.Lambda<Func<T, bool>>(Expression.Call(((Delegate)Holds).Method, pairs, parameter.Body), row));
+    }
+
+    /// <summary>The same rows without the index, which reads all matches before it gives the first. Where they are many, or their ids are known, another
+    /// index is quicker.</summary>
+    public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) => rows.Provider.CreateQuery<T>(new Remover().Visit(rows.Expression));
+
+    /// <summary>For an index whose second column is <c>ARRAY[field]</c>. It must be the whole condition of a <c>Where</c>.</summary>
+    public static bool Is(string field, string value) => throw OnlyInQueries();
+
+    public static void Map(ModelBuilder model, bool postgres)
+    {
+        // A mapped method has a fixed number of arguments, so nested calls add one field each to the one call in SQL.
+        model
+            .HasDbFunction(PairsMethod)
+            .HasTranslation(given =>
+                Function("search_pairs", [.. (given[0] as SqlFunctionExpression)?.Arguments ?? [], given[1]], typeof(string), given[0].TypeMapping)
+            );
+        foreach (var (method, name) in new (Delegate, string)[] { (Holds, "search_holds"), (Is, "search_is") })
+            model
+                .HasDbFunction(method.Method)
+                .HasTranslation(given => postgres ? Function(name, given, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default));
+    }
+
+    private static SqlFunctionExpression Function(string name, IReadOnlyList<SqlExpression> arguments, Type type, RelationalTypeMapping? mapping) =>
+        new(name, arguments, nullable: false, arguments.Select(_ => false), type, mapping);
+
+    private static string Pairs(string earlier, string? field) => throw OnlyInQueries();
+
+    private static bool Holds(string pairs, string words) => throw OnlyInQueries();
+
+    private static NotSupportedException OnlyInQueries() => new("Only the database can answer this.");
+
+    private static class Of<T>
+    {
+        public static readonly IReadOnlyList<string> Fields = typeof(T).GetCustomAttribute<SearchIndexAttribute>()?.Fields ?? [];
+    }
+
+    private sealed class Remover : ExpressionVisitor
+    {
+        protected override Expression VisitMethodCall(MethodCallExpression node) =>
+            node.Arguments is [var rows, UnaryExpression { Operand: LambdaExpression { Body: MethodCallExpression condition } }]
+            && condition.Method.DeclaringType == typeof(SearchIndex)
+                ? Visit(rows)
+                : base.VisitMethodCall(node);
+    }
+}
