@@ -11,6 +11,7 @@ using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Facts;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Bench.Nation;
 
@@ -91,6 +92,15 @@ internal sealed class Land(CrowdHouse front, IReadOnlyList<CrowdHouse> workers) 
         );
         // In a cluster the worker that holds the lease tells the facts, while the next steps are taken.
         while (Worker == front && await front.Services.GetRequiredService<Dispatcher>().TellPending(default) > 0) { }
+    }
+
+    /// <summary>How far the work behind the answers has come.</summary>
+    public async Task<(long Hours, int FactsWaiting)> SoFar()
+    {
+        await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        var (db, hour) = (scope.ServiceProvider.GetRequiredService<PlatformDb>(), (int)Judgement.LimitPeriod.Hour);
+        var hours = await db.Database.SqlQuery<long>($"""SELECT count(*) AS "Value" FROM monitoring_judged WHERE period = {hour}""").SingleAsync();
+        return (hours, await db.Outbox.CountAsync(row => row.ToldAt == null));
     }
 
     /// <summary>What the house has made of its packets, so that a run that did nothing cannot look cheap.</summary>

@@ -20,7 +20,13 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
-            Environment = { ["DOTNET_gcServer"] = "0" },
+            // They share the cores with what is measured, so an answer is handled by the thread that receives it.
+            Environment =
+            {
+                ["DOTNET_gcServer"] = "0",
+                ["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1",
+                ["DOTNET_SYSTEM_NET_SOCKETS_THREAD_COUNT"] = "1",
+            },
         }
     )!;
 
@@ -35,11 +41,35 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
     /// <summary>Waits of the live packets so far, in milliseconds.</summary>
     internal sealed record Waits(int Packets, double P50, double P99, double Max);
 
-    /// <summary>Returns when all are answered.</summary>
-    public async Task<Waits> Send(IReadOnlyList<Upload> uploads, TimeSpan? live = null)
+    /// <param name="Answered">Of the uploads of the order.</param>
+    /// <param name="Live">Since the start.</param>
+    /// <param name="Done">Whether these are all.</param>
+    internal sealed record Progress(long Answered, Waits Live, bool Done);
+
+    /// <summary>Seconds of processor time that they have used.</summary>
+    public double Spent
+    {
+        get
+        {
+            process.Refresh();
+            return process.TotalProcessorTime.TotalSeconds;
+        }
+    }
+
+    /// <summary>Returns when all are answered; until then it reports once a minute.</summary>
+    public async Task<Waits> Send(IReadOnlyList<Upload> uploads, TimeSpan? live = null, Func<Progress, Task>? report = null)
     {
         await process.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new Order(uploads, live)));
-        return JsonSerializer.Deserialize<Waits>(await process.StandardOutput.ReadLineAsync() ?? throw new IOException("The loggers have given up."))!;
+        while (true)
+        {
+            var progress = JsonSerializer.Deserialize<Progress>(
+                await process.StandardOutput.ReadLineAsync() ?? throw new IOException("The loggers have given up.")
+            )!;
+            if (report is not null)
+                await report(progress);
+            if (progress.Done)
+                return progress.Live;
+        }
     }
 
     public void Dispose()
@@ -71,16 +101,30 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
             living = order.Live is { } behind
                 ? lines.ConvertAll(line => Live(line.Link, line.Places, count, behind, waits, () => Volatile.Read(ref orders) == number))
                 : [];
-            await Task.WhenAll(
+            var answered = 0L;
+            var sending = Task.WhenAll(
                 lines.Select(async line =>
                 {
                     foreach (var upload in order.Uploads)
                     foreach (var place in line.Places)
+                    {
                         await Send(line.Link, place, upload);
+                        Interlocked.Increment(ref answered);
+                    }
                 })
             );
-            var sorted = waits.Order().ToList();
-            Console.WriteLine(JsonSerializer.Serialize(new Waits(sorted.Count, Quantile.Of(sorted, 0.5), Quantile.Of(sorted, 0.99), Quantile.Of(sorted, 1))));
+            while (await Task.WhenAny(sending, Task.Delay(TimeSpan.FromMinutes(1))) != sending)
+                Report(done: false);
+            // Never on the thread of the sockets: reading the next order blocks.
+            await sending.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            Report(done: true);
+
+            void Report(bool done)
+            {
+                var sorted = waits.ToArray().Order().ToList();
+                var live = new Waits(sorted.Count, Quantile.Of(sorted, 0.5), Quantile.Of(sorted, 0.99), Quantile.Of(sorted, 1));
+                Console.WriteLine(JsonSerializer.Serialize(new Progress(Interlocked.Read(ref answered), live, done)));
+            }
         }
         return 0;
     }

@@ -12,7 +12,7 @@ namespace Qingjian.Exchange.Changes;
 internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimeProvider clock)
     : IHear<VerdictReached>,
         IHear<ExceedanceEnded>,
-        IHear<AlarmConditionRaised>,
+        IHearMany<AlarmConditionRaised>,
         IHear<LinkSilent>,
         IHear<LinkBack>
 {
@@ -47,12 +47,19 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
             ? AtOutlet(fact.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), stop)
             : Task.CompletedTask;
 
-    public Task Hear(AlarmConditionRaised fact, CancellationToken stop) =>
-        AtOutlet(
-            fact.OutletId,
-            new(fact.StepId, Alarm, "raised", fact.ConditionId, "", fact.At, $"/alarm-conditions/{fact.ConditionId}") { State = fact.Colour },
-            stop
-        );
+    public async Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken stop)
+    {
+        var outlets = await sources.Outlets([.. facts.Select(fact => fact.OutletId).Distinct()], stop);
+        var events =
+            from fact in facts
+            join outlet in outlets.Values on fact.OutletId equals outlet.Id
+            select new WebhookEvent(fact.StepId, Alarm, "raised", fact.ConditionId, outlet.Division, fact.At, $"/alarm-conditions/{fact.ConditionId}")
+            {
+                State = fact.Colour,
+                OutletId = outlet.Id,
+            };
+        await webhooks.TellAll([.. events], stop);
+    }
 
     public Task Hear(LinkSilent fact, CancellationToken stop) =>
         AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "began", fact.SilenceId, "", fact.Since, "/links/silences"), stop);

@@ -100,15 +100,46 @@ internal sealed class Dispatcher(
         // A long list taken in tells as many facts as it has rows: those that nobody has to hear are over at once.
         var unheard = pending.Where(row => row.Attempts == 0 && !subscribed.Contains(row.Type) && declared.Value.Contains(row.Type)).ToList();
         if (unheard.Count > 0)
+            await MarkTold(db, unheard, stop);
+        var heard = pending.Except(unheard).ToList();
+        for (var at = 0; at < heard.Count; )
         {
-            var positions = unheard.ConvertAll(row => row.Position);
-            await db
-                .Outbox.Where(row => positions.Contains(row.Position))
-                .ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldAt, (DateTimeOffset?)now).SetProperty(row => row.Attempts, 1), stop);
+            var run = heard.Skip(at).TakeWhile(GoesWithOthers).DefaultIfEmpty(heard[at]).ToList();
+            foreach (var alike in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
+                if (alike.Count > 1 && await TellTogether(alike, stop))
+                    await MarkTold(db, alike, stop);
+                else
+                    foreach (var row in alike)
+                        await Tell(row, stop);
+            at += run.Count;
         }
-        foreach (var row in pending.Except(unheard))
-            await Tell(row, stop);
         return pending.Count;
+    }
+
+    private bool GoesWithOthers(OutboxRow row) => row.Attempts == 0 && subscribed.Contains(row.Type) && subscribed[row.Type].All(listener => listener.Many);
+
+    private Task<int> MarkTold(PlatformDb db, List<OutboxRow> rows, CancellationToken stop)
+    {
+        var (positions, now) = (rows.ConvertAll(row => row.Position), clock.GetUtcNow());
+        return db
+            .Outbox.Where(row => positions.Contains(row.Position))
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldAt, (DateTimeOffset?)now).SetProperty(row => row.Attempts, 1), stop);
+    }
+
+    // False after a fault: told singly, only the fact that caused it stays behind.
+    private async Task<bool> TellTogether(List<OutboxRow> rows, CancellationToken stop)
+    {
+        try
+        {
+            foreach (var listener in subscribed[rows[0].Type])
+                await Tell(rows, listener, stop);
+            return true;
+        }
+        catch (Exception fault) when (!stop.IsCancellationRequested)
+        {
+            log.LogWarning(fault, "{Count} facts ({Type}) could not be heard together; they are told singly.", rows.Count, rows[0].Type);
+            return false;
+        }
     }
 
     private async Task Tell(OutboxRow row, CancellationToken stop)
@@ -120,7 +151,7 @@ internal sealed class Dispatcher(
         {
             try
             {
-                await Tell(row, listener, stop);
+                await Tell([row], listener, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
@@ -154,20 +185,22 @@ internal sealed class Dispatcher(
             live.Raise("facts");
     }
 
-    private async Task Tell(OutboxRow row, Subscription listener, CancellationToken stop)
+    private async Task Tell(List<OutboxRow> rows, Subscription listener, CancellationToken stop)
     {
         await using var scope = scopes.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
         caller.Current = Caller.System;
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var name = StoredNameAttribute.Of(listener.Listener);
-        if (await db.Inbox.AnyAsync(r => r.Listener == name && r.FactId == row.Position, stop))
+        var positions = rows.ConvertAll(row => row.Position);
+        var done = await db.Inbox.Where(r => r.Listener == name && positions.Contains(r.FactId)).Select(r => r.FactId).ToHashSetAsync(stop);
+        var open = rows.FindAll(row => !done.Contains(row.Position));
+        if (open.Count == 0)
             return;
         foreach (var preparation in preparations.Where(each => each.Fact == listener.Fact))
             await preparation.Run(scope.ServiceProvider, stop);
-        caller.Receipt = new Receipt(name, row.Position);
-        var fact = JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!;
-        await listener.Tell(scope.ServiceProvider, fact, stop);
+        caller.Receipt = new Receipt(name, open.ConvertAll(row => row.Position));
+        await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!), stop);
         caller.Receipt = null;
     }
 }

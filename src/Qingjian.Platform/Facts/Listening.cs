@@ -13,7 +13,22 @@ public interface IHear<in TFact>
     Task Hear(TFact fact, CancellationToken stop);
 }
 
-internal sealed record Subscription(Type Fact, Type Listener, Func<IServiceProvider, object, CancellationToken, Task> Tell);
+/// <summary>A handler that takes many facts of its kind at once, for kinds that come by the thousand. It writes all that follows from them in one
+/// transaction, which stores all their receipts. Facts of one kind keep their order, but may pass those of another kind that is also heard this way.</summary>
+/// <typeparam name="TFact">A record from another module's Contract.</typeparam>
+public interface IHearMany<in TFact> : IHear<TFact>
+{
+    /// <summary>Does what hearing them one after the other would do. After an exception they are told singly.</summary>
+    Task Hear(IReadOnlyList<TFact> facts, CancellationToken stop);
+
+    Task IHear<TFact>.Hear(TFact fact, CancellationToken stop) => Hear([fact], stop);
+}
+
+/// <param name="Fact">What is heard.</param>
+/// <param name="Listener">Who hears it.</param>
+/// <param name="Many">Whether it may be told more than one fact at once.</param>
+/// <param name="Tell">Tells it, in a scope.</param>
+internal sealed record Subscription(Type Fact, Type Listener, bool Many, Func<IServiceProvider, IEnumerable<object>, CancellationToken, Task> Tell);
 
 internal sealed record Preparation(Type Fact, Func<IServiceProvider, CancellationToken, Task> Run);
 
@@ -29,8 +44,12 @@ public static class Listening
         where TListener : class, IHear<TFact>
     {
         services.AddScoped<TListener>();
-        return services.AddSingleton(
-            new Subscription(typeof(TFact), typeof(TListener), (scope, fact, stop) => scope.GetRequiredService<TListener>().Hear((TFact)fact, stop))
-        );
+        return services.AddSingleton(new Subscription(typeof(TFact), typeof(TListener), typeof(TListener).IsAssignableTo(typeof(IHearMany<TFact>)), Tell));
+
+        static Task Tell(IServiceProvider scope, IEnumerable<object> facts, CancellationToken stop)
+        {
+            var listener = scope.GetRequiredService<TListener>();
+            return listener is IHearMany<TFact> many ? many.Hear([.. facts.Cast<TFact>()], stop) : listener.Hear((TFact)facts.Single(), stop);
+        }
     }
 }

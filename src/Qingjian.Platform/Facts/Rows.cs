@@ -48,4 +48,4 @@ internal sealed class InboxRow
 }
 
 /// <summary>The receipt that the listener's first commit writes.</summary>
-internal sealed record Receipt(string Listener, long FactId);
+internal sealed record Receipt(string Listener, IReadOnlyList<long> FactIds);

@@ -17,15 +17,32 @@ internal sealed class PlaceMessages(
     IEndedPosts posts,
     IConfiguration settings,
     LiveSignals live
-) : IHear<OutsideNotice>
+) : IHearMany<OutsideNotice>
 {
-    public async Task Hear(OutsideNotice fact, CancellationToken stop)
+    public async Task Hear(IReadOnlyList<OutsideNotice> facts, CancellationToken stop)
     {
-        ArgumentNullException.ThrowIfNull(fact);
+        ArgumentNullException.ThrowIfNull(facts);
         var channels = await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToDictionaryAsync(channel => channel.Id, stop);
         if (channels.Count == 0)
             return;
-        var subscribed = (await db.Subscriptions.AsNoTracking().ToListAsync(stop)).FindAll(each => channels.ContainsKey(each.ChannelId) && each.Wants(fact));
+        var subscriptions = (await db.Subscriptions.AsNoTracking().ToListAsync(stop)).FindAll(each => channels.ContainsKey(each.ChannelId));
+        List<Act> acts = [];
+        foreach (var fact in facts)
+            if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), stop) is { } act)
+                acts.Add(act);
+        if (acts.Count == 0)
+            return;
+        await db.CommitAll(acts, stop);
+        live.Raise("messages");
+    }
+
+    private async Task<Act?> Place(
+        OutsideNotice fact,
+        Dictionary<string, MessageChannel> channels,
+        List<MessageSubscription> subscribed,
+        CancellationToken stop
+    )
+    {
         var ended = await posts.Among([.. subscribed.Select(each => each.PostId).OfType<string>()], stop);
         var wanted = subscribed
             .Where(each => each.PostId is null || !ended.Contains(each.PostId))
@@ -34,17 +51,18 @@ internal sealed class PlaceMessages(
             .DistinctBy(each => (each.Channel.Id, each.Address))
             .ToList();
         if (wanted.Count == 0)
-            return;
+            return null;
         var kind = MessageKind.Among(kinds, fact.Kind);
         var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == fact.Kind, stop))?.Text ?? MessageText.Usual;
+        List<object> messages = [];
         foreach (var (channel, contact, address, subscription) in wanted)
         {
             var linked = channel.Kind == ChannelKind.WeComApp || (channel.Kind == ChannelKind.Email && fact.PostId is not null);
             var text = MessageText.For(channel, template, kind, fact, db.Now) + (linked ? LinkTo(fact) : "");
-            db.Messages.Add(New(channel, contact, address, fact, text, db.Now, subscription));
+            messages.Add(New(channel, contact, address, fact, text, db.Now, subscription));
         }
-        await db.Commit(new Act("message.place", "message", fact.Number, $"{kind.Name}{fact.Number}：外发消息{wanted.Count}条待发"), stop);
-        live.Raise("messages");
+        db.AddRange(messages);
+        return new("message.place", "message", fact.Number, $"{kind.Name}{fact.Number}：外发消息{wanted.Count}条待发") { Rows = messages };
     }
 
     // The people of the enterprise itself need no subscription.

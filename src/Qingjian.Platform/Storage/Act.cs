@@ -18,6 +18,9 @@ public sealed record Act(string Kind, string ObjectType, string ObjectId, string
     /// <summary>Where its object lies, for an act that has no row of the object at hand; it decides who sees the entries.</summary>
     internal (string Division, string? EnterpriseId)? Area { get; init; }
 
+    /// <summary>Among several acts of one commit: the rows that this one changes, where they are not its object and what hangs on it.</summary>
+    public IReadOnlyList<object>? Rows { get; init; }
+
     internal List<object> Facts { get; } = [];
     internal List<EvidenceItem> Evidence { get; } = [];
 

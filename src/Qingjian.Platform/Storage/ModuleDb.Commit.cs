@@ -71,7 +71,7 @@ public abstract partial class ModuleDb
         // Of several acts each digests its own thing and what hangs on it.
         var own =
             acts.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
-        var digests = acts.Select(act => RowDigests.Of(own is null ? changed : own[act.ObjectId])).ToList();
+        var digests = acts.Select(act => RowDigests.Of(own is null ? changed : act.Rows?.Select(row => Entry(row)) ?? own[act.ObjectId])).ToList();
         var now = Now;
         List<object> lines = [.. FormerRow.Of(ChangeTracker, now)];
         foreach (var entry in ChangeTracker.Entries<IVersioned>().Where(e => e.State is EntityState.Added or EntityState.Modified))
@@ -109,13 +109,13 @@ public abstract partial class ModuleDb
         lines.AddRange(acts.SelectMany(act => act.Facts).Select(fact => OutboxRow.Of(fact, now)));
         if (caller.Receipt is { } receipt)
         {
-            lines.Add(
-                new InboxRow
+            lines.AddRange(
+                receipt.FactIds.Select(id => new InboxRow
                 {
                     Listener = receipt.Listener,
-                    FactId = receipt.FactId,
+                    FactId = id,
                     At = now,
-                }
+                })
             );
             caller.Receipt = null;
         }

@@ -33,5 +33,8 @@ public sealed record WebhookEvent(string Occasion, string Kind, string Act, stri
 public interface IWebhooks
 {
     /// <summary>Queues the event for each subscription of its kind and area, in one commit. For listeners, which run as the house.</summary>
-    Task Tell(WebhookEvent happened, CancellationToken stop);
+    Task Tell(WebhookEvent happened, CancellationToken stop) => TellAll([happened], stop);
+
+    /// <summary>The same for several events, in their order.</summary>
+    Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken stop);
 }

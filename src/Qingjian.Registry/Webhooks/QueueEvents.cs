@@ -14,12 +14,15 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
 {
     private const int MostLookedAt = 1_000;
 
-    public async Task Tell(WebhookEvent happened, CancellationToken stop)
+    public async Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken stop)
     {
-        var hooks = (await db.Subscribed().AsNoTracking().ToListAsync(stop)).Where(hook =>
-            hook.Kinds.Contains(happened.Kind) && happened.Division.StartsWith(DivisionScope.Prefix(hook.Division), StringComparison.Ordinal)
-        );
-        await Keep([.. hooks.Select(hook => (hook, For(hook, happened)))], stop);
+        var hooks = await db.Subscribed().AsNoTracking().ToListAsync(stop);
+        var made =
+            from happened in events
+            from hook in hooks
+            where hook.Kinds.Contains(happened.Kind) && happened.Division.StartsWith(DivisionScope.Prefix(hook.Division), StringComparison.Ordinal)
+            select (hook, For(hook, happened));
+        await Keep([.. made], stop);
     }
 
     /// <summary>Queues the next steps of things for one subscription. The place in the log moves afterwards: cut off in between, they are read again.</summary>

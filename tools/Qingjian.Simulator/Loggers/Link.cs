@@ -94,10 +94,10 @@ internal sealed class Link : IAsyncDisposable
                 if (attempt > 0)
                     Resent++;
                 await Send(frame, stop);
-                using var both = CancellationTokenSource.CreateLinkedTokenSource(stop, closed.Token);
+                using var both = stop.CanBeCanceled ? CancellationTokenSource.CreateLinkedTokenSource(stop, closed.Token) : null;
                 try
                 {
-                    await answer.Task.WaitAsync(Patience, both.Token);
+                    await answer.Task.WaitAsync(Patience, both?.Token ?? closed.Token);
                     return true;
                 }
                 catch (TimeoutException) { }

@@ -50,8 +50,9 @@ internal sealed class Uploads(Plant plant, int place)
             {
                 var moment = start + length * (i + 0.5) / samples;
                 var value = Value(factor, moment);
-                convertedSum += Convert((decimal)value, moment) ?? 0m;
-                if (factor.Code == Script.Worst(plant))
+                if (command == 2031)
+                    convertedSum += Convert((decimal)value, moment) ?? 0m;
+                if (factorOfChange != 1 && factor.Code == Script.Worst(plant))
                     value *= factorOfChange;
                 low = Math.Min(low, value);
                 high = Math.Max(high, value);

@@ -45,6 +45,11 @@ internal abstract partial class FollowArrivals(
     // One look at an outlet takes in all that has come, so after a cut line a long view saves most of them.
     private const int ChangesInView = 200_000;
 
+    // What the last step left of its view, and the position before it. Read anew for each step, a long view would cost more than the work.
+    private Rest? rest;
+
+    private sealed record Rest(long After, List<ReadingChange> Changes);
+
     protected IStations Stations => stations;
     protected TimeProvider Clock => clock;
 
@@ -66,7 +71,9 @@ internal abstract partial class FollowArrivals(
         await using var mine = await turn.Take(db, lanes, stop);
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
         var places = new LanePlaces(lanes, lane => Math.Max(states.GetValueOrDefault(cursor), states.GetValueOrDefault($"{cursor}-{lane}")));
-        if (Stretch(readings.Changes(places.Least, ChangesInView)) is not [.., var last] changes)
+        var waiting = Interlocked.Exchange(ref rest, null) is { } left && left.After == places.Least ? left.Changes : [];
+        waiting.AddRange(readings.Changes(waiting is [.., var seen] ? seen.Position : places.Least, ChangesInView - waiting.Count));
+        if (Stretch(waiting) is not [.., var last] changes)
             return false;
         // The worker who filled them may have known a logger sooner.
         if (own.Shared && changes.Any(change => stations.Find(change.Mn) is null))
@@ -75,6 +82,11 @@ internal abstract partial class FollowArrivals(
         var keys = own.Shared ? behind.Numbers.Select(lane => $"{cursor}-{lane}") : [cursor];
         var ours = changes.Where(change => stations.Find(change.Mn)?.Bindings.Any(binding => behind.Carry(binding.OutletId)) == true);
         await Work(new([.. ours], behind, states, [.. keys.Select(key => (key, last.Position))]), scope.ServiceProvider, stop);
+        if (waiting.Count == ChangesInView || last.Position < waiting[^1].Position)
+        {
+            waiting.RemoveAll(change => change.Position <= last.Position);
+            rest = new(last.Position, waiting);
+        }
         return true;
     }
 
@@ -85,7 +97,8 @@ internal abstract partial class FollowArrivals(
             try
             {
                 var next = readings.NextPeriodValue;
-                if (await Step(stoppingToken))
+                // One who has caught up gathers again, or a steady flow would be worked off in steps of a few values.
+                if (await Step(stoppingToken) && rest is not null)
                 {
                     // Leases have no queue: whoever waits for the turn is left the time to ask.
                     if (own.Shared)

@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
@@ -8,7 +9,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 
 /// <summary>Brings together what bears on the hours of one outlet: values of the loggers of record, oxygen, discharge, water
 /// temperature, valid minutes, accepted marks, decisions of a review.</summary>
-internal sealed class GatherHours(IReadings readings, IStations stations)
+internal sealed class GatherHours(StoredReadings readings, IStations stations)
 {
     private const string Oxygen = "a19001",
         WaterTemperature = "w01010",
@@ -23,6 +24,11 @@ internal sealed class GatherHours(IReadings readings, IStations stations)
                 .OrderByDescending(station => Binding(station, outletId, day)!.Record),
         ];
 
+    /// <summary>What is read for some hours of an outlet, from <paramref name="from"/> to before <paramref name="until"/>.</summary>
+    public IEnumerable<ReadingSpan> SpansOf(string outletId, PeriodKind kind, DateOnly day, int from, int until) =>
+        StationsOf(outletId, day)
+            .Select(station => new ReadingSpan(station.Mn, kind, BeijingTime.StartOf(day).AddHours(from), BeijingTime.StartOf(day).AddHours(until)));
+
     /// <summary>The hours of a day from <paramref name="from"/> (inclusive) to <paramref name="until"/> (exclusive) that came, by factor.</summary>
     /// <param name="law">The outlet and its factors.</param>
     /// <param name="from">First hour of the day, 0 to 23.</param>
@@ -30,15 +36,18 @@ internal sealed class GatherHours(IReadings readings, IStations stations)
     /// <param name="decisions">Accepted marks and reviewed hours of the outlet and day.</param>
     /// <param name="minutesKnown">Valid minutes as they were known when the hour was first judged; null asks the minute values.</param>
     /// <param name="sent">Is given every code that came, judged or not.</param>
+    /// <param name="ahead">Of a loop over many outlets.</param>
     public IReadOnlyDictionary<string, List<HourValue>> Of(
         OutletLaw law,
         int from,
         int until,
         Decisions decisions,
         Func<string, DateTime, (bool Known, int? Minutes, bool InDoubt)>? minutesKnown = null,
-        HashSet<string>? sent = null
+        HashSet<string>? sent = null,
+        ReadAhead? ahead = null
     )
     {
+        ahead ??= readings.Ahead([]);
         var day = law.Duties.Day;
         var (start, end) = (BeijingTime.StartOf(day).AddHours(from), BeijingTime.StartOf(day).AddHours(until));
         var hours = new Dictionary<DateTime, Dictionary<string, (FactorReading Reading, string Mn)>>();
@@ -46,7 +55,7 @@ internal sealed class GatherHours(IReadings readings, IStations stations)
         foreach (var station in StationsOf(law.Duties.Outlet.Id, day))
         {
             var binding = Binding(station, law.Duties.Outlet.Id, day)!;
-            foreach (var reading in readings.Of(station.Mn, PeriodKind.Hour, start, end))
+            foreach (var reading in ahead.Of(new(station.Mn, PeriodKind.Hour, start, end)))
             {
                 var clock = BeijingTime.ClockOf(reading.Time);
                 clock = clock.Date.AddHours(clock.Hour);
@@ -57,7 +66,7 @@ internal sealed class GatherHours(IReadings readings, IStations stations)
                         cells.TryAdd(factor.Code, (factor, station.Mn));
             }
             if (minutesKnown is null && law.Rules.Validity.HourValidMinutes is not null)
-                CountMinutes(station, law, start, end, abnormal);
+                CountMinutes(station, law, ahead.Of(new(station.Mn, PeriodKind.Minute, start, end)), abnormal);
         }
 
         if (sent is not null)
@@ -97,16 +106,15 @@ internal sealed class GatherHours(IReadings readings, IStations stations)
 
     // A minute value with an abnormal flag takes its interval from the hour; one that never came takes nothing: the logger's own hour
     // flag speaks for it, so that a gap of the line does not make a sound hour invalid.
-    private void CountMinutes(
+    private static void CountMinutes(
         Station station,
         OutletLaw law,
-        DateTimeOffset start,
-        DateTimeOffset end,
+        IReadOnlyList<Reading> minutes,
         Dictionary<(DateTime, string), (int Invalid, int Unknown)> abnormal
     )
     {
         var interval = Math.Max(1, (int)station.MinInterval.TotalMinutes);
-        foreach (var reading in readings.Of(station.Mn, PeriodKind.Minute, start, end))
+        foreach (var reading in minutes)
         {
             var clock = BeijingTime.ClockOf(reading.Time);
             var hour = clock.Date.AddHours(clock.Hour);

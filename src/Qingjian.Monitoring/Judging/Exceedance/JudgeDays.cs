@@ -8,6 +8,7 @@ using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
@@ -17,6 +18,7 @@ internal sealed class JudgeDays(
     Rulebook book,
     ISources sources,
     GatherHours gather,
+    StoredReadings readings,
     LayMarks lay,
     JudgeFurnace furnaces,
     JudgeMarking marking,
@@ -47,7 +49,7 @@ internal sealed class JudgeDays(
     public async Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, List<UnjudgedDay>? unjudged, CancellationToken stop)
     {
         var judged = new List<JudgedNow>();
-        foreach (var day in wanted.GroupBy(each => each.Day).OrderBy(group => group.Key))
+        foreach (var day in WithValues(wanted).GroupBy(each => each.Day).OrderBy(group => group.Key))
         {
             var outlets = day.Select(each => each.OutletId).Distinct().ToList();
             var duties = await sources.DutiesOf(outlets, day.Key, stop);
@@ -60,6 +62,8 @@ internal sealed class JudgeDays(
             var knownOf = known.Values.ToLookup(row => row.OutletId);
             var stored = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Day, closed, whole, whole, stop);
             var marked = closed.Count == 0 ? null : await marking.Over(closed, day.Key, stop);
+            var ahead = readings.Ahead(day.SelectMany(each => SpansOf(each, PeriodKind.Hour).Concat(SpansOf(each, PeriodKind.Minute))));
+            var wholeDays = readings.Ahead(closed.SelectMany(outlet => gather.SpansOf(outlet, PeriodKind.Hour, day.Key, 0, 24)));
             foreach (var each in day)
                 await damaged.PassOver(() => Outlet(each));
 
@@ -78,7 +82,7 @@ internal sealed class JudgeDays(
                     if (law is not null)
                         judged.AddRange(
                             JudgeOutlet
-                                .Hours(law, gather.Of(law, from, until, decided(each.OutletId), sent: sent))
+                                .Hours(law, gather.Of(law, from, until, decided(each.OutletId), sent: sent, ahead: ahead))
                                 .Where(row => each.Hours.Contains(row.Row.Start.Hour))
                         );
                     unjudged?.AddRange(NoteUnjudged.Among(sent!, duty, law, book));
@@ -92,7 +96,7 @@ internal sealed class JudgeDays(
                     .Concat(knownOf[each.OutletId])
                     .DistinctBy(row => row.Start)
                     .ToDictionary(row => row.Start);
-                var hours = gather.Of(law, 0, 24, decided(each.OutletId), (factor, hour) => MinutesOf(fresh, factor, hour));
+                var hours = gather.Of(law, 0, 24, decided(each.OutletId), (factor, hour) => MinutesOf(fresh, factor, hour), ahead: wholeDays);
                 if (
                     JudgeOutlet.Day(law, hours, stored.ContainsKey((each.OutletId, whole)), [.. await furnaces.Of(law, stop), .. marked!(law, hours)]) is
                     { } row
@@ -102,6 +106,16 @@ internal sealed class JudgeDays(
         }
         return judged;
     }
+
+    // Minute values that flow back come before the value of their hour, and without that there is nothing to judge.
+    private List<Wanted> WithValues(IReadOnlyCollection<Wanted> wanted)
+    {
+        var ahead = readings.Ahead(wanted.Where(each => !each.WholeDay).SelectMany(each => SpansOf(each, PeriodKind.Hour)));
+        return [.. wanted.Where(each => each.WholeDay || SpansOf(each, PeriodKind.Hour).Any(span => damaged.OrNull(() => ahead.Of(span)) is not []))];
+    }
+
+    private IEnumerable<ReadingSpan> SpansOf(Wanted each, PeriodKind kind) =>
+        each.Hours.Count == 0 ? [] : gather.SpansOf(each.OutletId, kind, each.Day, each.Hours.Min(), each.Hours.Max() + 1);
 
     /// <summary>What people decided about a day, by outlet.</summary>
     public Task<Func<string, Decisions>> DecisionsOf(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken stop) =>

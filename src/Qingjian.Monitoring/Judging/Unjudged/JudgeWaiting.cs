@@ -18,6 +18,7 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 internal sealed class JudgeWaiting(
     MonitoringDb db,
     FindUnjudged find,
+    WaitingRound round,
     NoteUnjudged note,
     TakeFactors take,
     NoticeFlags flags,
@@ -42,16 +43,17 @@ internal sealed class JudgeWaiting(
 
     public async Task Run(CancellationToken stop)
     {
-        var subjects = await find.Of(null, stop);
-        var (unbound, bound) = (await Unbound(subjects, stop), Bound(subjects));
+        var ids = round.Next(await db.Set<UnjudgedFactor>().Select(row => row.SubjectId).Distinct().ToListAsync(stop));
+        var subjects = await find.Of(ids, stop);
+        var (unbound, bound) = (await Unbound(stop), Bound(subjects));
         if (unbound.Count > 0 || bound.Count > 0)
         {
             await using var mine = await turn.Take(db, stop);
             await note.Write(unbound, stop);
             await HandToOutlets(bound, stop);
-            subjects = await find.Of(null, stop);
+            subjects = await find.Of(ids, stop);
         }
-        foreach (var some in Ready(await WithFactors(subjects, null, stop)).Chunk(OutletsAtOnce))
+        foreach (var some in Ready(await WithFactors(subjects, ids, stop)).Chunk(OutletsAtOnce))
         {
             await using var mine = await turn.Take(db, stop);
             await Judge(some, DaysAtOnce, stop);
@@ -110,7 +112,7 @@ internal sealed class JudgeWaiting(
     }
 
     // Arrivals pass over a logger that speaks for no outlet, so it is looked for here.
-    private async Task<List<UnjudgedDay>> Unbound(List<UnjudgedSubject> subjects, CancellationToken stop)
+    private async Task<List<UnjudgedDay>> Unbound(CancellationToken stop)
     {
         var (now, today) = (db.Now, db.Today);
         var loose = (await find.Loggers(stop))
@@ -118,7 +120,9 @@ internal sealed class JudgeWaiting(
             .ToDictionary(station => station.Mn, StringComparer.OrdinalIgnoreCase);
         if (loose.Count == 0)
             return [];
-        var noted = subjects.SelectMany(one => one.Factors).ToDictionary(each => (each.Row.SubjectId, each.Row.Code), each => each.Row.LastDay);
+        var noted = await Rows([.. loose.Values.Select(station => station.MonitorId)])
+            .AsNoTracking()
+            .ToDictionaryAsync(row => (row.SubjectId, row.Code), row => row.LastDay, stop);
         return
         [
             .. from reading in readings.All(PeriodKind.Hour, now - UnboundBack, now, loose.Keys.ToHashSet(StringComparer.OrdinalIgnoreCase))

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Live;
@@ -13,7 +12,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 namespace Qingjian.Monitoring.Judging.Unjudged;
 
 /// <summary>Remembers on which days values came that were not judged. It writes when a factor or a day is new, not for each hour.</summary>
-internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, IReadings readings, DamagedHours damaged, LiveSignals live)
+internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, StoredReadings readings, DamagedHours damaged, LiveSignals live)
 {
     /// <summary>How many days before its first sighting a factor is looked for.</summary>
     private const int DaysBack = 30;
@@ -42,11 +41,18 @@ internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, IReading
         var subjects = found.Select(each => each.SubjectId).Distinct().ToList();
         var known = await db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), stop);
         HashSet<string> changed = [];
-        foreach (var same in found.GroupBy(each => (each.SubjectId, each.Code), each => each.Day))
+        var factors = found.GroupBy(each => (each.SubjectId, each.Code), each => each.Day).ToList();
+        var ahead = readings.Ahead(
+            from same in factors
+            where !known.ContainsKey(same.Key)
+            from station in stations.SpeakingFor(same.Key.SubjectId)
+            select Before(station, same.Min())
+        );
+        foreach (var same in factors)
         {
             var (subject, code, first, last) = (same.Key.SubjectId, same.Key.Code, same.Min(), same.Max());
             var row = known.GetValueOrDefault(same.Key);
-            if (Widen(row, subject, code, row is null ? await FirstDay(subject, code, first, stop) : first, last))
+            if (Widen(row, subject, code, row is null ? await FirstDay(subject, code, first, ahead, stop) : first, last))
                 changed.Add(subject);
         }
         if (changed.Count > 0)
@@ -83,9 +89,15 @@ internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, IReading
         return true;
     }
 
+    private static ReadingSpan Before(Station station, DateOnly day) =>
+        new(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-DaysBack)), BeijingTime.StartOf(day));
+
     // Values may have come before anybody looked: since the last hour that was judged, or for a month.
-    private async Task<DateOnly> FirstDay(string subject, string code, DateOnly seen, CancellationToken stop)
+    private async Task<DateOnly> FirstDay(string subject, string code, DateOnly seen, ReadAhead ahead, CancellationToken stop)
     {
+        var loggers = stations.SpeakingFor(subject) is [_, ..] bound ? bound : [.. stations.All.Where(station => station.MonitorId == subject)];
+        if (loggers.All(station => damaged.OrNull(() => ahead.Of(Before(station, seen)))?.All(reading => reading.Find(code) is null) == true))
+            return seen;
         var (since, until) = (seen.AddDays(-DaysBack).ToDateTime(TimeOnly.MinValue), seen.ToDateTime(TimeOnly.MinValue));
         var judged = await new JudgedRows(db).Read(
             LimitPeriod.Hour,
@@ -96,7 +108,6 @@ internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, IReading
         );
         if (judged.Values.Where(row => row.Factors.Any(each => each.Factor == code)).MaxBy(row => row.Start) is { } latest)
             since = latest.Start.Date.AddDays(1);
-        var loggers = stations.SpeakingFor(subject) is [_, ..] bound ? bound : stations.All.Where(station => station.MonitorId == subject);
         var days =
             from station in loggers
             from reading in damaged.OrNull(() => readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.InstantOf(since), BeijingTime.InstantOf(until))) ?? []

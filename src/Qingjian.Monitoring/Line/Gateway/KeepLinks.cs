@@ -43,6 +43,8 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
+    private const int LinksAtOnce = 250;
+
     public async Task StartingAsync(CancellationToken cancellationToken)
     {
         var rows = await house.Rows(
@@ -93,12 +95,13 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
             var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
             await using var transaction = await db.Database.BeginTransactionAsync(stop);
             await KeepDropped.Add(dropped, db, clock.GetUtcNow(), stop);
-            await db.Upsert(
-                "monitoring_link (mn, state, kept_at)",
-                changed.ConvertAll<object?[]>(one => [one.Mn, JsonSerializer.Serialize(one.Memory), now]),
-                "(mn) DO UPDATE SET state = excluded.state, kept_at = excluded.kept_at",
-                stop
-            );
+            foreach (var some in changed.Chunk(LinksAtOnce))
+                await db.Upsert(
+                    "monitoring_link (mn, state, kept_at)",
+                    [.. some.Select(one => new object?[] { one.Mn, JsonSerializer.Serialize(one.Memory), now })],
+                    "(mn) DO UPDATE SET state = excluded.state, kept_at = excluded.kept_at",
+                    stop
+                );
             await transaction.CommitAsync(stop);
         }
         catch (Exception fault) when (fault is DbUpdateException || fault.IsOfStore())

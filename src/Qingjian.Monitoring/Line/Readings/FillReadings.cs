@@ -162,6 +162,9 @@ internal sealed class FillReadings : IDisposable
         present.Parts.DropJoined(batch);
         Store(batch, places, cursor);
         present.Places = places.Past(cursor);
+        // Under a steady flow there is always something to read, and small batches cost more for each packet.
+        if (packets < MostPackets && !stopping && raw.LastChunk > cursor)
+            Thread.Sleep(Gather);
         return true;
     }
 

@@ -17,6 +17,16 @@ internal sealed record StoredReading(string Mn, PeriodKind Kind, long Time, int 
     public IReadOnlyList<Cell> Cells() => PackedParts.Unpack(Parts);
 }
 
+/// <summary>The readings of one logger that are asked for.</summary>
+/// <param name="From">Seconds of Beijing time since 1970, inclusive.</param>
+/// <param name="Until">Exclusive.</param>
+/// <param name="LastOnly">Only the newest of them.</param>
+internal readonly record struct ReadingSpan(string Mn, PeriodKind Kind, long From, long Until, bool LastOnly = false)
+{
+    public ReadingSpan(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, bool lastOnly = false)
+        : this(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), lastOnly) { }
+}
+
 /// <summary>Keeps readings by (logger, kind, period). One thread writes; any may read.</summary>
 internal interface IReadingStore : IDisposable
 {
@@ -45,6 +55,10 @@ internal interface IReadingStore : IDisposable
     /// <param name="from">Seconds of Beijing time since 1970, inclusive.</param>
     /// <param name="until">Exclusive.</param>
     IReadOnlyList<StoredReading> Read(string mn, PeriodKind kind, long from, long until);
+
+    /// <summary>Reads spans that differ only in logger and time with one query; null where asking for each costs no more.</summary>
+    /// <returns>The readings of a span by its place, oldest first. A damaged block fails only the spans that need it.</returns>
+    Func<int, IReadOnlyList<StoredReading>>? ReadTogether(IReadOnlyList<ReadingSpan> spans) => null;
 
     /// <summary>The oldest or the newest few of them, in that order.</summary>
     IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int most, bool newestFirst);

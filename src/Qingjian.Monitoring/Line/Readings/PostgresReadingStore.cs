@@ -182,7 +182,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     {
         var (next, doubtful) = (new List<int>(readings.Count), new List<int>());
         for (var n = 0; n < readings.Count; n++)
-            (newest.Rises((stations.Known(readings[n].Mn)!.Value, readings[n].Kind), readings[n].Time) && guess ? next : doubtful).Add(n);
+            (newest.IsNew((stations.Known(readings[n].Mn)!.Value, readings[n].Kind), readings[n].Time) && guess ? next : doubtful).Add(n);
         Copy("monitoring.reading (rev, kind, time, station, parts)", readings, next, _ => 0);
         Copy("staged (n, kind, time, station, parts)", readings, doubtful, n => n);
         if (doubtful.Count == 0)
@@ -309,12 +309,14 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     private long Tell(IReadOnlyList<IncomingReading> readings, Dictionary<int, MergeResult> results, long now)
     {
         var told = (long)writer!.Scalar("SELECT coalesce(max(position), 0) FROM monitoring.reading_progress")!;
+        if (!readings.Any(IsTold))
+            return told;
         using var copy = writer.Copy("COPY monitoring.reading_change (position, told, time, mn, kind, late, revised) FROM STDIN (FORMAT BINARY)");
         for (var n = 0; n < readings.Count; n++)
         {
             var reading = readings[n];
             var result = results.GetValueOrDefault(n);
-            if (reading.Kind is PeriodKind.Realtime or PeriodKind.FacilityState or PeriodKind.OnSite || result?.Outcome is Merged.Repeat or Merged.Superseded)
+            if (!IsTold(reading) || result?.Outcome is Merged.Repeat or Merged.Superseded)
                 continue;
             copy.StartRow();
             copy.Write(++told, NpgsqlDbType.Bigint);
@@ -327,6 +329,8 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         }
         copy.Complete();
         return told;
+
+        static bool IsTold(IncomingReading reading) => reading.Kind is not (PeriodKind.Realtime or PeriodKind.FacilityState or PeriodKind.OnSite);
     }
 
     /// <summary>A row, or a block, which has no revision.</summary>
@@ -398,7 +402,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until) => Unpack(Current(kind, from, until, "$4", true), kind, from, until);
 
     public IReadOnlyList<StoredReading> ReadAll(PeriodKind kind, long from, long until, IReadOnlySet<string> mns) =>
-        Unpack(Current(kind, from, until, "station = ANY($4)", stations.Find(mns)), kind, from, until);
+        Unpack(OfSome(kind, from, until, stations.Find(mns)), kind, from, until);
 
     public StoredReading? Latest(string mn, PeriodKind kind, long from, long until) =>
         Take(mn, kind, from, until, 1, newestFirst: true) is [var latest] ? latest : null;

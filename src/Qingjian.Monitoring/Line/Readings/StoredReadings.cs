@@ -33,6 +33,9 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
 
     public Task NextPeriodValue => arrivals.NextPeriodValue;
 
+    /// <summary>For a loop that will ask for these spans, in this order.</summary>
+    public ReadAhead Ahead(IEnumerable<ReadingSpan> spans) => new(store, Packed, spans);
+
     // Many ask only which periods came.
     private Reading Packed(StoredReading stored) =>
         new(stored.Mn, stored.Kind, Beijing.FromLocalSeconds(stored.Time), stored.Revision, new PackedFactors(stored, this));

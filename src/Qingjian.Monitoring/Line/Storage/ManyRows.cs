@@ -6,7 +6,8 @@ namespace Qingjian.Monitoring.Line.Storage;
 internal static class ManyRows
 {
     // SQLite looks each parameter up by its name, so a longer statement costs more a row.
-    private const int ValuesAtOnce = 150;
+    private const int ValuesOfSqlite = 150,
+        ValuesOfPostgres = 800;
 
     /// <summary>Writes the rows with few statements. Call it inside a transaction, or each waits for the disk.</summary>
     /// <param name="db">The house.</param>
@@ -19,7 +20,7 @@ internal static class ManyRows
         if (rows.Count == 0)
             return;
         var width = rows[0].Length;
-        foreach (var some in rows.Chunk(ValuesAtOnce / width))
+        foreach (var some in rows.Chunk((db.Database.IsSqlite() ? ValuesOfSqlite : ValuesOfPostgres) / width))
         {
             var places = some.Select((_, row) => $"({string.Join(',', Enumerable.Range(row * width, width).Select(at => $"{{{at}}}"))})");
             var sql = $"INSERT INTO {into} VALUES {string.Join(',', places)} ON CONFLICT {onConflict}";

@@ -21,10 +21,13 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
         IHear<LinkSilent>,
         IHear<SupervisionEvent>,
         IHear<OrderUnanswered>,
-        IHear<AlarmConditionRaised>
+        IHearMany<AlarmConditionRaised>
 {
     private const int MostSentences = 5;
     private static readonly string[] OfValues = ["verdict", "condition"];
+
+    /// <summary>What an alarm is raised for.</summary>
+    private sealed record Cause(string SourceId, string Title, string? Factor, string OutletId, string Colour, string Sentence, string Path);
 
     public Task Hear(VerdictReached fact, CancellationToken stop)
     {
@@ -81,14 +84,25 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
     public async Task Hear(OrderUnanswered fact, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        await Add("unanswered", fact.OrderId, "督办逐级升级后仍未反馈", null, fact.OutletId, "red", fact.Summary, $"/orders/{fact.OrderId}", stop);
+        await Add("unanswered", [new(fact.OrderId, "督办逐级升级后仍未反馈", null, fact.OutletId, "red", fact.Summary, $"/orders/{fact.OrderId}")], stop);
     }
 
-    public async Task Hear(AlarmConditionRaised fact, CancellationToken stop)
-    {
-        ArgumentNullException.ThrowIfNull(fact);
-        await Add("condition", fact.StepId, fact.Title, fact.Factor, fact.OutletId, fact.Colour, fact.Sentence, $"/alarm-conditions/{fact.ConditionId}", stop);
-    }
+    public Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken stop) =>
+        Add(
+            "condition",
+            [
+                .. facts.Select(fact => new Cause(
+                    fact.StepId,
+                    fact.Title,
+                    fact.Factor,
+                    fact.OutletId,
+                    fact.Colour,
+                    fact.Sentence,
+                    $"/alarm-conditions/{fact.ConditionId}"
+                )),
+            ],
+            stop
+        );
 
     private async Task Raise(
         string kind,
@@ -105,80 +119,73 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
     {
         if (book.SupervisionOn(db.Today)?.Answer(trigger) is not var (known, _) || db.Now - until > options.Value.OrderWithin)
             return;
-        await Add(
-            kind,
-            source,
-            SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + known.Name : known.Name,
-            factor.Code.Length > 0 ? factor.Code : null,
-            outlet,
-            colour,
-            sentence,
-            path,
-            stop
-        );
+        var title = SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + known.Name : known.Name;
+        await Add(kind, [new(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path)], stop);
     }
 
-    private async Task Add(
-        string kind,
-        string source,
-        string title,
-        string? factor,
-        string outletId,
-        string colour,
-        string sentence,
-        string path,
-        CancellationToken stop
-    )
+    private async Task Add(string kind, List<Cause> causes, CancellationToken stop)
     {
-        if (await db.Alarms.AnyAsync(a => a.Kind == kind && a.SourceId == source, stop) || await sources.Outlet(outletId, stop) is not { } outlet)
+        var (ids, outletIds) = (causes.ConvertAll(cause => cause.SourceId), causes.Select(cause => cause.OutletId).Distinct().ToList());
+        var known = await db.Alarms.Where(a => a.Kind == kind && ids.Contains(a.SourceId)).Select(a => a.SourceId).ToHashSetAsync(stop);
+        var outlets = await sources.Outlets(outletIds, stop);
+        causes.RemoveAll(cause => !known.Add(cause.SourceId) || !outlets.ContainsKey(cause.OutletId));
+        if (causes.Count == 0)
             return;
-        if (await Open(kind, title, outletId, stop) is { } open)
+        var today = BeijingTime.StartOf(db.Today);
+        var open = await db
+            .Alarms.Where(a => outletIds.Contains(a.OutletId) && a.AcknowledgedAt == null && a.At >= today)
+            .OrderBy(a => a.Position)
+            .ToListAsync(stop);
+        var before = open.Count;
+        await using (var transaction = await db.Database.BeginTransactionAsync(stop))
         {
-            Grow(open, title, factor, colour, sentence, path);
-            await db.Commit(new Act("duty.alarm.again", "duty-alarm", open.Id, $"警情再次发生（第{open.Times}次）：{outlet.EnterpriseName} {title}"), stop);
-            live.Raise("duty");
-            return;
+            // The first cause of every outlet, then the second: each audit record digests the alarm as its own cause left it.
+            foreach (var round in causes.GroupBy(cause => cause.OutletId).SelectMany(own => own.Index()).GroupBy(each => each.Index, each => each.Item))
+                await db.CommitAll([.. round.Select(cause => Put(kind, cause, outlets[cause.OutletId], open))], stop);
+            await transaction.CommitAsync(stop);
         }
-        var alarm = new DutyAlarm
-        {
-            Id = NewId.Make(),
-            Kind = kind,
-            SourceId = source,
-            Division = outlet.Division,
-            EnterpriseId = outlet.EnterpriseId,
-            EnterpriseName = outlet.EnterpriseName,
-            OutletId = outletId,
-            Colour = colour,
-            Title = title,
-            Factor = factor,
-            Sentence = sentence,
-            Path = path,
-            At = db.Now,
-        };
-        db.Alarms.Add(alarm);
-        await db.Commit(new Act("duty.alarm", "duty-alarm", alarm.Id, $"警情：{outlet.EnterpriseName} {title}"), stop);
-        await cameras.Want(alarm.Id, outletId, stop);
+        foreach (var alarm in open.Skip(before))
+            await cameras.Want(alarm.Id, alarm.OutletId, stop);
         live.Raise("duty");
     }
 
     // What values come to, by the law and by the bureau's own conditions, is one event of the outlet while nobody has answered it: warned, then exceeded.
     // Other things are the same event when they are called the same.
-    private Task<DutyAlarm?> Open(string kind, string title, string outletId, CancellationToken stop)
+    private Act Put(string kind, Cause cause, SourceOutlet outlet, List<DutyAlarm> open)
     {
-        var today = BeijingTime.StartOf(db.Today);
-        var open = db.Alarms.Where(a => a.OutletId == outletId && a.AcknowledgedAt == null && a.At >= today);
-        return (OfValues.Contains(kind) ? open.Where(a => OfValues.Contains(a.Kind)) : open.Where(a => a.Title == title))
-            .OrderBy(a => a.Position)
-            .FirstOrDefaultAsync(stop);
+        if (open.Find(a => a.OutletId == outlet.Id && (OfValues.Contains(kind) ? OfValues.Contains(a.Kind) : a.Title == cause.Title)) is { } same)
+        {
+            Grow(same, cause);
+            return new("duty.alarm.again", "duty-alarm", same.Id, $"警情再次发生（第{same.Times}次）：{outlet.EnterpriseName} {cause.Title}") { Rows = [same] };
+        }
+        var alarm = new DutyAlarm
+        {
+            Id = NewId.Make(),
+            Kind = kind,
+            SourceId = cause.SourceId,
+            Division = outlet.Division,
+            EnterpriseId = outlet.EnterpriseId,
+            EnterpriseName = outlet.EnterpriseName,
+            OutletId = outlet.Id,
+            Colour = cause.Colour,
+            Title = cause.Title,
+            Factor = cause.Factor,
+            Sentence = cause.Sentence,
+            Path = cause.Path,
+            At = db.Now,
+        };
+        db.Alarms.Add(alarm);
+        open.Add(alarm);
+        return new("duty.alarm", "duty-alarm", alarm.Id, $"警情：{outlet.EnterpriseName} {cause.Title}") { Rows = [alarm] };
     }
 
-    private static void Grow(DutyAlarm open, string title, string? factor, string colour, string sentence, string path)
+    private static void Grow(DutyAlarm open, Cause cause)
     {
         open.Times++;
-        open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(sentence).Distinct().Take(MostSentences));
-        if (Rank(colour) < Rank(open.Colour))
+        open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MostSentences));
+        if (Rank(cause.Colour) < Rank(open.Colour))
             return;
-        (open.Colour, open.Title, open.Factor, open.Path) = (colour, title, factor, path);
+        (open.Colour, open.Title, open.Factor, open.Path) = (cause.Colour, cause.Title, cause.Factor, cause.Path);
     }
 
     internal static int Rank(string colour) =>

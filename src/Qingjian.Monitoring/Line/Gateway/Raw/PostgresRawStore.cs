@@ -209,7 +209,7 @@ internal sealed class PostgresRawStore : IRawStore
     private Dictionary<(long, int, int, int), List<(long Id, UInt128 Hash)>> Known(RawBatch batch, int[] numbers, bool guess)
     {
         var known = new Dictionary<(long, int, int, int), List<(long, UInt128)>>(batch.Count);
-        var asked = Enumerable.Range(0, batch.Count).Where(n => !(newest.Rises(numbers[n], batch.Entries[n].QnTime) && guess)).ToArray();
+        var asked = Enumerable.Range(0, batch.Count).Where(n => !(newest.IsNew(numbers[n], batch.Entries[n].QnTime) && guess)).ToArray();
         if (asked.Length == 0)
             return known;
         using var find = new NpgsqlCommand(

@@ -3,8 +3,11 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Monitoring;
 using Qingjian.Monitoring.Checking.AlarmConditions;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Audit;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
@@ -126,6 +129,60 @@ public abstract class AlarmConditionTests(HostFixture host)
 
     private static async Task<string?> Code(HttpResponseMessage answer) =>
         (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Alarms_that_are_told_together_count_once_each_even_beside_one_that_fails(bool oneFails)
+    {
+        string[] outlets = [(await SupervisionScene.Kiln(host)).OutletId, (await SupervisionScene.Kiln(host)).OutletId];
+        var (act, condition) = (new Act("test.fact", "fact", "test", "测试事实"), NewId.Make());
+        foreach (var (outlet, colour) in new[] { (0, "blue"), (0, "orange"), (1, "yellow"), (0, "yellow") })
+            act.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[outlet], colour, colour, colour, host.Clock.GetUtcNow()));
+        if (oneFails)
+            act.Tell(new AlarmConditionRaised(NewId.Make(), condition, outlets[1], null!, "", "red", host.Clock.GetUtcNow()));
+
+        await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
+        var facts = db.Outbox.Where(row => row.Content.Contains(condition));
+        await db.Commit(act, default);
+        await host.TellFacts();
+        (await facts.Where(row => row.ToldAt == null).ExecuteDeleteAsync()).ShouldBe(oneFails ? 1 : 0);
+        // As after a crash between the listener's commit and the note that it has heard.
+        await facts.ExecuteUpdateAsync(set =>
+            set.SetProperty(row => row.ToldAt, (DateTimeOffset?)null).SetProperty(row => row.NextAt, (DateTimeOffset?)null).SetProperty(row => row.Attempts, 0)
+        );
+        await host.TellFacts();
+
+        var alarms = await scope
+            .ServiceProvider.GetRequiredService<MonitoringDb>()
+            .Alarms.Where(a => outlets.Contains(a.OutletId))
+            .OrderBy(a => a.Position)
+            .ToListAsync();
+        alarms.Select(a => (a.Title, a.Times, a.Sentence)).ShouldBe([("orange", 3, "yellow\norange\nblue"), ("yellow", 1, "yellow")]);
+        var first = alarms[0].Id;
+        var trail = await db.Set<AuditRow>().Where(row => row.ObjectId == first).OrderBy(row => row.Position).ToListAsync();
+        trail.Select(row => row.Kind).ShouldBe(["duty.alarm", "duty.alarm.again", "duty.alarm.again"]);
+        trail.Select(row => row.AfterDigest).OfType<string>().Distinct().Count().ShouldBe(3);
+    }
+
+    [Fact]
+    public async Task A_resting_condition_passes_over_hours_that_flow_back_and_still_takes_up_the_newest()
+    {
+        var scene = await SupervisionScene.Kiln(host);
+        var engineer = await host.As(Role.MonitoringEngineer, "611000", name: "监控中心工程师");
+        var id = await Made(await engineer.PostAsJsonAsync("/api/alarm-conditions", Form(scene, "补传期间")));
+        host.Clock.SetBeijing(2026, 11, 18, 12, 2);
+        foreach (var (hour, dust, level) in new[] { (10, 10, 0), (3, 28, 0), (11, 28, 1) })
+        {
+            scene.Dust(hour, dust);
+            scene.Dust(hour - 3, 10);
+            while (await host.Services.GetRequiredService<WatchConditions>().Step(default)) { }
+            (await host.InScope(all => all.GetRequiredService<MonitoringDb>().Set<AlarmStanding>().SingleAsync(row => row.ConditionId == id))).Level.ShouldBe(
+                level
+            );
+        }
+    }
 
     [Fact]
     public async Task A_condition_climbs_repeats_and_clears_across_a_restart_as_it_would_without_and_stands_on_the_board()

@@ -68,6 +68,50 @@ public abstract class ReadingStoreContract : IDisposable
     private string Current(PeriodKind kind = PeriodKind.Hour, long? time = null) => Show(Store.Latest(Mn, kind, time ?? Eight, (time ?? Eight) + 1));
 
     [Fact]
+    public void Spans_that_are_read_ahead_are_those_that_are_read_singly()
+    {
+        string[] loggers = [Mn, "OTHER"];
+        PeriodKind[] kinds = [PeriodKind.Hour, PeriodKind.Minute];
+        long[] hours = [-2000, -1999, -30, 0, 1];
+        (long From, long Until)[] times = [(-2000, -1999), (-2001, 2), (-30, 1), (0, 2), (5, 6)];
+        Write([.. from mn in loggers from kind in kinds from hour in hours select Reading($"a21026:Avg={hour}", 1, kind, Eight + hour * 3600, mn)]);
+        Store.Archive(Eight - 1000 * 3600, default).ShouldBe(4);
+        List<ReadingSpan> spans =
+        [
+            .. from time in times
+            from mn in loggers.Append("NEVER")
+            from kind in kinds
+            from lastOnly in (bool[])[false, true]
+            select new ReadingSpan(mn, kind, Eight + time.From * 3600, Eight + time.Until * 3600, lastOnly),
+        ];
+        var ahead = new ReadAhead(Store, stored => new(Text(stored), stored.Kind, default, 0, []), spans);
+        // The second time they are no longer announced.
+        foreach (var span in spans.Concat(spans))
+        {
+            var singly = Store.Read(span.Mn, span.Kind, span.From, span.Until).Select(Text).ToList();
+            ahead.Of(span).Select(reading => reading.Mn).ShouldBe(span.LastOnly ? singly.TakeLast(1) : singly, $"{span}");
+            Store.ReadAll(span.Kind, span.From, span.Until, new HashSet<string> { span.Mn }).Select(Text).ShouldBe(singly, ignoreOrder: true);
+        }
+
+        static string Text(StoredReading reading) => $"{reading.Mn} {reading.Time} {Show(reading)}";
+    }
+
+    [Fact]
+    public void A_gap_that_is_filled_beside_live_values_keeps_repeats_and_revisions_apart()
+    {
+        void Send(int hour, int value, long raw) => Write(Reading($"a21026:Avg={value}", raw, time: Eight + hour * 3600));
+        Send(3, 1, 1);
+        // The writer no longer knows that this hour of the gap is stored.
+        Restart();
+        foreach (var (hour, value, raw) in new[] { (0, 1, 2), (9, 1, 3), (1, 1, 4), (10, 1, 5), (2, 1, 6), (2, 1, 7), (3, 2, 8), (4, 1, 9) })
+            Send(hour, value, raw);
+
+        var stored = Store.Read(Mn, PeriodKind.Hour, Eight, Eight + 86_400).Select(each => $"{(each.Time - Eight) / 3600}/{each.Revision}");
+        stored.ShouldBe(["0/0", "1/0", "2/0", "3/1", "4/0", "9/0", "10/0"]);
+        Store.Changes(0, 20).Count.ShouldBe(8);
+    }
+
+    [Fact]
     public void The_oldest_and_the_newest_few_are_found_across_days_and_months()
     {
         long[] hours = [-1000, -999, -30, 0, 1];

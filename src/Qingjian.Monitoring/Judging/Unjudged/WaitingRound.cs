@@ -1,0 +1,20 @@
+namespace Qingjian.Monitoring.Judging.Unjudged;
+
+/// <summary>Which outlets and loggers <see cref="JudgeWaiting"/> looks at next. Most wait for a limit that never comes, and each look works out their law
+/// anew, so where there are very many they take turns.</summary>
+internal sealed class WaitingRound
+{
+    public const int Most = 1000;
+
+    private string last = "";
+
+    /// <summary>The next of those that wait; null for all of them.</summary>
+    public List<string>? Next(IReadOnlyCollection<string> waiting)
+    {
+        if (waiting.Count <= Most)
+            return null;
+        var next = waiting.OrderBy(id => string.CompareOrdinal(id, last) <= 0).ThenBy(id => id, StringComparer.Ordinal).Take(Most).ToList();
+        last = next[^1];
+        return next;
+    }
+}
