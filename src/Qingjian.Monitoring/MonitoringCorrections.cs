@@ -20,7 +20,7 @@ internal static class MonitoringCorrections
 {
     public static void Add(IServiceCollection services)
     {
-        services.Corrects<Outage>(it => it.CorrectedBy("disown", "own").NotWithdrawn("中断由系统测得；不是平台原因的，请作出认定。"));
+        services.Corrects<Outage>(it => it.CorrectedBy("disown", "own", "change").WithdrawnBy("withdraw"));
         services.Corrects<LoggerEnrolment>(it => it.CorrectedBy("assign").WithdrawnBy("refuse"));
         services.Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
         services.Corrects<Sample>(it =>

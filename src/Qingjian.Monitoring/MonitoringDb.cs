@@ -68,6 +68,7 @@ internal sealed class MonitoringDb(DbContextOptions<MonitoringDb> options, Calle
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.Entity<Outage>();
+        modelBuilder.Entity<OutageRecount>();
         modelBuilder.Entity<LoggerEnrolment>();
         RelayTables.Map(modelBuilder);
         DeviceTables.Map(modelBuilder);

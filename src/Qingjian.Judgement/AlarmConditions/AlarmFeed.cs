@@ -61,6 +61,9 @@ public sealed class AlarmFeed
     /// <summary>Unit the station sends a factor in, for people; empty for none.</summary>
     public required Func<string, string> UnitOf { get; init; }
 
+    /// <summary>When a silence that began at a moment has lasted so many minutes. Time in which the platform could not receive does not count.</summary>
+    public Func<DateTime, int, DateTime> SilentAt { get; init; } = (since, minutes) => since.AddMinutes(minutes);
+
     /// <summary>The value that speaks for a moment; null when none does.</summary>
     public AlarmReading? At(string factor, AlarmPeriod period, DateTime at)
     {
@@ -102,7 +105,7 @@ public sealed class AlarmFeed
             foreach (var came in Came.GetValueOrDefault((leaf.Factor, leaf.Period)) ?? [])
             {
                 yield return came;
-                yield return came.AddMinutes(leaf.Minutes);
+                yield return SilentAt(came, leaf.Minutes);
             }
             yield break;
         }

@@ -14,7 +14,7 @@ internal static class AlarmTruth
         {
             AlarmTermKind.All => Joined(term, feed, at, raised, decides: false),
             AlarmTermKind.Any => Joined(term, feed, at, raised, decides: true),
-            AlarmTermKind.NoData => feed.LastCame(term.Factor, term.Period, at) is { } last ? at >= last.AddMinutes(term.Minutes) : null,
+            AlarmTermKind.NoData => feed.LastCame(term.Factor, term.Period, at) is { } last ? at >= feed.SilentAt(last, term.Minutes) : null,
             _ => Compared(term, feed, at, raised),
         };
 

@@ -108,7 +108,7 @@ internal static class DataFaults
             )
             .Concat(
                 Each(series, since, rule.Find("D18"), (check, hour) =>
-                    hour is { Flag: 'N', Value: not null } && hour.MinutesReceived < check["minutes"]
+                    hour is { Flag: 'N', Value: not null, Excused: false } && hour.MinutesReceived < check["minutes"]
                         ? new(hour.MinutesReceived, check["minutes"], $"有小时值，而分钟数据只收到{hour.MinutesReceived}分钟", 0.3m)
                         : null
                 )

@@ -8,7 +8,7 @@ internal static class DataStretches
     private const string Oxygen = "a19001";
 
     internal static IEnumerable<PatternHit> In(FactorSeries series, DateTime from, PatternRule rule) =>
-        Long(series, rule.Find("D04"), hour => !hour.Received && !hour.MarkedStopped, (count, _) => $"连续{count}小时没有收到数据")
+        Long(series, rule.Find("D04"), hour => !hour.Received && !hour.MarkedStopped && !hour.Excused, (count, _) => $"连续{count}小时没有收到数据")
             .Concat(
                 Long(
                     series,

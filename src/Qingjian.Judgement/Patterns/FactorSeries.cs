@@ -40,6 +40,9 @@ public sealed record SeriesHour(DateTime Start, decimal? Value)
     /// <summary>Something came for the hour, whatever it was.</summary>
     public bool Received { get; init; } = true;
 
+    /// <summary>What is missing of the hour, its value or its minutes, was to be sent in an outage of the platform.</summary>
+    public bool Excused { get; init; }
+
     /// <summary>Least value within the hour, as sent with the measured mean.</summary>
     public decimal? Min { get; init; }
 

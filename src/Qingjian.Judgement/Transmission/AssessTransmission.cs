@@ -25,6 +25,7 @@ public static class AssessTransmission
     /// <param name="rules">Rules of validity of the day.</param>
     /// <param name="rule">The transmission rule of the day.</param>
     /// <param name="pendingFrom">Hours that begin at this moment or later and have not come may still come; null when the day is over.</param>
+    /// <param name="excused">Beginnings of the hours that an outage of the platform excuses; null for none.</param>
     public static TransmissionDay Day(
         IEnumerable<HourArrival> hours,
         IEnumerable<HourArrival>? asThen,
@@ -32,7 +33,8 @@ public static class AssessTransmission
         DateOnly day,
         DayRules rules,
         TransmissionRule rule,
-        DateTime? pendingFrom = null
+        DateTime? pendingFrom = null,
+        IReadOnlySet<DateTime>? excused = null
     )
     {
         var letters = new char[24];
@@ -43,7 +45,7 @@ public static class AssessTransmission
             if (each.Hour.ReceivedAt is null && !each.Hour.Stopped && each.Hour.Start >= pendingFrom)
                 letters[each.Hour.Start.Hour] = DueCell.Pending.Letter;
             else
-                due.Add(each);
+                due.Add((WithExcuse(each.Hour), each.Reason));
         }
         var reasons = due.ToDictionary(each => each.Hour.Start, each => each.Reason);
         foreach (var counted in TransmissionRate.Each(due.Select(each => each.Hour), rule))
@@ -51,14 +53,16 @@ public static class AssessTransmission
         var result = TransmissionRate.Of(due.Select(each => each.Hour), rule);
         var then = asThen is null
             ? null
-            : TransmissionRate.Of(Assessed(asThen, factor, day, rules, false).Select(each => each.Hour).Where(hour => reasons.ContainsKey(hour.Start)), rule);
+            : TransmissionRate.Of(Assessed(asThen, factor, day, rules, false).Select(each => WithExcuse(each.Hour)).Where(hour => reasons.ContainsKey(hour.Start)), rule);
         return new(factor, new string(letters), result.Completed, then?.InTime, result.TakenOut);
+
+        DueHour WithExcuse(DueHour hour) => excused?.Contains(hour.Start) == true ? hour with { Excused = true } : hour;
     }
 
     private static DueCell CellOf(CountedHour counted, string reason, bool open)
     {
         if (counted.TakenOut)
-            return counted.Hour.Stopped ? DueCell.Stopped : DueCell.Check;
+            return counted.Hour.Stopped ? DueCell.Stopped : counted.Hour.ReceivedAt is null ? DueCell.Outage : DueCell.Check;
         if (counted.Hour.ReceivedAt is null)
             return DueCell.Missing;
         if (!counted.Completed)
@@ -67,6 +71,7 @@ public static class AssessTransmission
             return DueCell.Invalid(reason);
         return open ? DueCell.Earlier
             : counted.InTime ? DueCell.Received
+            : counted.Hour.Excused ? DueCell.AfterOutage
             : DueCell.Late;
     }
 

@@ -28,6 +28,9 @@ public enum DueState
 
     /// <summary>未到时: the value may still come.</summary>
     Pending = 8,
+
+    /// <summary>平台中断: did not come while the platform could not receive, and is not due.</summary>
+    Outage = 9,
 }
 
 /// <summary>One cell of the gap calendar in one letter. The letters are stored: never change one.</summary>
@@ -60,6 +63,12 @@ public sealed record DueCell(char Letter, DueState State, string Word)
     /// <summary>May still come.</summary>
     public static readonly DueCell Pending = new('n', DueState.Pending, "未到时");
 
+    /// <summary>Lost in an outage of the platform.</summary>
+    public static readonly DueCell Outage = new('o', DueState.Outage, "平台中断，不计入应传");
+
+    /// <summary>Valid, and not in time because of an outage of the platform.</summary>
+    public static readonly DueCell AfterOutage = new('b', DueState.Late, "平台中断后补传，不计入即时");
+
     private static readonly DueCell Other = new('O', DueState.Invalid, "无效");
 
     private static readonly FrozenDictionary<string, DueCell> Reasons = new Dictionary<string, DueCell>
@@ -78,7 +87,7 @@ public sealed record DueCell(char Letter, DueState State, string Word)
         ["missing"] = new('E', DueState.Invalid, "有报文无数值"),
     }.ToFrozenDictionary();
 
-    private static readonly FrozenDictionary<char, DueCell> Letters = new[] { Received, Earlier, Late, TooLate, Missing, Stopped, Check, Pending, Other }
+    private static readonly FrozenDictionary<char, DueCell> Letters = new[] { Received, Earlier, Late, TooLate, Missing, Stopped, Check, Pending, Outage, AfterOutage, Other }
         .Concat(Reasons.Values)
         .ToFrozenDictionary(cell => cell.Letter);
 

@@ -7,7 +7,11 @@ namespace Qingjian.Judgement;
 /// <param name="Valid">Whether the value counts.</param>
 /// <param name="Stopped">Source stopped and confirmed.</param>
 /// <param name="Flag">Data flag; N when nothing came.</param>
-public sealed record DueHour(string Factor, DateTime Start, DateTime? ReceivedAt, bool Valid, bool Stopped = false, char Flag = 'N');
+public sealed record DueHour(string Factor, DateTime Start, DateTime? ReceivedAt, bool Valid, bool Stopped = false, char Flag = 'N')
+{
+    /// <summary>It was to be sent in an outage of the platform (ruling J9). It is due only once it has come, and for 即时 only if it came in time.</summary>
+    public bool Excused { get; init; }
+}
 
 /// <summary>Values due, received and valid. Counts add up over monitors, days and divisions; rates do not.</summary>
 public readonly record struct TransmissionCount(long Due, long Received, long Valid)
@@ -29,12 +33,12 @@ public readonly record struct TransmissionCount(long Due, long Received, long Va
 /// <summary>Counts of a set of hours in both versions that are published.</summary>
 /// <param name="InTime">即时: values that came in time.</param>
 /// <param name="Completed">补全: values that came within the window of back-fill.</param>
-/// <param name="TakenOut">Hours not due: stopped, or a check within its allowance.</param>
+/// <param name="TakenOut">Hours not due: stopped, lost in an outage, or a check within its allowance.</param>
 public sealed record TransmissionResult(TransmissionCount InTime, TransmissionCount Completed, int TakenOut);
 
 /// <summary>How one hour was counted.</summary>
 /// <param name="Hour">The hour.</param>
-/// <param name="TakenOut">Not due: stopped, or a check within its allowance.</param>
+/// <param name="TakenOut">Not due: stopped, lost in an outage, or a check within its allowance.</param>
 /// <param name="InTime">Came in time.</param>
 /// <param name="Completed">Came within the window.</param>
 public readonly record struct CountedHour(DueHour Hour, bool TakenOut, bool InTime, bool Completed);
@@ -58,7 +62,8 @@ public static class TransmissionRate
                 continue;
             }
             completed += new TransmissionCount(1, counted.Completed ? 1 : 0, counted.Completed && counted.Hour.Valid ? 1 : 0);
-            inTime += new TransmissionCount(1, counted.InTime ? 1 : 0, counted.InTime && counted.Hour.Valid ? 1 : 0);
+            if (counted.InTime || !counted.Hour.Excused)
+                inTime += new TransmissionCount(1, counted.InTime ? 1 : 0, counted.InTime && counted.Hour.Valid ? 1 : 0);
         }
         return new(inTime, completed, takenOut);
     }
@@ -74,9 +79,9 @@ public static class TransmissionRate
             foreach (var hour in day.OrderBy(hour => hour.Start))
                 yield return new(
                     hour,
-                    hour.Stopped || (hour.Flag == rule.CheckFlag && checks-- > 0),
+                    hour.Stopped || hour is { Excused: true, ReceivedAt: null } || (hour.Flag == rule.CheckFlag && checks-- > 0),
                     hour.ReceivedAt is { } soon && soon <= rule.InTimeUntil(hour.Start),
-                    hour.ReceivedAt is { } at && at <= rule.CompletedUntil(hour.Start)
+                    hour.ReceivedAt is { } at && (hour.Excused || at <= rule.CompletedUntil(hour.Start))
                 );
         }
     }

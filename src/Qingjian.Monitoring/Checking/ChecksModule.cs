@@ -27,7 +27,7 @@ public static class ChecksModule
     public static IServiceCollection AddChecks(this IServiceCollection services)
     {
         services
-            .AddScoped<GatherSeries>()
+            .AddScoped<GatherSeries>().AddScoped<FindingsInOutages>()
             .AddScoped<GatherBeside>()
             .AddScoped<GatherPower>()
             .AddScoped<ChartFinding>()

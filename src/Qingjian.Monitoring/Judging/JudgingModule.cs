@@ -61,6 +61,7 @@ public static class JudgingModule
             .Hears<MarkEnded, RejudgeDecided>()
             .Hears<HoursReviewed, RejudgeDecided>()
             .Hears<OutOfControlChanged, RejudgeDecided>();
+        services.AddRecurring<RejudgeOutages>(TimeSpan.FromMinutes(5));
         services.AddScoped<NoteUnjudged>().AddScoped<FindUnjudged>().AddScoped<TakeFactors>().AddRecurring<JudgeWaiting>(JudgeWaiting.Every);
         services.AddScoped<IInboxSource, UnjudgedInbox>().AddScoped<IOpeningSource, OutletsOpening>();
         services.AddScoped<NoticeFlags>().AddScoped<ReportedStates>().AddScoped<MarkReportedStates>().AddRecurring<FollowStates>(FollowStates.Every);

@@ -21,7 +21,9 @@ using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Overview;
@@ -92,6 +94,7 @@ public static class GatewayModule
         services.AddSingleton<DamagedHours>().AddSingleton<IHealthSource>(all => all.GetRequiredService<DamagedHours>());
         services.AddSingleton<GatewayTraffic>().AddSingleton<ITrafficSource>(all => all.GetRequiredService<GatewayTraffic>());
         services.AddLife<MonitoringDb, Outage>(OutageLife.Table).AddRecurring<WatchOutages>(WatchOutages.Every).AddScoped<IHealthSource, OutagePart>();
+        services.AddScoped<ReadOutages>().AddScoped<OutageRecounts>().AddScoped<OutageGuards>();
         services.AddSingleton<KeyPlan>();
         services.AddLife<MonitoringDb, LoggerEnrolment>(LoggerEnrolmentLife.Table).AddScoped<RecordApplicants>().AddScoped<DeliverMns>();
         services.AddRecurring<SealPackets>(SealPackets.Every);
@@ -147,7 +150,9 @@ public static class GatewayModule
         app.MapGroup("/api/logger-enrolments").WithTags("monitors").MapLife(LoggerEnrolmentLife.Table, ListLoggerEnrolments.Register);
         ListAsks.Map(app);
         GatewayStatus.Map(app);
-        app.MapGroup("/api/outages").WithTags("monitors").MapLife(OutageLife.Table, ListOutages.Register);
+        var outages = app.MapGroup("/api/outages").WithTags("monitors");
+        outages.MapPost("/", EnterOutage.Handle).Requires(Duty.ManageMonitors).WithSummary("登记平台中断");
+        outages.MapLife(OutageLife.Table, ListOutages.Register);
         QueryReadings.Map(app);
     }
 }

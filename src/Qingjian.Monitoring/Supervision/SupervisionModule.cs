@@ -41,6 +41,7 @@ public static class SupervisionModule
         services.AddSingleton<ListeningSince>();
         services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
         services.AddScoped<IOrders, Orders>();
+        services.AddRecurring<WithdrawExcused>(TimeSpan.FromMinutes(5));
         services
             .AddScoped<ISourceSearch, OrderSearch>()
             .AddScoped<ISourceHappenings, MonitoringHappenings>()

@@ -2,6 +2,7 @@ using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -9,7 +10,7 @@ using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
 /// <summary>Brings together what the conditions of one outlet look at: values of its loggers, those of record first, when they came, and limits.</summary>
-internal sealed class GatherFeed(IReadings readings, IStations stations, Rulebook book)
+internal sealed class GatherFeed(IReadings readings, IStations stations, Rulebook book, ReadOutages outages)
 {
     // A momentary value speaks until the next one; after this long nothing is known.
     private static readonly TimeSpan LongestMoment = TimeSpan.FromMinutes(5),
@@ -22,13 +23,16 @@ internal sealed class GatherFeed(IReadings readings, IStations stations, Ruleboo
     private const int HoursBeyondSilence = 24;
     private const string Sound = "NT";
 
+    private OurFault? known;
+
     /// <param name="outletId">The outlet.</param>
     /// <param name="leaves">Comparisons and silences of all its conditions.</param>
     /// <param name="from">Beijing clock: the oldest moment from which a condition goes on.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="duties">What is laid down for the outlet on a day; null when it is unknown then.</param>
-    public AlarmFeed Of(string outletId, IReadOnlyCollection<AlarmTerm> leaves, DateTime from, DateTime now, Func<DateOnly, OutletDuties?> duties)
+    public async Task<AlarmFeed> Of(string outletId, IReadOnlyCollection<AlarmTerm> leaves, DateTime from, DateTime now, Func<DateOnly, OutletDuties?> duties, CancellationToken stop)
     {
+        var ours = leaves.Any(leaf => leaf.Kind == AlarmTermKind.NoData) ? known ??= (await outages.Excused(stop)).Ours : new([], default);
         var values = new Dictionary<(string, AlarmPeriod), SortedDictionary<DateTime, AlarmReading>>();
         var came = new Dictionary<(string, AlarmPeriod), SortedSet<DateTime>>();
         foreach (var period in leaves.Select(leaf => leaf.Period).Distinct())
@@ -49,6 +53,7 @@ internal sealed class GatherFeed(IReadings readings, IStations stations, Ruleboo
         {
             Values = values.ToDictionary(each => each.Key, each => (IReadOnlyList<AlarmReading>)[.. each.Value.Values]),
             Came = came.ToDictionary(each => each.Key, each => (IReadOnlyList<DateTime>)[.. each.Value]),
+            SilentAt = (since, minutes) => BeijingTime.ClockOf(ours.After(BeijingTime.InstantOf(since), TimeSpan.FromMinutes(minutes))),
             NameOf = code => Pollutants.Find(code)?.NameZh ?? code,
             UnitOf = code => Shown(UnitOf(duties(DateOnly.FromDateTime(now)), code)),
             LimitOf = (factor, measure, day) =>

@@ -61,7 +61,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
                         return;
                     noted = Stopwatch.GetTimestamp();
                 }
-                var feed = gather.Of(outlet.Id, leaves, from, until, day => duties.Of(outlet.Id, day));
+                var feed = await gather.Of(outlet.Id, leaves, from, until, day => duties.Of(outlet.Id, day), stop);
                 if (feed.Came.Count > 0)
                     withData.Add(outlet.Id);
                 // Before anything came there is nothing to follow.

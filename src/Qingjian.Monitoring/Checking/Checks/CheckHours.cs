@@ -19,6 +19,7 @@ internal sealed class CheckHours(
     LookAtOutlet look,
     LookAcross across,
     KeepFindings keep,
+    FindingsInOutages outages,
     RaiseSuspicions suspect,
     ISources sources,
     IReadings readings,
@@ -41,6 +42,7 @@ internal sealed class CheckHours(
     {
         var now = clock.GetUtcNow();
         var closed = BeijingTime.DayOf(now - AfterMidnight).AddDays(-1);
+        await outages.Follow(outlets => Check(outlets, closed, stop), stop);
         var states = await db
             .States.AsNoTracking()
             .Where(state => state.Key == CheckedDay || state.Key == Cursor)

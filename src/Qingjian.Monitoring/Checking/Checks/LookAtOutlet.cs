@@ -1,12 +1,15 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Marks;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
 /// <summary>All checks of hours over one outlet: its series, and what the house knows beside them.</summary>
-internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, GatherPower power)
+internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, GatherPower power, ReadOutages outages)
 {
+    private ExcusedHours? excused;
+
     /// <param name="duties">The outlet with its factors on the last day.</param>
     /// <param name="from">First hour that is looked at, Beijing clock.</param>
     /// <param name="until">Hour after the last.</param>
@@ -27,7 +30,9 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
         if (gathered.Factors.Count == 0)
             return (gathered, []);
         var (electricity, known) = (await power.Of(duties.Outlet, from, until, stop), await beside.Of(duties, gathered, until, stop));
-        gathered = gathered with { Factors = [.. gathered.Factors.Select(series => known.Beside(electricity.Beside(series)))] };
+        excused ??= await outages.Excused(stop);
+        known = known with { Silences = [.. known.Silences.Where(since => !excused.Touches(since))] };
+        gathered = gathered with { Factors = [.. gathered.Factors.Select(series => excused.Mark(duties.Outlet.Id, known.Beside(electricity.Beside(series))))] };
         var hits = FindPatterns.In(gathered.Factors, from, rule);
         var others = known
             .Hits(gathered.Factors, hits, rule)

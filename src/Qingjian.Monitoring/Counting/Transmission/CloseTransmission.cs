@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -10,7 +11,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 /// <summary>传输有效率日结: counts each day when the time to mark it is over, and counts a closed day anew when late data, a mark or a review touches it. The earlier
 /// count is kept.</summary>
 [Job("传输有效率日结")]
-internal sealed class CloseTransmission(MonitoringDb db, CountDays count, TouchedDays touched, Rulebook book, LiveSignals live, TimeProvider clock) : IRecurring
+internal sealed class CloseTransmission(MonitoringDb db, CountDays count, TouchedDays touched, OutageRecounts recounts, Rulebook book, LiveSignals live, TimeProvider clock) : IRecurring
 {
     private const string Name = "transmission";
 
@@ -27,6 +28,7 @@ internal sealed class CloseTransmission(MonitoringDb db, CountDays count, Touche
         var found = await touched.Since(Name, last, stop);
         foreach (var (day, outlets) in found.Days.OrderBy(each => each.Key))
             await Write(await count.Of(day, outlets, found.First, null, stop), $"{day:yyyy-MM-dd}", "补传、更正或者标记后重新统计", stop);
+        await recounts.WorkOff(RecountSubject.Rates, days => AfterOutage(days, found.First, stop), stop);
         var closed = found.Closed;
         for (var day = closed.AddDays(1); day <= last; day = day.AddDays(1))
         {
@@ -34,6 +36,20 @@ internal sealed class CloseTransmission(MonitoringDb db, CountDays count, Touche
             closed = day;
         }
         await touched.Remember(Name, found with { Closed = closed }, now, stop);
+    }
+
+    // An outage changes nothing for an outlet whose hours all came in time.
+    private async Task AfterOutage(List<DateOnly> days, DateOnly since, CancellationToken stop)
+    {
+        foreach (var day in days)
+        {
+            var outlets = await db
+                .DayTransmissions.Where(row => row.Day == day && row.SupersededAt == null && ((row.ReceivedThen ?? row.Received) < row.Due || row.TakenOut > 0))
+                .Select(row => row.OutletId)
+                .ToListAsync(stop);
+            if (outlets.Count > 0)
+                await Write(await count.Of(day, outlets, since, null, stop), $"{day:yyyy-MM-dd}", "按平台中断记录重新统计", stop);
+        }
     }
 
     /// <summary>The last day whose time to come and to be marked is over.</summary>
@@ -95,6 +111,7 @@ internal sealed class CloseTransmission(MonitoringDb db, CountDays count, Touche
             ReceivedThen = (int?)then?.Received,
             ValidThen = (int?)then?.Valid,
             TakenOut = counted.Factors.Sum(each => each.TakenOut),
+            Excused = counted.Factors.Sum(each => each.Letters.Count(letter => letter == DueCell.Outage.Letter)),
             Cells = DayTransmission.Write(counted.Factors),
             Rule = counted.Rule.Rule.Digest,
             CountedAt = db.Now,

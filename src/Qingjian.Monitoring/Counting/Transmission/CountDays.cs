@@ -1,6 +1,7 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -12,9 +13,9 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 /// <summary>What one outlet and day came to.</summary>
 internal sealed record CountedDay(OutletDuties Duties, DateOnly Day, string Mn, TransmissionRule Rule, IReadOnlyList<TransmissionDay> Factors);
 
-/// <summary>Counts the hours of outlets that were due, came and are valid: from readings, marks and reviews alone, so that a count can be made again at any
-/// time.</summary>
-internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources, IReadings readings, GatherHours gather, JudgeDays judge, DamagedHours damaged)
+/// <summary>Counts the hours of outlets that were due, came and are valid: from readings, marks, reviews and outages alone, so that a count can be made
+/// again at any time.</summary>
+internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources, IReadings readings, GatherHours gather, JudgeDays judge, DamagedHours damaged, ReadOutages outages)
 {
     /// <summary>Counts a day of some outlets, or of all; an outlet without a logger bound on the day, or without assessed factors, is left out.</summary>
     /// <param name="day">Beijing day.</param>
@@ -33,6 +34,7 @@ internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources
         var decided = await judge.DecisionsOf(ids, day, stop);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, stop)).Values.ToLookup(row => row.OutletId);
+        var excused = await outages.Excused(stop);
         foreach (var duty in outlets)
         {
             var stations = gather.StationsOf(duty.Outlet.Id, day);
@@ -45,6 +47,8 @@ internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources
                 JudgeDays.MinutesOf(rows, factor, hour) is { Known: true } known ? known : (true, null, false);
             var decisions = decided(duty.Outlet.Id);
             if (damaged.OrNull(() => Arrivals(law, stations)) is not { } arrivals)
+                continue;
+            if (damaged.OrNull(() => assessed.ConvertAll(factor => excused.Of(duty.Outlet.Id, factor.Code, day))) is not { } excuses)
                 continue;
             var present = Join(law, gather.Of(law, 0, 24, decisions, Minutes), arrivals, decisions, null, rule);
             var then =
@@ -65,7 +69,7 @@ internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources
                     day,
                     string.Join(',', stations.Select(station => station.Mn)),
                     rule,
-                    [.. assessed.Select(factor => AssessTransmission.Day(present[factor.Code], then?[factor.Code], factor.Code, day, rules, rule, pending))]
+                    [.. assessed.Select((factor, place) => AssessTransmission.Day(present[factor.Code], then?[factor.Code], factor.Code, day, rules, rule, pending, excuses[place]))]
                 )
             );
         }

@@ -24,6 +24,9 @@ internal sealed class DayTransmission : IScoped, IOfEnterprise
     public int? ValidThen { get; init; }
     public int TakenOut { get; init; }
 
+    /// <summary>Those among them that were lost in an outage of the platform.</summary>
+    public int Excused { get; init; }
+
     /// <summary>24 letters for each factor: <c>a21026=....;a21002=..xx</c>.</summary>
     public required string Cells { get; init; }
 

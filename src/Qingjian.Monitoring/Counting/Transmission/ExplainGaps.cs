@@ -10,8 +10,14 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>Looks up what the house knows about intervals without values: silences, quarantine, values of shorter periods.</summary>
-internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links)
+internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links, ReadOutages outages)
 {
+    /// <summary>The outage for which an hour was left out; null when it was withdrawn and the day is not yet counted again.</summary>
+    public async Task<GapCause?> OfExcused(DateTime hour, CancellationToken stop) =>
+        (await outages.Excused(stop)).Ours.OfHour(BeijingTime.InstantOf(hour)) is { } outage
+            ? new("outage", $"平台中断：{outage.Times()}（{outage.Note ?? outage.Cause.InChinese()}）。不是企业的原因，补传后照常计入")
+            : null;
+
     /// <summary>Why an outlet has no hour values from a moment on.</summary>
     /// <param name="outletId">Outlet.</param>
     /// <param name="from">First missing hour, Beijing clock.</param>
@@ -50,6 +56,8 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
         // A gap that lasts beyond the outage, or whose line was silent long enough for an order, has a cause of its own.
         var ours = await OurFault.Read(db, stop);
         var outage = Enumerable.Range(0, hours).All(hour => ours.OfHour(start.AddHours(hour)) is not null) && silence is null ? ours.OfHour(start) : null;
+        if (outage is not null && (await outages.Excused(stop)).SentAround(outletId, from) is { Count: 0 })
+            outage = null;
         return GapCause.Of(
             new(
                 bound.Count > 0,

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lists;
@@ -26,6 +27,7 @@ internal static class ListRates
     /// <param name="Since">First day on which values are asked when they came.</param>
     /// <param name="WindowDays">Days after an hour within which back-fill counts as completed.</param>
     /// <param name="InTimeHour">Hour of the day after until which a value is in time; null under a rule that knows the window alone.</param>
+    /// <param name="OutageRuling">How outages of the platform are counted. It is a ruling of this project and no part of the rule.</param>
     internal sealed record Summary(
         RateRow Total,
         decimal Target,
@@ -37,7 +39,8 @@ internal static class ListRates
         string Clause,
         string Trust,
         int WindowDays,
-        int? InTimeHour
+        int? InTimeHour,
+        string? OutageRuling
     );
 
     internal sealed record DayRate(
@@ -111,6 +114,7 @@ internal static class ListRates
         {
             As = CellKind.State,
         },
+        ["excused"] = new("平台中断剔除（组）", 20),
     };
 
     public static void Map(RouteGroupBuilder transmission)
@@ -150,7 +154,8 @@ internal static class ListRates
                 rule?.Rule.Clause ?? "",
                 rule?.Rule.Trust.Word() ?? "",
                 rule?.Window.Days ?? 0,
-                rule?.InTimeHour
+                rule?.InTimeHour,
+                ExcusedHours.RulingOn(book, to)?.Answer
             )
         );
     }

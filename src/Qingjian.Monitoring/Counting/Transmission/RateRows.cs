@@ -23,6 +23,8 @@ internal enum RateLevel
 /// <param name="Product">补全: 传输有效率, share of 1; null when nothing was received.</param>
 /// <param name="ProductThen">即时.</param>
 /// <param name="Met">Whether the product reaches the target; null without a rate.</param>
+/// <param name="Excused">Hour values among those taken out that were lost in an outage of the platform.</param>
+/// <param name="DueThen">Hour values due for 即时; null for days before the program listened.</param>
 internal sealed record RateRow(
     string Id,
     string Name,
@@ -44,13 +46,15 @@ internal sealed record RateRow(
     decimal? TransmissionThen,
     decimal? ValidityThen,
     decimal? ProductThen,
-    bool? Met
+    bool? Met,
+    long Excused,
+    long? DueThen
 );
 
 /// <summary>Sums of outlets and days: numerators and denominators are added, rates are not.</summary>
 internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions divisions, Rulebook book)
 {
-    internal sealed record Sum(string OutletId, string EnterpriseId, string Division, TransmissionCount Now, TransmissionCount? Then, long TakenOut);
+    internal sealed record Sum(string OutletId, string EnterpriseId, string Division, TransmissionCount Now, TransmissionCount? Then, long TakenOut, long Excused);
 
     /// <summary>Current counts of the days, as a query that can be narrowed.</summary>
     public IQueryable<DayTransmission> Days(DateOnly from, DateOnly to, string? division)
@@ -83,6 +87,7 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
                 ValidThen = group.Sum(row => (long?)row.ValidThen),
                 Known = group.Count(row => row.DueThen != null),
                 TakenOut = group.Sum(row => (long)row.TakenOut),
+                Excused = group.Sum(row => (long)row.Excused),
             })
             .ToListAsync(stop);
         return found.ConvertAll(row => new Sum(
@@ -91,7 +96,8 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
             row.Key.Division,
             new(row.Due, row.Received, row.Valid),
             row.Known > 0 ? new TransmissionCount(row.DueThen ?? 0, row.ReceivedThen ?? 0, row.ValidThen ?? 0) : null,
-            row.TakenOut
+            row.TakenOut,
+            row.Excused
         ));
     }
 
@@ -159,7 +165,9 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
             then?.Transmission,
             then?.Validity,
             then?.Product,
-            now.Due == 0 ? null : (now.Product ?? 0m) >= target
+            now.Due == 0 ? null : (now.Product ?? 0m) >= target,
+            all.Sum(each => each.Excused),
+            then?.Due
         );
     }
 

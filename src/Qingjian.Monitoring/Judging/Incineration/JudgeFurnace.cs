@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -9,7 +10,7 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Monitoring.Judging.Incineration;
 
 /// <summary>Articles 7, 11 and 12 of Order No. 10 for the furnace behind an outlet and one day. From the same readings and marks always the same.</summary>
-internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears years, FurnaceSlots slots, ReadSource read)
+internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears years, FurnaceSlots slots, ReadSource read, ReadOutages outages)
 {
     /// <summary>The rule of the furnace behind an outlet, with its marks; null when there is none.</summary>
     public (MarkCatalogue Catalogue, IncinerationRule Rule)? RuleOf(OutletDuties duties) => RuleOf(duties, book, duties.Day);
@@ -35,7 +36,7 @@ internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears 
         {
             FurnaceVerdict.Of(outlet, FurnaceTemperature.Judge(day, slots.Of(outlet, day, await Spare(outlet, stop)), year, rule), rule),
         };
-        if (Upkeep(law, year, rule) is { } upkeep)
+        if (Upkeep(law, year, rule, await outages.Excused(stop)) is { } upkeep)
             verdicts.Add(FurnaceVerdict.Of(outlet, upkeep, rule));
         return verdicts;
     }
@@ -45,7 +46,7 @@ internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears 
         (await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet, stop))?.SpareProbes ?? [];
 
     /// <summary>Hours of the quarter without valid data up to the end of the day; null where the rule has no such allowance, or nothing came yet.</summary>
-    public CemsUpkeep? Upkeep(OutletLaw law, FurnaceYear year, IncinerationRule rule)
+    private CemsUpkeep? Upkeep(OutletLaw law, FurnaceYear year, IncinerationRule rule, ExcusedHours excused)
     {
         var day = law.Duties.Day;
         var quarter = CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue));
@@ -59,6 +60,9 @@ internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears 
             valid[clock.Date.AddHours(clock.Hour)] = judged.TrueForAll(code => row.Find(code) is { Flag: 'N' or 'T' });
         }
         // A plant that joined within the quarter answers for its own hours only.
-        return valid.Count == 0 ? null : CemsUpkeep.Of(day, valid.Keys.Min(), year, hour => valid.GetValueOrDefault(hour), rule);
+        return valid.Count == 0 ? null : CemsUpkeep.Of(day, valid.Keys.Min(), year, ValidOrExcused, rule);
+
+        bool ValidOrExcused(DateTime hour) =>
+            valid.TryGetValue(hour, out var sound) ? sound : excused.SentAround(law.Duties.Outlet.Id, hour)?.IsSupersetOf(judged) == true;
     }
 }

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
@@ -9,7 +10,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>标记超时: whether the gaps of a day were marked and its marks made in time, once the time limit is over. From the same data and marks always the
 /// same.</summary>
-internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours gather, IReadings readings)
+internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours gather, IReadings readings, ReadOutages outages)
 {
     /// <summary>An outlet that has sent nothing for so many days is not connected: no gap of a day is looked for.</summary>
     public const int ConnectedDays = 7;
@@ -33,10 +34,11 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
                 )
                 .ToListAsync(stop)
         ).ToLookup(mark => mark.OutletId);
-        return (law, hours) => Of(law, hours, marks[law.Duties.Outlet.Id]);
+        var excused = await outages.Excused(stop);
+        return (law, hours) => Of(law, hours, marks[law.Duties.Outlet.Id], excused);
     }
 
-    private IReadOnlyList<Verdict> Of(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, IEnumerable<Mark> marks)
+    private IReadOnlyList<Verdict> Of(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, IEnumerable<Mark> marks, ExcusedHours excused)
     {
         var (outlet, day) = (law.Duties.Outlet.Id, law.Duties.Day);
         if (
@@ -44,7 +46,7 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
             || BeijingTime.ClockOf(db.Now) <= catalogue.DueFor(day)
         )
             return [];
-        var gaps = hours.Values.Any(list => list.Count > 0) || Connected(outlet, day) ? Gaps(law, hours) : [];
+        var gaps = hours.Values.Any(list => list.Count > 0) || Connected(outlet, day) ? Gaps(law, hours, excused) : [];
         var timed = marks.Select(mark => new TimedMark(
             mark.Name,
             BeijingTime.ClockOf(mark.FromAt),
@@ -62,13 +64,13 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
                 readings.Latest(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-ConnectedDays)), BeijingTime.StartOf(day.AddDays(1))) is not null
             );
 
-    private static IEnumerable<MarkGap> Gaps(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours)
+    private static IEnumerable<MarkGap> Gaps(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, ExcusedHours excused)
     {
         var midnight = law.Duties.Day.ToDateTime(TimeOnly.MinValue);
         var known = law.Factors.ToDictionary(factor => factor.Code, factor => (hours.GetValueOrDefault(factor.Code) ?? []).ToDictionary(hour => hour.Start));
         for (var hour = midnight; hour < midnight.AddDays(1); hour = hour.AddHours(1))
             if (
-                law.Factors.Where(factor => NeedsMark(known[factor.Code].GetValueOrDefault(hour), law.Rules.Validity)).Select(factor => factor.Code).ToList() is
+                law.Factors.Where(factor => NeedsMark(known[factor.Code].GetValueOrDefault(hour), law.Rules.Validity)).Where(factor => known[factor.Code].ContainsKey(hour) || !excused.Holds(law.Duties.Outlet.Id, factor.Code, hour)).Select(factor => factor.Code).ToList() is
                 { Count: > 0 } factors
             )
                 yield return new(hour, factors);

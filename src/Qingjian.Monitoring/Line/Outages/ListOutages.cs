@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Line.Outages;
 /// <summary>Enterprises read it too: it is what excuses them.</summary>
 internal static class ListOutages
 {
-    internal sealed record Row(string Id, OutageCause Cause, DateTimeOffset Since, DateTimeOffset? EndedAt, OutageState State);
+    internal sealed record Row(string Id, OutageCause Cause, DateTimeOffset Since, DateTimeOffset? EndedAt, OutageState State, string? Note, bool Deducted);
 
     public static readonly Register<Outage, Row> Register = new("平台中断", Duty.ReadReadings, o => o.Since)
     {
@@ -15,5 +15,6 @@ internal static class ListOutages
         ["cause"] = new("情况", 26),
         ["state"] = new("认定"),
         ["lasted"] = new("持续（小时）", row => row.EndedAt is { } end ? Math.Round((decimal)(end - row.Since).TotalHours, 1) : null, 20),
+        ["note"] = new("说明", 40) { None = "无" },
     };
 }

@@ -12,6 +12,9 @@ internal enum OutageState
 
     [Says("非平台原因", Tone.Paused)]
     NotOurs,
+
+    [Says("已撤回", Tone.Paused)]
+    Withdrawn,
 }
 
 internal enum OutageCause
@@ -23,6 +26,10 @@ internal enum OutageCause
     /// <summary>None ran, or none could store.</summary>
     [Says("网关没有工作")]
     NoGateway,
+
+    /// <summary>The bureau knows of it, and the program could not notice it.</summary>
+    [Says("人工登记")]
+    Entered,
 }
 
 /// <summary>平台中断: a time in which the house heard no logger. It is the house's fault until an engineer rules otherwise, which he may do before its
@@ -34,19 +41,28 @@ internal sealed class Outage : ILiving<OutageState>, IOfHouse
 
     public required string Id { get; init; }
     public OutageCause Cause { get; init; }
-    public DateTimeOffset Since { get; init; }
+    public DateTimeOffset Since { get; set; }
     public DateTimeOffset? EndedAt { get; set; }
+
+    /// <summary>What happened, in the words of whoever entered or last corrected it.</summary>
+    public string? Note { get; set; }
+
+    /// <summary>Its hours are left out of rates, verdicts and checks. False for one that an earlier version recorded, until it is corrected.</summary>
+    public bool Deducted { get; set; } = true;
     public OutageState State { get; set; }
     public long Version { get; set; }
+
+    /// <summary>Beginning and end as people read them.</summary>
+    public string Times() => $"{BeijingTime.ClockOf(Since):yyyy年M月d日HH:mm}{(EndedAt is { } end ? $"至{BeijingTime.ClockOf(end):M月d日HH:mm}" : "起")}";
 
     public Standing Standing() =>
         new(
             "outage",
             "平台中断",
-            $"{BeijingTime.ClockOf(Since):M月d日HH:mm}起{Cause.InChinese()}",
-            "系统自检",
+            $"{BeijingTime.ClockOf(Since):M月d日HH:mm}起{(Cause == OutageCause.Entered ? "平台中断" : Cause.InChinese())}",
+            Cause == OutageCause.Entered ? Cause.InChinese() : "系统自检",
             State.InChinese(),
             $"/outages/{Id}",
-            this is { State: OutageState.Ours, EndedAt: null } ? [new Turn("查明原因", Since) { Of = Duty.ManageMonitors }] : []
+            this is { State: OutageState.Ours, EndedAt: null } ? [new Turn(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Of = Duty.ManageMonitors }] : []
         );
 }

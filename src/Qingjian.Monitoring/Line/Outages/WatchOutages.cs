@@ -16,6 +16,7 @@ namespace Qingjian.Monitoring.Line.Outages;
 internal sealed class WatchOutages(
     MonitoringDb db,
     Desk<Outage> desk,
+    OutageRecounts recounts,
     Leases leases,
     ListeningSince listening,
     LinkBoard links,
@@ -43,13 +44,13 @@ internal sealed class WatchOutages(
         // As it is stored: the finer instant would be later than the outage that began with it, and end it.
         var heard = DateTimeOffset.FromUnixTimeMilliseconds(newest.ToUnixTimeMilliseconds());
         var (now, storing) = (db.Now, listening.Storing);
-        var noted = await db.States.Where(state => state.Key == Listened).Select(state => (long?)state.Value).FirstOrDefaultAsync(stop);
-        var last = await db.Set<Outage>().Where(outage => outage.Since <= now).OrderByDescending(outage => outage.Since).FirstOrDefaultAsync(stop);
+        var noted = await LastListened(db, stop);
+        var last = await db.Set<Outage>().Where(outage => outage.Since <= now && outage.Cause != OutageCause.Entered).OrderBy(outage => outage.EndedAt == null ? 0 : 1).ThenByDescending(outage => outage.Since).FirstOrDefaultAsync(stop);
         // A start with the clock ahead must not excuse everybody until that day comes.
         if (last?.EndedAt > now + Outage.Shortest)
             await desk.Take<EndOutage, EndOutage.Until>(last, new(now), stop);
-        // Outages never overlap, also where the program died between the end of one and its note.
-        var listened = Later(noted is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : now, last?.EndedAt);
+        // Those that are found never overlap, also where the program died between the end of one and its note.
+        var listened = Later(noted ?? now, last?.EndedAt);
 
         if (last is { EndedAt: null })
         {
@@ -71,6 +72,12 @@ internal sealed class WatchOutages(
         if (storing is not null || noted is null)
             await db.MoveTo(Listened, now.ToUnixTimeMilliseconds(), stop);
     }
+
+    /// <summary>When a gateway was last seen to store; null before the first packet.</summary>
+    public static async Task<DateTimeOffset?> LastListened(MonitoringDb db, CancellationToken stop) =>
+        await db.States.Where(state => state.Key == Listened).Select(state => (long?)state.Value).FirstOrDefaultAsync(stop) is { } at
+            ? DateTimeOffset.FromUnixTimeMilliseconds(at)
+            : null;
 
     // A stray packet ends an outage, and does not make the silence after it anybody else's.
     private bool WereDue(DateTimeOffset heard, Outage? last) =>
@@ -103,6 +110,8 @@ internal sealed class WatchOutages(
             Since = since,
             EndedAt = endedAt,
         };
+        if (endedAt is not null)
+            recounts.Ask(since, endedAt);
         return desk.Keep(outage, desk.Begin(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", stop));
     }
 

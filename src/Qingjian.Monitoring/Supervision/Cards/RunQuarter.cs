@@ -19,6 +19,8 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>季度测算: finds the yellow and red candidates of a quarter. The numbers of every candidate are kept with every day they come from.</summary>
 internal static class RunQuarter
 {
+    private const string LostHours = "本年有小时数据因平台中断而缺失，不是企业的原因；有效日均值可能因此偏少，年排放量可能含替代值，审定前请核对";
+
     /// <param name="Year">Year.</param>
     /// <param name="Quarter">1 to 4.</param>
     internal sealed record Request(int Year, int Quarter);
@@ -68,10 +70,16 @@ internal static class RunQuarter
         var emitted = (await amounts.Of(RateLevel.Enterprise, request.Year, null, db.Caller.Division, stop))
             .Where(row => row.PermitTonnes is not null && main.Contains(row.Factor))
             .ToLookup(row => row.EnterpriseId!, row => new YearAmount(row.FactorName, row.Total / 1000m, row.PermitTonnes!.Value));
+        var january = new DateOnly(request.Year, 1, 1);
+        var excused = await db
+            .DayTransmissions.Where(row => row.Excused > 0 && row.SupersededAt == null && row.Day >= january && row.Day <= end)
+            .Select(row => row.EnterpriseId)
+            .Distinct()
+            .ToHashSetAsync(stop);
         var run = NewId.Make();
         var found = units
             .Select(unit =>
-                Judge(run, request, unit, [.. emitted[unit.Enterprise.Id]], listed.GetValueOrDefault(unit.Enterprise.Id), rule, today, end >= today, db)
+                Judge(run, request, unit, [.. emitted[unit.Enterprise.Id]], listed.GetValueOrDefault(unit.Enterprise.Id), rule, today, end >= today, excused.Contains(unit.Enterprise.Id), db)
             )
             .OfType<Card>()
             .ToList();
@@ -145,6 +153,7 @@ internal static class RunQuarter
         CardRule rule,
         DateOnly today,
         bool preview,
+        bool lostHours,
         MonitoringDb db
     )
     {
@@ -166,7 +175,7 @@ internal static class RunQuarter
                 Valid = valid,
                 Exceeding = exceeding,
                 Share = finding.Share,
-                Working = finding.Working,
+                Working = lostHours ? [.. finding.Working, LostHours] : finding.Working,
                 Days = unit.Days,
                 Preview = preview,
                 CreatedAt = db.Now,

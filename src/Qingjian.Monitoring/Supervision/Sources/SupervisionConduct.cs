@@ -26,6 +26,7 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                 db.OnRecord<SupervisionOrder>()
                     .Where(o =>
                         o.FirstDueAt != null
+                        && o.CloseNote != WithdrawExcused.Reason
                         && o.FirstDueAt >= begin
                         && o.FirstDueAt <= end
                         && (o.FirstAnsweredAt > o.FirstDueAt || o.FirstAnsweredAt == null && o.FirstDueAt < now && OrderLife.Waiting.Contains(o.State))

@@ -47,10 +47,10 @@ internal static class UsualDay
             for (var hour = 0; hour < Hours; hour++)
             {
                 var states = factors.Select(letters => DueCell.Of(letters[hour]).State).ToList();
-                if (states.TrueForAll(state => state is DueState.Stopped or DueState.Pending))
+                if (states.TrueForAll(state => state is DueState.Stopped or DueState.Pending or DueState.Outage))
                     continue;
                 due[hour]++;
-                if (states.Exists(state => state is not (DueState.Missing or DueState.TooLate or DueState.Stopped or DueState.Pending)))
+                if (states.Exists(state => state is not (DueState.Missing or DueState.TooLate or DueState.Outage or DueState.Stopped or DueState.Pending)))
                     came[hour]++;
             }
         return [.. due.Select((all, hour) => all == 0 ? 100 : decimal.Round(100m * came[hour] / all, 1))];

@@ -1,0 +1,38 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
+using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Platform.Schedule;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Judging.Exceedance;
+
+/// <summary>Judges closed days again when an outage in them was recorded or changed: their unmarked gaps, and a furnace's hours without data, which add up
+/// to the end of the quarter.</summary>
+[Job("平台中断后重新判定")]
+internal sealed class RejudgeOutages(MonitoringDb db, Rulebook book, ISources sources, OutageRecounts recounts, JudgeDays judge, WriteVerdicts write, JudgingTurn turn) : IRecurring
+{
+    public const string Why = "按平台中断记录重新判定";
+
+    public Task Run(CancellationToken stop) => recounts.WorkOff(RecountSubject.Verdicts, days => Again(days, stop), stop);
+
+    private async Task Again(List<DateOnly> days, CancellationToken stop)
+    {
+        for (var day = days[0]; QuarterOf(day) <= days[^1]; day = day.AddDays(1))
+        {
+            // The turn is taken for each day, so that arriving hours are judged in between.
+            await using var mine = await turn.Take(db, stop);
+            if (day.DayNumber > await db.States.Where(state => state.Key == JudgementState.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(stop))
+                return;
+            if (days.Contains(day))
+            {
+                await foreach (var judged in judge.OfAll(day, stop))
+                    await write.Write(judged, Why, [], stop);
+                continue;
+            }
+            var furnaces = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop);
+            await write.Write(await judge.Judge([.. furnaces.Select(outlet => new JudgeDays.Wanted(outlet, day, [], true))], stop), Why, [], stop);
+        }
+    }
+
+    private static DateOnly QuarterOf(DateOnly day) => CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue));
+}

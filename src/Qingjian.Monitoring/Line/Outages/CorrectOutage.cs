@@ -1,0 +1,33 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Line.Outages;
+
+/// <summary>Gives an outage other times. The days of the old and of the new times are counted again.</summary>
+internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts) : ActOn<Outage, CorrectOutage.Request>
+{
+    internal sealed record Request(long Version, [Asks("开始时间")] DateTimeOffset Since,
+        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt,
+        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason) : IAsk, IReasoned;
+
+    public override Task<Refusal?> Not(Outage thing, Work work) =>
+        Task.FromResult(
+            guards.OfArea()
+                ?? (thing is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
+        );
+
+    public override async Task<Refusal?> Do(Outage thing, Request ask, Work work)
+    {
+        if (ask.EndedAt is null && thing.Cause != OutageCause.Entered)
+            return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
+        if (await guards.OfTimes(thing.Id, ask.Since, ask.EndedAt, work.Stop) is { } unfit)
+            return unfit;
+        var before = thing.Times();
+        recounts.Ask(thing.Since, thing.EndedAt);
+        (thing.Since, thing.EndedAt, thing.Note, thing.Deducted) = (ask.Since, ask.EndedAt, ask.Reason.Trim(), true);
+        recounts.Ask(thing.Since, thing.EndedAt);
+        work.Say($"起止时间由“{before}”改为“{thing.Times()}”");
+        return null;
+    }
+}

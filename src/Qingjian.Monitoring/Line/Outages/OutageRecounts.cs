@@ -1,0 +1,53 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
+using Qingjian.Platform.Storage;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Line.Outages;
+
+/// <summary>What has to be worked out again. Each is done by one job.</summary>
+internal enum RecountSubject
+{
+    Rates,
+    Verdicts,
+    Findings,
+}
+
+/// <summary>Days that wait to be worked out again because an outage in them was recorded or changed.</summary>
+internal sealed class OutageRecount
+{
+    public required string Id { get; init; }
+    public RecountSubject Subject { get; init; }
+    public DateOnly FirstDay { get; init; }
+    public DateOnly LastDay { get; init; }
+    public DateTimeOffset DueAt { get; init; }
+}
+
+/// <summary>The queue of these days. They are added in the transaction that changes the outage, and removed when the work is done.</summary>
+internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
+{
+    /// <summary>Asks for a recount now, and for another when it is known which loggers have come back.</summary>
+    public void Ask(DateTimeOffset since, DateTimeOffset? endedAt)
+    {
+        var (first, last) = (BeijingTime.DayOf(since - OurFault.SentWithin), BeijingTime.DayOf(endedAt ?? db.Now));
+        foreach (var subject in Enum.GetValues<RecountSubject>())
+        foreach (var due in (DateTimeOffset[])[DateTimeOffset.UnixEpoch, db.Now + ExcusedHours.Margin(book, last)])
+            db.Add(new OutageRecount { Id = NewId.Make(), Subject = subject, FirstDay = first, LastDay = last, DueAt = due });
+    }
+
+    /// <summary>Those that are not done, due or not.</summary>
+    public Task<List<OutageRecount>> Waiting(RecountSubject subject, CancellationToken stop) =>
+        db.Set<OutageRecount>().AsNoTracking().Where(row => row.Subject == subject).ToListAsync(stop);
+
+    /// <summary>Hands the days that are due to some work, each once and in order. They stay in the queue if it fails.</summary>
+    public async Task WorkOff(RecountSubject subject, Func<List<DateOnly>, Task> work, CancellationToken stop)
+    {
+        var due = (await Waiting(subject, stop)).FindAll(row => row.DueAt <= db.Now);
+        if (due.Count == 0)
+            return;
+        var days = due.SelectMany(row => Enumerable.Range(0, Math.Max(0, row.LastDay.DayNumber - row.FirstDay.DayNumber) + 1).Select(row.FirstDay.AddDays));
+        await work([.. days.Distinct().Order()]);
+        var ids = due.ConvertAll(row => row.Id);
+        await db.Set<OutageRecount>().Where(row => ids.Contains(row.Id)).ExecuteDeleteAsync(stop);
+    }
+}

@@ -1,0 +1,52 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
+using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Supervision.Orders;
+
+/// <summary>Withdraws the open orders for silence or unmarked gaps that would not have been issued had an outage been known. It looks for as long as a recount
+/// of the outage waits, because the loggers come back one by one.</summary>
+[Job("撤销平台中断引起的督办")]
+internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations stations, OutageRecounts recounts, Desk<SupervisionOrder> desk) : IRecurring
+{
+    /// <summary>Stored with the order, which is known by it afterwards.</summary>
+    public const string Reason = "数据缺失由平台中断造成，不是企业的原因";
+
+    public async Task Run(CancellationToken stop)
+    {
+        if (await recounts.Waiting(RecountSubject.Verdicts, stop) is not [_, ..] waiting)
+            return;
+        var (first, last) = (waiting.Min(row => row.FirstDay), waiting.Max(row => row.LastDay));
+        var ours = await OurFault.Read(db, stop);
+        var silences = await ExcusedSilences(ours, BeijingTime.StartOf(first), BeijingTime.EndOf(last), stop);
+        var open = await db
+            .Orders.AsNoTracking()
+            .Where(o => (o.Trigger == "silence" || o.Trigger == "unmarked_gap") && o.Day >= first && o.Day <= last && !OrderLife.Done.Contains(o.State))
+            .ToListAsync(stop);
+        var grounds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
+        var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(stop);
+        await desk.Each<WithdrawOrder, CheckOrder.Request>(open.Where(IsExcused).Select(order => order.Id), order => IsExcused(order) ? new(order.Version, Reason) : null, stop);
+
+        bool IsExcused(SupervisionOrder order) =>
+            order.Trigger == "silence"
+                ? order.Occurrences.All(each => silences.Contains(each.VerdictId))
+                : order.Standing.Count == 0 && order.Occurrences.Any(each => gaps.Contains(each.VerdictId));
+    }
+
+    // One that lasts may still become the plant's own.
+    private async Task<HashSet<string>> ExcusedSilences(OurFault ours, DateTimeOffset start, DateTimeOffset end, CancellationToken stop) =>
+        [
+            .. from silence in await db.Silences.AsNoTracking().Where(each => each.Since >= start && each.Since <= end && each.EndedAt != null).ToListAsync(stop)
+            let back = silence.EndedAt!.Value
+            where ours.Within(silence.Since, back) > TimeSpan.Zero
+                && stations.Find(silence.Mn) is { } station
+                && book.SupervisionOn(BeijingTime.DayOf(back)) is { } rule
+                && !LinkSilence.At(ours.Excused(silence.Since, back), back, station.RtdInterval, rule).OrderDue
+            select silence.Id,
+        ];
+}
