@@ -4,6 +4,7 @@ using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Judging.Quality;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
+using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Enrolling;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Monitoring.Line.Outages;
@@ -21,6 +22,7 @@ internal static class MonitoringCorrections
     public static void Add(IServiceCollection services)
     {
         services.Corrects<Outage>(it => it.CorrectedBy("disown", "own", "change").WithdrawnBy("withdraw"));
+        services.Corrects<DamagedBlock>(it => it.CorrectedBy("reopen").NotWithdrawn("损坏由系统测得；能够读出后，记录自行结束。"));
         services.Corrects<LoggerEnrolment>(it => it.CorrectedBy("assign").WithdrawnBy("refuse"));
         services.Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
         services.Corrects<Sample>(it =>

@@ -12,6 +12,7 @@ using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Judging.Rules;
+using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Enrolling;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Monitoring.Line.Outages;
@@ -67,6 +68,7 @@ internal sealed class MonitoringDb(DbContextOptions<MonitoringDb> options, Calle
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
+        modelBuilder.Entity<DamagedBlock>();
         modelBuilder.Entity<Outage>();
         modelBuilder.Entity<OutageRecount>();
         modelBuilder.Entity<LoggerEnrolment>();

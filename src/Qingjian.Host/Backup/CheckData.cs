@@ -24,14 +24,18 @@ internal static class CheckData
     /// <returns>The exit code: 0 when all is as it was entered, otherwise 1.</returns>
     public static int Say(HouseReport report, TextWriter output)
     {
-        output.WriteLine(report.FaultCount == 0 ? "完好" : $"发现 {report.FaultCount} 处不符");
+        output.WriteLine(
+            report.FaultCount > 0 ? $"发现 {report.FaultCount} 处不符"
+            : report.Acknowledged.Count > 0 ? $"除已确认的 {report.Acknowledged.Count} 处损坏外，没有发现不符"
+            : "完好"
+        );
         output.WriteLine(
             "已核对："
                 + (report.Entries > 0 ? $"{report.Entries} 条存证，" : "")
                 + $"{report.Files} 个文件"
                 + (report.Rows > 0 ? $"，{report.Rows} 行记录" : "")
         );
-        foreach (var fault in report.Faults)
+        foreach (var fault in report.Faults.Concat(report.Acknowledged.Select(known => known with { What = $"已确认：{known.What}" })))
         {
             output.WriteLine();
             output.WriteLine(fault.What);

@@ -33,8 +33,12 @@ public sealed class Rulings
     public string Setting(string code) =>
         byCode.TryGetValue(code, out var ruling) ? ruling.Setting : throw new KeyNotFoundException($"Ruling {code} is not in {Rule.Path}.");
 
-    // Only the words: a supplement changes no calculation, so verdicts keep their digests and the confirmation of the file stands.
-    internal Rulings WordedAs(Rulings more) => new(Rule, [.. All.Select(each => each with { Answer = more.Find(each.Code)?.Answer ?? each.Answer }), .. more.All.Where(each => Find(each.Code) is null)]);
+    // A supplement changes no setting that the file has, so verdicts keep their digests and the confirmation of the file stands.
+    internal Rulings WordedAs(Rulings more) =>
+        new(
+            Rule,
+            [.. All.Select(each => each with { Answer = more.Find(each.Code)?.Answer ?? each.Answer }), .. more.All.Where(each => Find(each.Code) is null)]
+        );
 
     internal static Rulings Read(LawNode node, Rule rule)
     {

@@ -53,7 +53,10 @@ public static class AssessTransmission
         var result = TransmissionRate.Of(due.Select(each => each.Hour), rule);
         var then = asThen is null
             ? null
-            : TransmissionRate.Of(Assessed(asThen, factor, day, rules, false).Select(each => WithExcuse(each.Hour)).Where(hour => reasons.ContainsKey(hour.Start)), rule);
+            : TransmissionRate.Of(
+                Assessed(asThen, factor, day, rules, false).Select(each => WithExcuse(each.Hour)).Where(hour => reasons.ContainsKey(hour.Start)),
+                rule
+            );
         return new(factor, new string(letters), result.Completed, then?.InTime, result.TakenOut);
 
         DueHour WithExcuse(DueHour hour) => excused?.Contains(hour.Start) == true ? hour with { Excused = true } : hour;
@@ -62,7 +65,9 @@ public static class AssessTransmission
     private static DueCell CellOf(CountedHour counted, string reason, bool open)
     {
         if (counted.TakenOut)
-            return counted.Hour.Stopped ? DueCell.Stopped : counted.Hour.ReceivedAt is null ? DueCell.Outage : DueCell.Check;
+            return counted.Hour.Stopped ? DueCell.Stopped
+                : counted.Hour.ReceivedAt is null ? DueCell.Outage
+                : DueCell.Check;
         if (counted.Hour.ReceivedAt is null)
             return DueCell.Missing;
         if (!counted.Completed)

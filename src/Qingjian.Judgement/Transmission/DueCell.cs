@@ -87,7 +87,20 @@ public sealed record DueCell(char Letter, DueState State, string Word)
         ["missing"] = new('E', DueState.Invalid, "有报文无数值"),
     }.ToFrozenDictionary();
 
-    private static readonly FrozenDictionary<char, DueCell> Letters = new[] { Received, Earlier, Late, TooLate, Missing, Stopped, Check, Pending, Outage, AfterOutage, Other }
+    private static readonly FrozenDictionary<char, DueCell> Letters = new[]
+    {
+        Received,
+        Earlier,
+        Late,
+        TooLate,
+        Missing,
+        Stopped,
+        Check,
+        Pending,
+        Outage,
+        AfterOutage,
+        Other,
+    }
         .Concat(Reasons.Values)
         .ToFrozenDictionary(cell => cell.Letter);
 

@@ -27,7 +27,8 @@ public static class ChecksModule
     public static IServiceCollection AddChecks(this IServiceCollection services)
     {
         services
-            .AddScoped<GatherSeries>().AddScoped<FindingsInOutages>()
+            .AddScoped<GatherSeries>()
+            .AddScoped<FindingsInOutages>()
             .AddScoped<GatherBeside>()
             .AddScoped<GatherPower>()
             .AddScoped<ChartFinding>()

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Enrolling;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
@@ -24,6 +25,7 @@ using Qingjian.Platform;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Overview;
@@ -91,7 +93,9 @@ public static class GatewayModule
         services.AddRecurring<ReleaseAfterKeyLoss>(ReleaseAfterKeyLoss.Every);
         services.AddHealthChecks().AddCheck<GatewayCheck>("gateway");
         services.AddScoped<IHealthSource, GatewayPart>();
-        services.AddSingleton<DamagedHours>().AddSingleton<IHealthSource>(all => all.GetRequiredService<DamagedHours>());
+        services.AddSingleton<DamagedHours>().AddSingleton<DamagedChunks>().AddScoped<StoredBlocks>().AddScoped<IKeptEvidence, CheckBlocks>();
+        services.AddLife<MonitoringDb, DamagedBlock>(DamagedBlockLife.Table).AddScoped<IHealthSource, DamagePart>();
+        services.AddRecurring<RecordDamage>(TimeSpan.FromMinutes(1)).AddRecurring<LookForDamage>(TimeSpan.FromHours(1));
         services.AddSingleton<GatewayTraffic>().AddSingleton<ITrafficSource>(all => all.GetRequiredService<GatewayTraffic>());
         services.AddLife<MonitoringDb, Outage>(OutageLife.Table).AddRecurring<WatchOutages>(WatchOutages.Every).AddScoped<IHealthSource, OutagePart>();
         services.AddScoped<ReadOutages>().AddScoped<OutageRecounts>().AddScoped<OutageGuards>();
@@ -153,6 +157,7 @@ public static class GatewayModule
         var outages = app.MapGroup("/api/outages").WithTags("monitors");
         outages.MapPost("/", EnterOutage.Handle).Requires(Duty.ManageMonitors).WithSummary("登记平台中断");
         outages.MapLife(OutageLife.Table, ListOutages.Register);
+        app.MapGroup("/api/damaged-blocks").WithTags("running").MapLife(DamagedBlockLife.Table, ListDamagedBlocks.Register);
         QueryReadings.Map(app);
     }
 }

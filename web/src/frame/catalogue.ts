@@ -141,6 +141,6 @@ export const catalogue: Record<Group, Declared[]> = {
     f('消息通道', '/messages/channels /messages/records', '短信平台 企业微信 钉钉 邮件'),
     f('智能助手调用记录', '/assistant-calls', '智能助手 大模型 人工智能 AI'),
     f('审计和存证', '/audit /evidence', '日志 操作记录 审计 存证 证据核验'),
-    f('备份与健康', '/system-health /system-alarms /jobs /facts /backups', '备份 恢复 运行状况 运维 磁盘'),
+    f('备份与健康', '/system-health /system-alarms /jobs /facts /backups /damaged-blocks', '备份 恢复 运行状况 运维 磁盘'),
   ],
 }

@@ -91,7 +91,14 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             var begins = mine.ConvertAll(each => Begin(each.Condition, each.Standing, now));
             var from = begins.Min(state => state.At);
             await duties.Load(DateOnly.FromDateTime(from < now ? from : now));
-            var feed = await gather.Of(outlet.Id, [.. mine.SelectMany(each => each.Condition.Rule.Leaves())], from, now, day => duties.Of(outlet.Id, day), stop);
+            var feed = await gather.Of(
+                outlet.Id,
+                [.. mine.SelectMany(each => each.Condition.Rule.Leaves())],
+                from,
+                now,
+                day => duties.Of(outlet.Id, day),
+                stop
+            );
             foreach (var ((condition, standing), begin) in mine.Zip(begins))
             {
                 var (state, events) = FollowAlarm.To(condition.Rule, begin, feed, feed.KnownUntil(condition.Rule, now), book.Calendar);

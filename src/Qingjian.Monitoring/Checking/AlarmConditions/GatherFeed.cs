@@ -30,7 +30,14 @@ internal sealed class GatherFeed(IReadings readings, IStations stations, Ruleboo
     /// <param name="from">Beijing clock: the oldest moment from which a condition goes on.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="duties">What is laid down for the outlet on a day; null when it is unknown then.</param>
-    public async Task<AlarmFeed> Of(string outletId, IReadOnlyCollection<AlarmTerm> leaves, DateTime from, DateTime now, Func<DateOnly, OutletDuties?> duties, CancellationToken stop)
+    public async Task<AlarmFeed> Of(
+        string outletId,
+        IReadOnlyCollection<AlarmTerm> leaves,
+        DateTime from,
+        DateTime now,
+        Func<DateOnly, OutletDuties?> duties,
+        CancellationToken stop
+    )
     {
         var ours = leaves.Any(leaf => leaf.Kind == AlarmTermKind.NoData) ? known ??= (await outages.Excused(stop)).Ours : new([], default);
         var values = new Dictionary<(string, AlarmPeriod), SortedDictionary<DateTime, AlarmReading>>();

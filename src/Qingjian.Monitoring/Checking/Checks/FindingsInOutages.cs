@@ -21,7 +21,9 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
                 var (from, until) = (BeijingTime.StartOf(days[0]), BeijingTime.EndOf(days[^1]));
                 var near = db.Findings.Where(finding => finding.ToAt > from && finding.FromAt <= until);
                 await EndSilences(await near.Where(finding => finding.Code == SilentLine && finding.GoneAt == null).ToListAsync(stop), stop);
-                var found = await near.Where(finding => OfHours.Contains(finding.Code)).Select(finding => new { finding.OutletId, finding.FromAt }).ToListAsync(stop);
+                var found = await near.Where(finding => OfHours.Contains(finding.Code))
+                    .Select(finding => new { finding.OutletId, finding.FromAt })
+                    .ToListAsync(stop);
                 await check(found.GroupBy(each => each.OutletId).ToDictionary(own => own.Key, own => BeijingTime.DayOf(own.Min(each => each.FromAt))));
             },
             stop
@@ -31,7 +33,9 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
     private async Task EndSilences(List<CheckFinding> findings, CancellationToken stop)
     {
         var ours = await OurFault.Read(db, stop);
-        var gone = findings.FindAll(each => Enumerable.Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours)).All(hour => ours.OfHour(each.FromAt.AddHours(hour)) is not null));
+        var gone = findings.FindAll(each =>
+            Enumerable.Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours)).All(hour => ours.OfHour(each.FromAt.AddHours(hour)) is not null)
+        );
         if (gone.Count > 0)
         {
             gone.ForEach(finding => finding.GoneAt = db.Now);

@@ -11,7 +11,15 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 /// <summary>传输有效率日结: counts each day when the time to mark it is over, and counts a closed day anew when late data, a mark or a review touches it. The earlier
 /// count is kept.</summary>
 [Job("传输有效率日结")]
-internal sealed class CloseTransmission(MonitoringDb db, CountDays count, TouchedDays touched, OutageRecounts recounts, Rulebook book, LiveSignals live, TimeProvider clock) : IRecurring
+internal sealed class CloseTransmission(
+    MonitoringDb db,
+    CountDays count,
+    TouchedDays touched,
+    OutageRecounts recounts,
+    Rulebook book,
+    LiveSignals live,
+    TimeProvider clock
+) : IRecurring
 {
     private const string Name = "transmission";
 

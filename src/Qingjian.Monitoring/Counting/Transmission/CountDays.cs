@@ -15,7 +15,16 @@ internal sealed record CountedDay(OutletDuties Duties, DateOnly Day, string Mn, 
 
 /// <summary>Counts the hours of outlets that were due, came and are valid: from readings, marks, reviews and outages alone, so that a count can be made
 /// again at any time.</summary>
-internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources, IReadings readings, GatherHours gather, JudgeDays judge, DamagedHours damaged, ReadOutages outages)
+internal sealed class CountDays(
+    MonitoringDb db,
+    Rulebook book,
+    ISources sources,
+    IReadings readings,
+    GatherHours gather,
+    JudgeDays judge,
+    DamagedHours damaged,
+    ReadOutages outages
+)
 {
     /// <summary>Counts a day of some outlets, or of all; an outlet without a logger bound on the day, or without assessed factors, is left out.</summary>
     /// <param name="day">Beijing day.</param>
@@ -69,7 +78,12 @@ internal sealed class CountDays(MonitoringDb db, Rulebook book, ISources sources
                     day,
                     string.Join(',', stations.Select(station => station.Mn)),
                     rule,
-                    [.. assessed.Select((factor, place) => AssessTransmission.Day(present[factor.Code], then?[factor.Code], factor.Code, day, rules, rule, pending, excuses[place]))]
+                    [
+                        .. assessed.Select(
+                            (factor, place) =>
+                                AssessTransmission.Day(present[factor.Code], then?[factor.Code], factor.Code, day, rules, rule, pending, excuses[place])
+                        ),
+                    ]
                 )
             );
         }

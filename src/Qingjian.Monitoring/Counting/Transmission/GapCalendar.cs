@@ -200,7 +200,10 @@ internal static class GapCalendar
                 );
             })
             .ToList();
-        var cause = cells.Exists(cell => cell.State == DueState.Missing) ? await explain.Of(outletId, clock, 1, stop) : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.OfExcused(clock, stop) : null;
+        var cause =
+            cells.Exists(cell => cell.State == DueState.Missing) ? await explain.Of(outletId, clock, 1, stop)
+            : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.OfExcused(clock, stop)
+            : null;
         return TypedResults.Ok(
             new HourView(
                 BeijingTime.InstantOf(clock),

@@ -54,7 +54,15 @@ internal sealed record RateRow(
 /// <summary>Sums of outlets and days: numerators and denominators are added, rates are not.</summary>
 internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions divisions, Rulebook book)
 {
-    internal sealed record Sum(string OutletId, string EnterpriseId, string Division, TransmissionCount Now, TransmissionCount? Then, long TakenOut, long Excused);
+    internal sealed record Sum(
+        string OutletId,
+        string EnterpriseId,
+        string Division,
+        TransmissionCount Now,
+        TransmissionCount? Then,
+        long TakenOut,
+        long Excused
+    );
 
     /// <summary>Current counts of the days, as a query that can be narrowed.</summary>
     public IQueryable<DayTransmission> Days(DateOnly from, DateOnly to, string? division)

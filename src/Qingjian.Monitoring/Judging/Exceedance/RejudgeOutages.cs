@@ -9,7 +9,15 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// <summary>Judges closed days again when an outage in them was recorded or changed: their unmarked gaps, and a furnace's hours without data, which add up
 /// to the end of the quarter.</summary>
 [Job("平台中断后重新判定")]
-internal sealed class RejudgeOutages(MonitoringDb db, Rulebook book, ISources sources, OutageRecounts recounts, JudgeDays judge, WriteVerdicts write, JudgingTurn turn) : IRecurring
+internal sealed class RejudgeOutages(
+    MonitoringDb db,
+    Rulebook book,
+    ISources sources,
+    OutageRecounts recounts,
+    JudgeDays judge,
+    WriteVerdicts write,
+    JudgingTurn turn
+) : IRecurring
 {
     public const string Why = "按平台中断记录重新判定";
 

@@ -70,7 +70,11 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
         var known = law.Factors.ToDictionary(factor => factor.Code, factor => (hours.GetValueOrDefault(factor.Code) ?? []).ToDictionary(hour => hour.Start));
         for (var hour = midnight; hour < midnight.AddDays(1); hour = hour.AddHours(1))
             if (
-                law.Factors.Where(factor => NeedsMark(known[factor.Code].GetValueOrDefault(hour), law.Rules.Validity)).Where(factor => known[factor.Code].ContainsKey(hour) || !excused.Holds(law.Duties.Outlet.Id, factor.Code, hour)).Select(factor => factor.Code).ToList() is
+                law
+                    .Factors.Where(factor => NeedsMark(known[factor.Code].GetValueOrDefault(hour), law.Rules.Validity))
+                    .Where(factor => known[factor.Code].ContainsKey(hour) || !excused.Holds(law.Duties.Outlet.Id, factor.Code, hour))
+                    .Select(factor => factor.Code)
+                    .ToList() is
                 { Count: > 0 } factors
             )
                 yield return new(hour, factors);

@@ -11,7 +11,8 @@ internal sealed record Outbound(RawPacket Raw, PacketHead Head)
 
 /// <param name="Position">How far the store was read.</param>
 /// <param name="More">It holds more.</param>
-internal sealed record Scanned(List<Outbound> Packets, long Position, bool More);
+/// <param name="Damaged">Chunks that were passed over.</param>
+internal sealed record Scanned(List<Outbound> Packets, long Position, bool More, List<RawChunk> Damaged);
 
 /// <summary>Reads the raw store as a queue. A position is the id of the last packet that was looked at.</summary>
 internal sealed class PacketScan(IRawStore raw, IStations stations)
@@ -24,21 +25,24 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
     public Scanned After(long position, PacketChoice choice, int most)
     {
         var (found, looked, meant) = (new List<Outbound>(), 0, choice.Monitors());
+        var damaged = new List<RawChunk>();
         while (Next(position) is { } chunk)
         {
+            if (chunk.IsDamaged)
+                damaged.Add(chunk);
             foreach (var packet in chunk)
             {
                 if (packet.Id.Value <= position)
                     continue;
                 if (found.Count == most || looked++ == MostLookedAt)
-                    return new(found, position, true);
+                    return new(found, position, true, damaged);
                 position = packet.Id.Value;
                 if (IsMeant(meant, packet.Mn, packet.Marks) && PacketHead.Of(packet.Frame) is var head && choice.Commands.Contains(head.Command))
                     found.Add(new(new(packet.Id, packet.Mn, packet.ReceivedAt, packet.Marks, packet.Peer.ToArray(), packet.Frame.ToArray()), head));
             }
             position = EndOf(chunk.Last);
         }
-        return new(found, position, false);
+        return new(found, position, false, damaged);
     }
 
     /// <summary>Those of some packets that are still meant, and how many of them the store has no more.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Forwarding;
@@ -76,6 +77,8 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             return (true, false);
         foreach (var monitor in monitors)
             SetAside(monitor.Key, [.. monitor.Skip(went.GetValueOrDefault(monitor.Key)?.Sent.Count ?? 0).Select(packet => packet.Id)]);
+        foreach (var chunk in window.Damaged)
+            book.Note($"{chunk.Name}（收至{Beijing.FromInstant(chunk.ReceivedUntil):M月d日HH:mm}）已损坏，其中待发的报文无法转发，已跳过");
         (progress.Position, progress.Ahead) = (window.Position, Math.Max(0, progress.Ahead - window.Packets.Count));
         var busy = RunErrand() || window.More;
         // Else the whole backlog of a silent platform would be set aside as fast as it can be read.
@@ -169,7 +172,7 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             var (packets, gone) = scan.Find(ids, relay.Choice, meant);
             progress.GivenUp += gone;
             if (gone > 0)
-                book.Note($"{mn} 有待发的报文在本系统里已经找不到，无法转发");
+                book.Note($"{mn} 有待发的报文在本系统里已经找不到或者已损坏，无法转发");
             book.Settle(mn, ids.Except(packets.Select(packet => packet.Id)));
             lane.Going = lane.Send(packets, relay, links);
         }

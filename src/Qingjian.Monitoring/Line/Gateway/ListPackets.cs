@@ -32,7 +32,10 @@ internal static class ListPackets
     );
 
     /// <param name="Before">Ask for older ones with this; null when there are none.</param>
-    internal sealed record PacketList(IReadOnlyList<PacketRow> Items, string? Before);
+    /// <param name="Damaged">Packets of the same stretch that were received, and whose stored bytes can no longer be read.</param>
+    internal sealed record PacketList(IReadOnlyList<PacketRow> Items, string? Before, IReadOnlyList<DamagedPacket> Damaged);
+
+    internal sealed record DamagedPacket(string Id, DateTimeOffset? Qn, int Command, string CommandName);
 
     internal sealed record InspectedPacket(
         string? Id,
@@ -46,10 +49,11 @@ internal static class ListPackets
     );
 
     /// <param name="Root">Root of the batch in the evidence log.</param>
-    /// <param name="Place">Place of the packet in its batch, from 1.</param>
+    /// <param name="Place">Place of the packet in its batch, from 1; 0 behind a damaged block.</param>
     /// <param name="Packets">Packets of the batch.</param>
     /// <param name="Intact">Whether the stored packets of the batch still give that root.</param>
-    internal sealed record PacketSeal(string Root, DateTimeOffset At, int Place, int Packets, bool Intact);
+    /// <param name="Unreadable">Which of them lie in damaged blocks, so that the root cannot be checked; null for none.</param>
+    internal sealed record PacketSeal(string Root, DateTimeOffset At, int Place, int Packets, bool Intact, string? Unreadable);
 
     internal sealed record Pasted(string Text);
 
@@ -89,13 +93,24 @@ internal static class ListPackets
             : Beijing.LocalMilliseconds(to ?? now.AddMinutes(10));
         var found = raw.List(new RawQuery(station.Mn, Beijing.LocalMilliseconds(from ?? now.AddDays(-1)), until, command, take));
         var rows = raw.Find([.. found.Select(key => key.Id)]).Select(packet => Row(packet, found)).ToList();
+        List<DamagedPacket> damaged =
+        [
+            .. found
+                .Where(key => raw.Blocks.IsDamaged(key.Id))
+                .Select(key => new DamagedPacket(
+                    key.Id.Value.ToString(CultureInfo.InvariantCulture),
+                    key.QnTime == 0 ? null : Beijing.FromLocalMilliseconds(key.QnTime),
+                    key.Cn,
+                    ListLinks.NameOf(key.Cn)
+                )),
+        ];
         // A logger whose clock is far off does not show in the period: its newest packets do.
-        if (rows.Count == 0 && before is null && from is null && links.Find(station.Mn) is { } link)
+        if (rows.Count + damaged.Count == 0 && before is null && from is null && links.Find(station.Mn) is { } link)
             rows =
             [
                 .. raw.Find([.. link.Look(station, now).Recent.Reverse().Take(take).Select(newest => new RawId(newest))]).Select(packet => Row(packet, [])),
             ];
-        return TypedResults.Ok(new PacketList(rows, found.Count == take ? found[^1].QnTime.ToString(CultureInfo.InvariantCulture) : null));
+        return TypedResults.Ok(new PacketList(rows, found.Count == take ? found[^1].QnTime.ToString(CultureInfo.InvariantCulture) : null, damaged));
     }
 
     private static PacketRow Row(RawPacket packet, IReadOnlyList<RawKeyRow> keys)
@@ -126,7 +141,11 @@ internal static class ListPackets
             || raw.Find(new RawId(number)) is not { } packet
             || stations.OfMn(packet.Mn) is not { } station
         )
-            return Problems.NotFound();
+            return raw.Blocks.IsDamaged(new RawId(number))
+                ? Vocabulary
+                    .Refusal.Of("packet-damaged", "这条报文的原文在磁盘上损坏，读不出来。需要原文的，请系统管理员按“数据损坏”页的说明从备份中查找。")
+                    .ToProblem()
+                : Problems.NotFound();
         return TypedResults.Ok(
             new InspectedPacket(
                 id,
@@ -181,8 +200,8 @@ internal static class ListPackets
         var seal = await db.RawSeals.AsNoTracking().Where(one => one.LastPacket >= packet.Value).OrderBy(one => one.LastPacket).FirstOrDefaultAsync(stop);
         if (seal is null || seal.FirstPacket > packet.Value)
             return null;
-        var (intact, place) = PacketDigest.Check(raw, seal, packet);
-        return new PacketSeal(seal.Root, seal.At, place, seal.Packets, intact);
+        var (intact, place, unreadable) = PacketDigest.Check(raw, seal, packet);
+        return new PacketSeal(seal.Root, seal.At, place, seal.Packets, intact, unreadable);
     }
 
     private static Results<Ok<InspectedPacket>, ProblemHttpResult> Inspect(Pasted request, VisibleStations stations, ProtocolRules rules)

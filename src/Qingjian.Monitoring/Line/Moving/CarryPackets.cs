@@ -33,7 +33,7 @@ internal static class CarryPackets
                 var names = lease.File.Stations();
                 var numbers = names.ConvertAll(stations.Of);
                 MakePartitions(carrier, lease.File, month);
-                carrier.Carry(Chunks(lease.File, numbers) with { Scope = $"first >= {from} AND first < {until}" });
+                carrier.Carry(Chunks(lease.File, names, numbers) with { Scope = $"first >= {from} AND first < {until}" });
                 var keys = Keys(lease.File, names, numbers, Taken(files, months.TakeWhile(earlier => earlier != month), lease.File, month));
                 carrier.Carry(keys with { Scope = $"id >= {new RawId(from, 0).Value} AND id < {new RawId(until, 0).Value}" });
             });
@@ -58,18 +58,24 @@ internal static class CarryPackets
                 carrier.Run(MovedTables.Packets(near));
     }
 
-    private static Cargo Chunks(SqliteFile file, List<int> stations) =>
-        new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () =>
-            file.Rows("SELECT first, last, received_until, plain_length, packed, bytes FROM chunk", row =>
+    private static Cargo Chunks(SqliteFile file, List<string> names, List<int> stations) =>
+        new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () => file.Rows(SqliteRawBlocks.Rows, read =>
             {
-                var plain = Renumbered(row.Int64(4) == 0 ? row.Blob(5) : RawChunk.Decompress(row.Blob(5), row.Int32(3)), stations);
-                return new object?[] { row.Int64(0), row.Int64(1), row.Int64(2) + Month.BeijingOffset, (long)plain.Length, row.Int64(4), plain };
-            })
-        )
-        {
-            Pack = row => row is [.., true, byte[] plain] ? [.. row[..^1], RawChunk.Compress(plain)] : row,
-            Unpack = row => row is [.., int length, true, byte[] packed] ? [.. row[..^1], RawChunk.Decompress(packed, length)] : row,
-        };
+                var row = SqliteRawBlocks.RowOf(read);
+                var stored = SqliteRawBlocks.BytesOf(file, row);
+                var chunk = RawChunk.Of(row, stored, names);
+                var bytes = chunk.IsDamaged ? stored : Renumbered(chunk.Bytes.Span, stations);
+                // Damaged bytes go along as they are. No length fits them there, for under other numbers of stations they might seem sound.
+                return new object?[]
+                {
+                    row.First,
+                    row.Last,
+                    row.ReceivedUntil + Month.BeijingOffset,
+                    chunk.IsDamaged ? 0L : bytes.Length,
+                    row.Packed ? 1L : 0L,
+                    bytes,
+                };
+            })) { Pack = row => row is [.., int and > 0, true, byte[] plain] ? [.. row[..^1], RawChunk.Compress(plain)] : row, Unpack = row => row is [.., int length and > 0, true, byte[] packed] ? [.. row[..^1], RawChunk.Decompress(packed, length)] : row };
 
     // As RawChunk writes them. Only the number of the station changes, and no seal covers that.
     private static byte[] Renumbered(ReadOnlySpan<byte> chunk, List<int> stations)

@@ -57,13 +57,13 @@ internal static class CarryReadings
         // A file that no program with blocks has written lacks the table.
         if (file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'block'") == 1)
             carrier.Carry(
-                new("monitoring.reading_block", ["time", "station", "hours"], () => file.Rows("SELECT time, station, hours FROM block", Block))
+                new("monitoring.reading_block", ["time", "station", "hours"], () => file.Rows("SELECT time, station, rowid FROM block", Block))
                 {
                     Scope = scope,
                 }
             );
 
-        object?[] Block(SqliteStatement row) => [row.Int64(0), (long)station[row.Int32(1)], row.Blob(2).ToArray()];
+        object?[] Block(SqliteStatement row) => [row.Int64(0), (long)station[row.Int32(1)], file.BlobOrEmpty(SqliteReadingFile.BlockBytes, row.Int64(2))];
 
         object?[] Read(SqliteStatement row)
         {

@@ -7,9 +7,12 @@ namespace Qingjian.Monitoring.Line.Outages;
 /// <summary>Gives an outage other times. The days of the old and of the new times are counted again.</summary>
 internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts) : ActOn<Outage, CorrectOutage.Request>
 {
-    internal sealed record Request(long Version, [Asks("开始时间")] DateTimeOffset Since,
-        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt,
-        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(
+        long Version,
+        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
+        [Asks("开始时间")] DateTimeOffset Since,
+        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
+    ) : IAsk, IReasoned;
 
     public override Task<Refusal?> Not(Outage thing, Work work) =>
         Task.FromResult(

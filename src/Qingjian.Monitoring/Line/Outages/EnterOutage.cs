@@ -9,18 +9,33 @@ namespace Qingjian.Monitoring.Line.Outages;
 /// <summary>登记平台中断: the bureau enters an outage that the program did not notice, such as a cut of its own line.</summary>
 internal static class EnterOutage
 {
-    internal sealed record Request([Asks("开始时间")] DateTimeOffset Since,
-        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt,
-        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason);
+    internal sealed record Request(
+        [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
+        [Asks("开始时间")] DateTimeOffset Since,
+        [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
+    );
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(Request request, Desk<Outage> desk, OutageGuards guards, OutageRecounts recounts, CancellationToken stop)
+    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
+        Request request,
+        Desk<Outage> desk,
+        OutageGuards guards,
+        OutageRecounts recounts,
+        CancellationToken stop
+    )
     {
         var id = NewId.Make();
         if ((guards.OfArea() ?? AskedFields.Fault(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, stop)) is { } refusal)
             return refusal.ToProblem();
-        var outage = new Outage { Id = id, Cause = OutageCause.Entered, Since = request.Since, EndedAt = request.EndedAt, Note = request.Reason.Trim() };
+        var outage = new Outage
+        {
+            Id = id,
+            Cause = OutageCause.Entered,
+            Since = request.Since,
+            EndedAt = request.EndedAt,
+            Note = request.Reason.Trim(),
+        };
         recounts.Ask(outage.Since, outage.EndedAt);
         await desk.Keep(outage, desk.Begin(outage, "enter", $"登记平台中断：{outage.Times()}", stop).Because(outage.Note));
         return TypedResults.Ok(new Entered(id));

@@ -63,6 +63,8 @@ internal sealed class Outage : ILiving<OutageState>, IOfHouse
             Cause == OutageCause.Entered ? Cause.InChinese() : "系统自检",
             State.InChinese(),
             $"/outages/{Id}",
-            this is { State: OutageState.Ours, EndedAt: null } ? [new Turn(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Of = Duty.ManageMonitors }] : []
+            this is { State: OutageState.Ours, EndedAt: null }
+                ? [new Turn(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Of = Duty.ManageMonitors }]
+                : []
         );
 }

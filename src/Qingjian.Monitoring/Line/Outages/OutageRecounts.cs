@@ -32,7 +32,16 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
         var (first, last) = (BeijingTime.DayOf(since - OurFault.SentWithin), BeijingTime.DayOf(endedAt ?? db.Now));
         foreach (var subject in Enum.GetValues<RecountSubject>())
         foreach (var due in (DateTimeOffset[])[DateTimeOffset.UnixEpoch, db.Now + ExcusedHours.Margin(book, last)])
-            db.Add(new OutageRecount { Id = NewId.Make(), Subject = subject, FirstDay = first, LastDay = last, DueAt = due });
+            db.Add(
+                new OutageRecount
+                {
+                    Id = NewId.Make(),
+                    Subject = subject,
+                    FirstDay = first,
+                    LastDay = last,
+                    DueAt = due,
+                }
+            );
     }
 
     /// <summary>Those that are not done, due or not.</summary>

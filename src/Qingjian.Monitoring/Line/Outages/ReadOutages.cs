@@ -16,7 +16,15 @@ internal sealed class ReadOutages(MonitoringDb db, Rulebook book, IStations stat
         var listened = settings.GetValue("Schedule:Enabled", true) ? await WatchOutages.LastListened(db, stop) : null;
         var outages = await db.Set<Outage>().AsNoTracking().Where(outage => outage.Deducted).ToListAsync(stop);
         if (listened is { } since && (listening.Storing ?? db.Now) - since >= Outage.Shortest && !outages.Exists(outage => outage.Since == since))
-            outages.Add(new() { Id = "", Cause = OutageCause.NoGateway, Since = since, EndedAt = listening.Storing });
+            outages.Add(
+                new()
+                {
+                    Id = "",
+                    Cause = OutageCause.NoGateway,
+                    Since = since,
+                    EndedAt = listening.Storing,
+                }
+            );
         return new(new OurFault(outages, db.Now), book, stations, readings);
     }
 }

@@ -45,7 +45,11 @@ internal sealed class WatchOutages(
         var heard = DateTimeOffset.FromUnixTimeMilliseconds(newest.ToUnixTimeMilliseconds());
         var (now, storing) = (db.Now, listening.Storing);
         var noted = await LastListened(db, stop);
-        var last = await db.Set<Outage>().Where(outage => outage.Since <= now && outage.Cause != OutageCause.Entered).OrderBy(outage => outage.EndedAt == null ? 0 : 1).ThenByDescending(outage => outage.Since).FirstOrDefaultAsync(stop);
+        var last = await db.Set<Outage>()
+            .Where(outage => outage.Since <= now && outage.Cause != OutageCause.Entered)
+            .OrderBy(outage => outage.EndedAt == null ? 0 : 1)
+            .ThenByDescending(outage => outage.Since)
+            .FirstOrDefaultAsync(stop);
         // A start with the clock ahead must not excuse everybody until that day comes.
         if (last?.EndedAt > now + Outage.Shortest)
             await desk.Take<EndOutage, EndOutage.Until>(last, new(now), stop);

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Running;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Readings;
@@ -10,20 +9,24 @@ namespace Qingjian.Monitoring.Line.Readings;
 internal sealed class DamagedBlockException(string mn, long start)
     : DamagedDataException($"数采仪 {mn} 自 {DateTime.UnixEpoch.AddSeconds(start):yyyy-MM-dd} 起 {(HourBlock.EndOf(start) - start) / 86_400} 天的小时数据")
 {
+    public string Mn => mn;
+
+    public long Start => start;
+
     public bool Holds(IncomingReading reading) => reading.Kind == PeriodKind.Hour && reading.Mn == mn && HourBlock.StartOf(reading.Time) == start;
 }
 
 /// <summary>The damaged blocks that work over many outlets has passed over since the start. Their hours must not count as missing, so what was judged
 /// and counted of them stays as it is.</summary>
-internal sealed class DamagedHours(ILogger<DamagedHours> log) : IHealthSource
+internal sealed class DamagedHours(ILogger<DamagedHours> log)
 {
-    private const int MostNamed = 5;
+    private readonly ConcurrentDictionary<string, DamagedBlockException> met = new(StringComparer.Ordinal);
 
-    private readonly ConcurrentDictionary<string, bool> met = new(StringComparer.Ordinal);
+    public IEnumerable<DamagedBlockException> All => met.Select(each => each.Value);
 
     public void Met(DamagedBlockException block)
     {
-        if (met.TryAdd(block.Message, true))
+        if (met.TryAdd(block.Message, block))
             log.LogError(block, "A block of archived hours is damaged, and passed over.");
     }
 
@@ -54,13 +57,4 @@ internal sealed class DamagedHours(ILogger<DamagedHours> log) : IHealthSource
             Met(block);
         }
     }
-
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) => Task.FromResult<IReadOnlyList<HealthPart>>(met.IsEmpty ? [] : [Part()]);
-
-    private HealthPart Part() =>
-        new("归档数据", Soundness.Faulty, $"{met.Count} 处损坏", $"读不出{string.Join("、", met.Keys.Order(StringComparer.Ordinal).Take(MostNamed))}。")
-        {
-            Advice = "其他数据照常处理。这些天不再重新判定和统计，补传的小时值只留原始报文。请检查磁盘，并从备份恢复。",
-            Grave = true,
-        };
 }

@@ -226,7 +226,7 @@ internal sealed class FillReadings : IDisposable
             return null;
         foreach (var packet in chunk)
             return packet.ReceivedAt;
-        return null;
+        return chunk.ReceivedUntil;
     }
 
     /// <param name="batch">Null when a part of before the last stop is only to be remembered.</param>

@@ -87,8 +87,11 @@ internal static class HourBlock
     {
         var bits = new BitReader(block);
         // One wrong bit would change every later value of its track.
-        if (block.Length < 16 || block.Length % 8 != 0 || bits.Read(32) != SumOf(block) || bits.Read(8) != Form)
+        if (!IsSound(block))
             throw new DamagedBlockException(mn, start);
+        // The check sum and the form.
+        bits.Read(32);
+        bits.Read(8);
         var (found, tracks, bodies, body) = (new List<StoredReading>(), new Tracks(), new List<BodyTracks>(), new ArrayBufferWriter<byte>());
         for (long next = 0, count = (long)bits.Read(24); next < count; next++)
         {
@@ -119,6 +122,12 @@ internal static class HourBlock
                 found.Add(new(mn, PeriodKind.Hour, time, revision, parts));
         }
         return found;
+    }
+
+    public static bool IsSound(ReadOnlySpan<byte> block)
+    {
+        var bits = new BitReader(block);
+        return block.Length >= 16 && block.Length % 8 == 0 && bits.Read(32) == SumOf(block) && bits.Read(8) == Form;
     }
 
     private static uint SumOf(ReadOnlySpan<byte> block)

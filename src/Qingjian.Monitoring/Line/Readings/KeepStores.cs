@@ -1,11 +1,14 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Monitoring.Line.Readings;
@@ -18,6 +21,7 @@ internal sealed class KeepStores(
     AwaitedPackets awaited,
     IOptions<GatewayOptions> gateway,
     IOptions<ReadingOptions> options,
+    IServiceScopeFactory scopes,
     Node node,
     Leases leases,
     TimeProvider clock,
@@ -52,9 +56,11 @@ internal sealed class KeepStores(
         var packed = raw.Repack((now - gateway.Value.RepackAfter).ToUnixTimeMilliseconds(), stop);
         if (packed > 0)
             log.LogInformation("{Count} commits of raw packets were packed into blocks.", packed);
+        await using var scope = scopes.AsHouse();
         raw.Drop(
             (await awaited.Spare(now - gateway.Value.KeepRaw, stop)).ToUnixTimeMilliseconds(),
-            (now - gateway.Value.KeepQuarantine).ToUnixTimeMilliseconds()
+            (now - gateway.Value.KeepQuarantine).ToUnixTimeMilliseconds(),
+            await scope.ServiceProvider.GetRequiredService<RecordDamage>().Months(stop)
         );
         var changes = (now - options.Value.KeepChanges).ToUnixTimeMilliseconds();
         foreach (var kind in (PeriodKind[])[PeriodKind.Realtime, PeriodKind.FacilityState])

@@ -18,7 +18,7 @@ internal sealed partial class PostgresReadingStore
         var hours = 0L;
         foreach (var (start, waiting) in Waiting(HourBlock.StartOf(before), stop))
         foreach (var some in waiting.Order().Chunk(HourBlock.AtOnce).TakeWhile(_ => !stop.IsCancellationRequested))
-            hours += Archive(start, some);
+            hours += ArchiveSound(start, some);
         ShrinkIndexes();
         return hours;
     }
@@ -41,6 +41,19 @@ internal sealed partial class PostgresReadingStore
             some.Add(rows.GetInt32(1));
         }
         return waiting;
+    }
+
+    // A damaged block is not written over, and the rows that belong in it stay rows.
+    private int ArchiveSound(long start, int[] some)
+    {
+        try
+        {
+            return Archive(start, some);
+        }
+        catch (Exception fault) when (fault is DamagedBlockException || fault.IsDamage())
+        {
+            return some.Length == 1 ? 0 : some.Sum(station => ArchiveSound(start, [station]));
+        }
     }
 
     private int Archive(long start, int[] some)

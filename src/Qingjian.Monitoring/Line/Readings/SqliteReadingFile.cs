@@ -7,6 +7,8 @@ namespace Qingjian.Monitoring.Line.Readings;
 /// <summary>The writing side of one month of readings.</summary>
 internal sealed class SqliteReadingFile : IDisposable
 {
+    public const string BlockBytes = "SELECT hours FROM block WHERE rowid = ?1";
+
     internal const string Schema = """
         CREATE TABLE IF NOT EXISTS station (no INTEGER PRIMARY KEY, mn TEXT NOT NULL UNIQUE);
         CREATE TABLE IF NOT EXISTS layout (no INTEGER PRIMARY KEY, text BLOB NOT NULL UNIQUE);
@@ -202,6 +204,10 @@ internal sealed class SqliteReadingFile : IDisposable
                 ? HourBlock.Unpack(findBlock.Blob(0), findBlock.Text(1), HourBlock.StartOf(from), from, until)
                 : [];
         }
+        catch (StoreException fault) when (fault.IsDamage())
+        {
+            throw new DamagedBlockException(stations.First(each => each.Value == station).Key, HourBlock.StartOf(from));
+        }
         finally
         {
             findBlock.Reset();
@@ -209,12 +215,13 @@ internal sealed class SqliteReadingFile : IDisposable
     }
 
     /// <summary>Moves the hours of a few stations, from one on, into their blocks of one start.</summary>
+    /// <param name="except">Further conditions on the rows, each beginning with AND.</param>
     /// <returns>How many rows they were.</returns>
-    public int Archive(long start, int first)
+    public int Archive(long start, int first, string except)
     {
         var (end, rows) = (HourBlock.EndOf(start), new List<StoredReading>());
         var these = $"""
-            kind = {(int)PeriodKind.Hour} AND station >= {first} AND station < {first + HourBlock.AtOnce}
+            kind = {(int)PeriodKind.Hour} AND station >= {first} AND station < {first + HourBlock.AtOnce}{except}
             AND slot IN (WITH RECURSIVE s(n) AS (SELECT {start / 3600} UNION ALL SELECT n + 1 FROM s WHERE n + 1 < {end / 3600}) SELECT n FROM s)
             """;
         using (var row = file.Prepare($"SELECT mn, slot * 3600 + second, rev, parts FROM reading CROSS JOIN station ON no = station WHERE {these}"))

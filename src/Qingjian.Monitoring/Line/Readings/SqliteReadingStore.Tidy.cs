@@ -1,3 +1,4 @@
+using System.Text;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Storage;
 
@@ -10,11 +11,20 @@ internal sealed partial class SqliteReadingStore
 
     public long Archive(long before, CancellationToken stop)
     {
-        var next = $"SELECT slot, station FROM reading WHERE kind = {(int)PeriodKind.Hour} AND slot < {HourBlock.StartOf(before) / 3600} LIMIT 1";
+        var next = $"SELECT slot, station FROM reading WHERE kind = {(int)PeriodKind.Hour} AND slot < {HourBlock.StartOf(before) / 3600}";
         var hours = 0L;
         foreach (var month in files.List())
-            while (!stop.IsCancellationRequested && Look(month, next) is var (slot, station))
-                Step(month, file => hours += file.Archive(HourBlock.StartOf(slot * 3600), (int)station));
+            for (var except = ""; !stop.IsCancellationRequested && Look(month, $"{next}{except} LIMIT 1") is var (slot, station); )
+                try
+                {
+                    Step(month, file => hours += file.Archive(HourBlock.StartOf(slot * 3600), (int)station, except));
+                }
+                // A damaged block is not written over, and the rows that belong in it stay rows.
+                catch (DamagedBlockException block)
+                {
+                    var number = $"(SELECT no FROM station WHERE hex(mn) = '{Convert.ToHexString(Encoding.UTF8.GetBytes(block.Mn))}')";
+                    except += $" AND NOT (station = {number} AND slot >= {block.Start / 3600} AND slot < {HourBlock.EndOf(block.Start) / 3600})";
+                }
         return hours;
     }
 

@@ -303,10 +303,12 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         var found = new List<StoredReading>();
         foreach (var start in starts)
         {
-            using var list = file.Prepare("SELECT hours, station FROM block WHERE time = ?1 AND station BETWEEN ?2 AND ?3");
+            using var list = file.Prepare("SELECT rowid, station FROM block WHERE time = ?1 AND station BETWEEN ?2 AND ?3");
             list.Bind(1, start).Bind(2, station ?? 0).Bind(3, station ?? int.MaxValue);
             while (list.Step())
-                found.AddRange(HourBlock.Unpack(list.Blob(0), known.Stations[list.Int32(1)], start, from, until));
+                found.AddRange(
+                    HourBlock.Unpack(file.BlobOrEmpty(SqliteReadingFile.BlockBytes, list.Int64(0)), known.Stations[list.Int32(1)], start, from, until)
+                );
         }
         return found;
     }

@@ -119,8 +119,9 @@ internal sealed class MonthFiles(string folder, string prefix) : IDisposable
 
         public void Dispose()
         {
+            // SQLite refuses to commit a transaction that has met a damaged page, even one that only read.
             if (snapshot)
-                file.Run("COMMIT");
+                file.Run("ROLLBACK");
             var bag = owner.idle.GetOrAdd(month, _ => []);
             if (bag.Count < 4)
                 bag.Add(file);

@@ -52,4 +52,18 @@ internal static class PostgresCommit
             command.Parameters.Add(new() { Value = value });
         return command;
     }
+
+    /// <summary>The bytes that a query finds; none where the server says that they are damaged.</summary>
+    public static byte[] BytesOrEmpty(this NpgsqlConnection connection, string sql, params object[] values)
+    {
+        using var command = connection.Command(sql, values);
+        try
+        {
+            return (byte[]?)command.ExecuteScalar() ?? [];
+        }
+        catch (PostgresException fault) when (fault.IsDamage())
+        {
+            return [];
+        }
+    }
 }

@@ -12,7 +12,7 @@ internal static class PostgresPartitions
     /// <param name="beforeLocal">Milliseconds of Beijing time since 1970.</param>
     /// <returns>Names of the partitions dropped.</returns>
     /// <exception cref="PostgresException">Somebody reads one of them.</exception>
-    public static IReadOnlyList<string> DropBefore(PostgresServers source, string table, long beforeLocal)
+    public static IReadOnlyList<string> DropBefore(PostgresServers source, string table, long beforeLocal, IReadOnlySet<Month>? spared = null)
     {
         var past = new List<string>();
         using (
@@ -22,7 +22,7 @@ internal static class PostgresPartitions
             command.Parameters.Add(new() { Value = table });
             using var rows = command.ExecuteReader();
             while (rows.Read())
-                if (MonthOf(rows.GetString(0)) is { } month && month.Next.StartLocal <= beforeLocal)
+                if (MonthOf(rows.GetString(0)) is { } month && month.Next.StartLocal <= beforeLocal && spared?.Contains(month) != true)
                     past.Add(rows.GetString(0));
         }
         if (past.Count == 0)

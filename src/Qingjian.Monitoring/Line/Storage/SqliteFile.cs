@@ -98,6 +98,20 @@ internal sealed class SqliteFile : IDisposable
         return statement.Step() ? statement.Int64(0) : 0;
     }
 
+    /// <summary>The bytes that a query with one parameter finds; none where their pages are damaged.</summary>
+    public byte[] BlobOrEmpty(string sql, long key)
+    {
+        using var statement = Prepare(sql);
+        try
+        {
+            return statement.Bind(1, key).Step() ? statement.Blob(0).ToArray() : [];
+        }
+        catch (StoreException fault) when (fault.IsDamage())
+        {
+            return [];
+        }
+    }
+
     public int Changes => raw.sqlite3_changes(handle);
 
     /// <summary>Moves finished WAL pages into the file without stopping readers or the writer.</summary>

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Npgsql;
 
 namespace Qingjian.Monitoring.Line.Storage;
 
@@ -8,4 +9,8 @@ internal static class StoreFaults
     /// operation.</summary>
     public static bool IsOfStore(this Exception fault) =>
         fault is DbException or IOException or InvalidDataException or InvalidOperationException or TimeoutException;
+
+    /// <summary>Whether the engine says that what it was to read is damaged. Asking again does not help then.</summary>
+    public static bool IsDamage(this Exception fault) =>
+        fault is StoreException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CORRUPT } or PostgresException { SqlState: PostgresErrorCodes.DataCorrupted };
 }

@@ -79,7 +79,18 @@ internal static class RunQuarter
         var run = NewId.Make();
         var found = units
             .Select(unit =>
-                Judge(run, request, unit, [.. emitted[unit.Enterprise.Id]], listed.GetValueOrDefault(unit.Enterprise.Id), rule, today, end >= today, excused.Contains(unit.Enterprise.Id), db)
+                Judge(
+                    run,
+                    request,
+                    unit,
+                    [.. emitted[unit.Enterprise.Id]],
+                    listed.GetValueOrDefault(unit.Enterprise.Id),
+                    rule,
+                    today,
+                    end >= today,
+                    excused.Contains(unit.Enterprise.Id),
+                    db
+                )
             )
             .OfType<Card>()
             .ToList();

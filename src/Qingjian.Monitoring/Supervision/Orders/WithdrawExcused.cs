@@ -30,7 +30,11 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
             .ToListAsync(stop);
         var grounds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
         var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(stop);
-        await desk.Each<WithdrawOrder, CheckOrder.Request>(open.Where(IsExcused).Select(order => order.Id), order => IsExcused(order) ? new(order.Version, Reason) : null, stop);
+        await desk.Each<WithdrawOrder, CheckOrder.Request>(
+            open.Where(IsExcused).Select(order => order.Id),
+            order => IsExcused(order) ? new(order.Version, Reason) : null,
+            stop
+        );
 
         bool IsExcused(SupervisionOrder order) =>
             order.Trigger == "silence"
@@ -41,9 +45,13 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
     // One that lasts may still become the plant's own.
     private async Task<HashSet<string>> ExcusedSilences(OurFault ours, DateTimeOffset start, DateTimeOffset end, CancellationToken stop) =>
         [
-            .. from silence in await db.Silences.AsNoTracking().Where(each => each.Since >= start && each.Since <= end && each.EndedAt != null).ToListAsync(stop)
+            .. from silence in await db
+                .Silences.AsNoTracking()
+                .Where(each => each.Since >= start && each.Since <= end && each.EndedAt != null)
+                .ToListAsync(stop)
             let back = silence.EndedAt!.Value
-            where ours.Within(silence.Since, back) > TimeSpan.Zero
+            where
+                ours.Within(silence.Since, back) > TimeSpan.Zero
                 && stations.Find(silence.Mn) is { } station
                 && book.SupervisionOn(BeijingTime.DayOf(back)) is { } rule
                 && !LinkSilence.At(ours.Excused(silence.Since, back), back, station.RtdInterval, rule).OrderDue

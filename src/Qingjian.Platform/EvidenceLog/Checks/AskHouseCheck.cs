@@ -75,7 +75,10 @@ internal sealed class RunHouseChecks(PlatformDb db, CheckHouse house, HouseLog l
         var report = await house.Run(stop);
         foreach (var check in asked)
             (check.Result, check.EndedAt) = (report, db.Now);
-        var outcome = report.FaultCount == 0 ? "全部相符" : FormattableString.Invariant($"发现 {report.FaultCount} 处不符");
+        var outcome =
+            report.FaultCount == 0
+                ? (report.Acknowledged.Count == 0 ? "全部相符" : "除已确认的损坏外相符")
+                : FormattableString.Invariant($"发现 {report.FaultCount} 处不符");
         await db.Commit(new Act("evidence.checked", "log", first.Id, $"全面核验结束：{outcome}"), stop);
         live.Raise("evidence");
     }

@@ -87,7 +87,7 @@ public sealed class CheckHouse
         // What cannot be decrypted looks changed, so the likely cause stands first.
         List<HouseFault> causes = [.. shut.Where(key => check.FaultCount > 0 || DataKeys.OpensAnywhere(key)).Select(Shut)];
         var count = causes.Count + check.FaultCount + disk.FaultCount - disk.Faults.Count;
-        return new HouseReport(disk.Entries, disk.Files, check.Rows, count, [.. causes, .. check.Faults]);
+        return new HouseReport(disk.Entries, disk.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
 
         static HouseFault Shut(DataKeyRow key) =>
             new($"platform_data_key/{key.Number}", null, "这把数据密钥打不开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");

@@ -6,7 +6,11 @@ namespace Qingjian.Platform.EvidenceLog;
 /// <param name="Rows">Rows of the database that were held against the log.</param>
 /// <param name="FaultCount">All faults; 0 when everything is as it was entered.</param>
 /// <param name="Faults">The first thousand of them.</param>
-public sealed record HouseReport(long Entries, long Files, long Rows, long FaultCount, IReadOnlyList<HouseFault> Faults);
+public sealed record HouseReport(long Entries, long Files, long Rows, long FaultCount, IReadOnlyList<HouseFault> Faults)
+{
+    /// <summary>Damaged blocks that the administrator has acknowledged; they are not among the faults.</summary>
+    public IReadOnlyList<HouseFault> Acknowledged { get; init; } = [];
+}
 
 /// <summary>One thing that is not as it was entered.</summary>
 /// <param name="Place">A file below the data folder, or table and key of a row: <c>platform_step/9b1d…</c>.</param>

@@ -23,6 +23,9 @@ public sealed class RowCheck
 
     internal RowCheck(PlatformDb db) => this.db = db;
 
+    /// <summary>Damage that the administrator has acknowledged. It is named, and does not fail the check: else no backup would pass its drill again.</summary>
+    public ICollection<HouseFault> Acknowledged { get; } = [];
+
     internal long Rows { get; set; }
     internal long FaultCount { get; private set; }
     internal IReadOnlyList<HouseFault> Faults => faults;

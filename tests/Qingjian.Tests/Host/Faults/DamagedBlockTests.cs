@@ -5,6 +5,7 @@ using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Counting.Means;
 using Qingjian.Monitoring.Counting.Transmission;
+using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Access;
@@ -18,7 +19,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Faults;
 
-public abstract class DamagedBlockTests(HostFixture host)
+public abstract partial class DamagedBlockTests(HostFixture host)
 {
     private const string Exceeded = "a34013-Avg=90,a34013-ZsAvg=90,a34013-Flag=N;a19001-Avg=10,a19001-Flag=N";
 
@@ -33,7 +34,11 @@ public abstract class DamagedBlockTests(HostFixture host)
         var verdicts = await Verdicts(harmed);
         verdicts.ShouldNotBeEmpty();
         host.Services.GetRequiredService<IReadingStore>().Archive(Beijing.LocalSeconds(host.Clock.GetUtcNow()), default).ShouldBe(1);
+        // A late hour is a row beside its block, and waits to be archived again.
+        other.Dust(8, 20, day: 2);
+        harmed.Dust(9, 20, day: 16);
         await Damage();
+        host.Services.GetRequiredService<IReadingStore>().Archive(Beijing.LocalSeconds(host.Clock.GetUtcNow()), default).ShouldBe(1);
 
         var (then, now) = (new DateTime(2026, 11, 16, 8, 0, 0), new DateTime(2026, 11, 18, 10, 0, 0));
         using (var logger = host.Logger())
@@ -51,6 +56,8 @@ public abstract class DamagedBlockTests(HostFixture host)
         (await Verdicts(harmed)).ShouldBe(verdicts);
         var hours = $"/api/readings?outlet={harmed.OutletId}&kind=hour&from=2026-11-16T00:00:00Z&to=2026-11-17T00:00:00Z";
         (await officer.GetAsync(hours).Refused()).Problem.GetProperty("code").GetString().ShouldBe("data-damaged");
+        await other.Run<RecordDamage>();
+        (await Check()).Faults.ShouldContain(fault => fault.What.Contains(harmed.Mn));
         (await admin.GetFromJsonAsync<JsonElement>("/api/system-health")).ToString().ShouldContain($"{harmed.Mn} 自 2026-11-09 起 8 天");
 
         async Task<string[]> Verdicts(SupervisionScene of) => [.. (await officer.GetAsync($"/api/verdicts?outletId={of.OutletId}").Done()).Each("items", "id")];

@@ -4,6 +4,7 @@ using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
@@ -38,13 +39,20 @@ public sealed class MovedMonthsTests : IDisposable
             Send(November, "B", November, "a21002");
             Send(November, "A", October, "a21026");
             raw.Repack(November + 1, default).ShouldBe(5);
+            // A damaged block goes along as it is.
+            Send(November, "D", November, "a21026");
+            raw.Repack(November + 1, default).ShouldBe(1);
+            using (var file = SqliteFile.OpenForWriting(Path.Combine(folder.FullName, "raw-2026-11.db")))
+                file.Run("UPDATE chunk SET bytes = x'0badf00d' WHERE first = 6");
             var last = new Carrier(target, TextWriter.Null);
             last.CarryLine(folder.FullName);
             last.SettleLine();
-            (last.Tables["monitoring.raw_packet"].Rows, last.Tables["monitoring.reading_revision"].Rows).ShouldBe((5, 1));
+            (last.Tables["monitoring.raw_packet"].Rows, last.Tables["monitoring.reading_revision"].Rows).ShouldBe((6, 1));
         }
         using var movedRaw = new PostgresRawStore(source);
         using var moved = new PostgresReadingStore(source);
+        using var damaged = source.CreateCommand("SELECT encode(bytes, 'hex') FROM monitoring.raw_chunk WHERE first = 6");
+        (movedRaw.Next(5)!.IsDamaged, (string?)damaged.ExecuteScalar()).ShouldBe((true, "0badf00d"));
         Packets(movedRaw).ShouldBe(Packets(raw));
         movedRaw.List(new RawQuery("A", 0, long.MaxValue)).Select(key => key.Revision).ShouldBe([1, 0]);
         Values(moved).ShouldBe(Values(readings), ignoreOrder: true);

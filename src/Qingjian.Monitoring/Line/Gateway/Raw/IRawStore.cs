@@ -21,12 +21,15 @@ internal interface IRawStore : IDisposable
     long LastChunk { get; }
 
     /// <summary>The first stored stretch of packets whose chunk is greater than <paramref name="after"/>, whichever program stored it. None that is
-    /// committed later has a lower number.</summary>
+    /// committed later has a lower number. A damaged one comes without packets.</summary>
     RawChunk? Next(long after);
+
+    /// <summary>What it reads by, which knows the damage that was met.</summary>
+    RawBlocks Blocks { get; }
 
     RawPacket? Find(RawId id) => Find([id]) is [var packet] ? packet : null;
 
-    /// <summary>Several at once, in the order asked; those that are not there are left out.</summary>
+    /// <summary>Several at once, in the order asked; those that are not there, or damaged, are left out.</summary>
     IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids);
 
     /// <summary>Keys of one monitor, newest QN first.</summary>
@@ -46,8 +49,8 @@ internal interface IRawStore : IDisposable
     /// <summary>Packs plain chunks received before <paramref name="before"/> (Unix ms) into compressed blocks; returns how many packets moved.</summary>
     int Repack(long before, CancellationToken stop);
 
-    /// <summary>Forgets what was received before (Unix ms), as far as whole months allow; quarantine by its own bound.</summary>
-    void Drop(long packetsBefore, long quarantineBefore);
+    /// <summary>Forgets what was received before (Unix ms), as far as whole months allow; quarantine by its own bound. Spared months stay.</summary>
+    void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null);
 
     long BytesOnDisk();
 }

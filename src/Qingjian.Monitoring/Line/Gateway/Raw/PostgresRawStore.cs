@@ -38,6 +38,7 @@ internal sealed class PostgresRawStore : IRawStore
 
     private readonly PostgresServers source;
     private readonly HouseStore? cluster;
+    private readonly PostgresRawBlocks blocks;
     private readonly PostgresNames<string> stations;
     private readonly ArrayBufferWriter<byte> buffer = new(256 * 1024);
     private readonly HighWater<int> newest = new();
@@ -53,7 +54,8 @@ internal sealed class PostgresRawStore : IRawStore
     public PostgresRawStore(PostgresServers source, HouseStore? cluster = null)
     {
         (this.source, this.cluster) = (source, cluster);
-        stations = new(source, "monitoring.raw_station", "mn", 0, row => row.GetString(0));
+        blocks = new(source);
+        stations = blocks.Stations;
         Reopen();
     }
 
@@ -324,16 +326,7 @@ internal sealed class PostgresRawStore : IRawStore
         if (cluster is null && after >= LastChunk)
             return null;
         using var connection = source.OpenConnection();
-        // The block that the position lies in may reach beyond it.
-        var chunk = Chunk(
-            connection,
-            """
-            SELECT first, last, plain_length, packed, bytes FROM monitoring.raw_chunk
-            WHERE last > $1 AND first >= coalesce((SELECT first FROM monitoring.raw_chunk WHERE first <= $1 ORDER BY first DESC LIMIT 1), $1)
-            ORDER BY first LIMIT 1
-            """,
-            after
-        );
+        var chunk = blocks.After(connection, after);
         // Whoever reads keeps his position, so he is given nothing that a fail-over could take back and number anew.
         if (cluster is not null && chunk?.Last > Interlocked.Read(ref sureChunk))
         {
@@ -345,45 +338,9 @@ internal sealed class PostgresRawStore : IRawStore
         return chunk;
     }
 
-    private RawChunk? Chunk(NpgsqlConnection connection, string sql, long number)
-    {
-        using var command = connection.Command(sql, number);
-        using var row = command.ExecuteReader(CommandBehavior.SingleRow);
-        if (!row.Read())
-            return null;
-        var bytes = row.GetFieldValue<byte[]>(4);
-        return new RawChunk(row.GetInt64(0), row.GetInt64(1), row.GetBoolean(3) ? RawChunk.Decompress(bytes, row.GetInt32(2)) : bytes, stations);
-    }
+    public RawBlocks Blocks => blocks;
 
-    private RawChunk? Holding(long number)
-    {
-        using var connection = source.OpenConnection();
-        return Chunk(
-            connection,
-            "SELECT first, last, plain_length, packed, bytes FROM monitoring.raw_chunk WHERE first <= $1 ORDER BY first DESC LIMIT 1",
-            number
-        );
-    }
-
-    public IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids)
-    {
-        var found = new Dictionary<RawId, RawPacket>();
-        foreach (var id in ids)
-        {
-            if (found.ContainsKey(id))
-                continue;
-            var chunk = Holding(id.Chunk);
-            if (chunk is null || chunk.Last < id.Chunk)
-                continue;
-            foreach (var packet in chunk)
-                if (ids.Contains(packet.Id))
-                    found.TryAdd(
-                        packet.Id,
-                        new RawPacket(packet.Id, packet.Mn, packet.ReceivedAt, packet.Marks, packet.Peer.ToArray(), packet.Frame.ToArray())
-                    );
-        }
-        return [.. ids.Where(found.ContainsKey).Select(id => found[id])];
-    }
+    public IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids) => blocks.Find(ids);
 
     public IReadOnlyList<RawKeyRow> List(RawQuery query)
     {
@@ -412,12 +369,12 @@ internal sealed class PostgresRawStore : IRawStore
 
     public IReadOnlyList<Stranger> ListStrangers() => PostgresQuarantine.Strangers(source);
 
-    public int Repack(long before, CancellationToken stop) => PostgresRepack.Run(source, before, stop);
+    public int Repack(long before, CancellationToken stop) => PostgresRepack.Run(source, blocks, before, stop);
 
-    public void Drop(long packetsBefore, long quarantineBefore)
+    public void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null)
     {
         foreach (var table in (string[])["monitoring.raw_chunk", "monitoring.raw_packet"])
-            writer?.Forget(PostgresPartitions.DropBefore(source, table, packetsBefore + Month.BeijingOffset));
+            writer?.Forget(PostgresPartitions.DropBefore(source, table, packetsBefore + Month.BeijingOffset, spared));
         using var held = source.CreateCommand("DELETE FROM monitoring.raw_quarantine WHERE received < $1");
         held.Parameters.Add(new() { Value = quarantineBefore });
         held.ExecuteNonQuery();

@@ -10,55 +10,28 @@ internal static class PostgresRepack
 {
     private const int BlockBytes = 2 * 1024 * 1024;
 
-    public static int Run(PostgresServers source, long before, CancellationToken stop)
+    // The server sends every row of an answer, read or not: so it is asked only for those that fill a block.
+    private static readonly string Waiting = $"""
+        (SELECT *, sum(plain_length) OVER (ORDER BY first) - plain_length AS ahead FROM monitoring.raw_chunk
+            WHERE first > $1 AND NOT packed AND received_until < $2 ORDER BY first LIMIT 2000) waiting
+        WHERE ahead < {BlockBytes} ORDER BY first
+        """;
+
+    public static int Run(PostgresServers source, PostgresRawBlocks blocks, long before, CancellationToken stop)
     {
         using var connection = source.OpenConnection();
-        var moved = 0;
-        var cursor = 0L;
+        var (moved, cursor) = (0, 0L);
         var block = new ArrayBufferWriter<byte>(BlockBytes);
-        while (!stop.IsCancellationRequested)
+        while (!stop.IsCancellationRequested && blocks.Read(connection, Waiting, cursor, before + Month.BeijingOffset) is [var first, ..] read)
         {
+            // A block must not span a stretch that is packed already, nor a damaged commit.
+            var commits = read.TakeWhile((commit, place) => !commit.IsDamaged && commit.First == first.First + place).ToList();
+            cursor = commits.Count == 0 ? first.First : commits[^1].Last;
+            if (commits.Count == 0)
+                continue;
             block.ResetWrittenCount();
-            var commits = 0;
-            long first = 0,
-                last = 0,
-                until = 0;
-            // The server sends every row of an answer, read or not: so it is asked only for those that fill a block.
-            using (
-                var next = new NpgsqlCommand(
-                    $"""
-                    SELECT first, last, bytes, received_until FROM (
-                        SELECT *, sum(plain_length) OVER (ORDER BY first) - plain_length AS ahead FROM monitoring.raw_chunk
-                        WHERE first > $1 AND NOT packed AND received_until < $2 ORDER BY first LIMIT 2000) waiting
-                    WHERE ahead < {BlockBytes} ORDER BY first
-                    """,
-                    connection
-                )
-                {
-                    Parameters =
-                    {
-                        new() { Value = cursor },
-                        new() { Value = before + Month.BeijingOffset },
-                    },
-                }
-            )
-            using (var rows = next.ExecuteReader())
-                while (rows.Read())
-                {
-                    // A block must not span a stretch that is packed already.
-                    if (first != 0 && rows.GetInt64(0) != last + 1)
-                        break;
-                    if (first == 0)
-                        first = rows.GetInt64(0);
-                    last = rows.GetInt64(1);
-                    commits++;
-                    until = Math.Max(until, rows.GetInt64(3));
-                    block.Write(rows.GetFieldValue<byte[]>(2));
-                }
-            if (first == 0)
-                break;
-            moved += Swap(connection, first, last, commits, until, block.WrittenSpan);
-            cursor = last;
+            commits.ForEach(commit => block.Write(commit.Bytes.Span));
+            moved += Swap(connection, first.First, cursor, commits.Count, commits.Max(commit => commit.ReceivedUntil) + Month.BeijingOffset, block.WrittenSpan);
         }
         return moved;
     }

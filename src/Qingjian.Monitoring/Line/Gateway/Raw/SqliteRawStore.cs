@@ -6,12 +6,11 @@ namespace Qingjian.Monitoring.Line.Gateway.Raw;
 /// <summary>Raw packets in one SQLite file for each month of reception (Beijing time).</summary>
 internal sealed class SqliteRawStore : IRawStore
 {
-    private const string Prefix = "raw";
+    public const string Prefix = "raw";
 
     private readonly string folder;
     private readonly MonthFiles files;
-    private readonly Lock reading = new();
-    private readonly Dictionary<Month, IReadOnlyList<string>> stationNames = [];
+    private readonly SqliteRawBlocks blocks;
     private SqliteRawFile? current;
     private SqliteRawLookup? earlier;
     private Month currentMonth;
@@ -25,6 +24,7 @@ internal sealed class SqliteRawStore : IRawStore
         (this.folder, lastChunk) = (folder, used);
         Directory.CreateDirectory(folder);
         files = new MonthFiles(folder, Prefix);
+        blocks = new SqliteRawBlocks(files);
         Reopen();
     }
 
@@ -94,81 +94,11 @@ internal sealed class SqliteRawStore : IRawStore
         current!.Prove();
     }
 
-    public RawChunk? Next(long after)
-    {
-        if (after >= LastChunk)
-            return null;
-        foreach (var month in files.List())
-        {
-            using var lease = files.Rent(month);
-            if (lease is null)
-                continue;
-            using var find = lease.File.Prepare("SELECT first, last, plain_length, packed, bytes FROM chunk WHERE first > ?1 ORDER BY first LIMIT 1");
-            // A block that holds chunks on both sides of the cursor begins at or before it.
-            using var around = lease.File.Prepare("SELECT first, last, plain_length, packed, bytes FROM chunk WHERE first <= ?1 ORDER BY first DESC LIMIT 1");
-            around.Bind(1, after);
-            if (around.Step() && around.Int64(1) > after)
-                return Read(month, lease.File, around);
-            find.Bind(1, after);
-            if (find.Step())
-                return Read(month, lease.File, find);
-        }
-        return null;
-    }
+    public RawChunk? Next(long after) => after >= LastChunk ? null : blocks.After(after);
 
-    private RawChunk Read(Month month, SqliteFile file, SqliteStatement row)
-    {
-        var bytes = row.Int32(3) == 0 ? row.Blob(4).ToArray() : RawChunk.Decompress(row.Blob(4), row.Int32(2));
-        return new RawChunk(row.Int64(0), row.Int64(1), bytes, StationNames(month, file));
-    }
+    public RawBlocks Blocks => blocks;
 
-    // Numbers are only ever added, so a longer list replaces a shorter one.
-    private IReadOnlyList<string> StationNames(Month month, SqliteFile file)
-    {
-        lock (reading)
-        {
-            stationNames.TryGetValue(month, out var known);
-            if (known is not null && known.Count == file.Scalar("SELECT count(*) FROM station"))
-                return known;
-            var names = new List<string>();
-            using var all = file.Prepare("SELECT mn FROM station ORDER BY no");
-            while (all.Step())
-                names.Add(all.Text(0));
-            stationNames[month] = names;
-            return names;
-        }
-    }
-
-    public IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids)
-    {
-        var found = new Dictionary<RawId, RawPacket>();
-        foreach (var month in files.List().Reverse())
-        {
-            if (found.Count == ids.Count)
-                break;
-            using var lease = files.Rent(month);
-            if (lease is null)
-                continue;
-            using var find = lease.File.Prepare("SELECT first, last, plain_length, packed, bytes FROM chunk WHERE first <= ?1 ORDER BY first DESC LIMIT 1");
-            foreach (var id in ids)
-            {
-                if (found.ContainsKey(id))
-                    continue;
-                find.Bind(1, id.Chunk);
-                if (find.Step() && find.Int64(1) >= id.Chunk)
-                    Take(Read(month, lease.File, find), ids, found);
-                find.Reset();
-            }
-        }
-        return [.. ids.Where(found.ContainsKey).Select(id => found[id])];
-    }
-
-    private static void Take(RawChunk chunk, IReadOnlyList<RawId> ids, Dictionary<RawId, RawPacket> found)
-    {
-        foreach (var packet in chunk)
-            if (ids.Contains(packet.Id))
-                found.TryAdd(packet.Id, new RawPacket(packet.Id, packet.Mn, packet.ReceivedAt, packet.Marks, packet.Peer.ToArray(), packet.Frame.ToArray()));
-    }
+    public IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids) => blocks.Find(ids);
 
     public IReadOnlyList<RawKeyRow> List(RawQuery query)
     {
@@ -211,17 +141,17 @@ internal sealed class SqliteRawStore : IRawStore
         var moved = 0;
         foreach (var month in files.List())
             if (month.StartLocal - Month.BeijingOffset < before)
-                moved += SqliteRepack.Run(files.PathOf(month), before, stop);
+                moved += SqliteRepack.Run(files.PathOf(month), blocks, month, before, stop);
         return moved;
     }
 
-    public void Drop(long packetsBefore, long quarantineBefore)
+    public void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null)
     {
         var newest = true;
         foreach (var month in files.List().Reverse())
         {
             var end = month.Next.StartLocal - Month.BeijingOffset;
-            if (!newest && end <= packetsBefore && month != currentMonth && month != currentMonth.Before)
+            if (!newest && end <= packetsBefore && month != currentMonth && month != currentMonth.Before && spared?.Contains(month) != true)
                 files.Delete(month);
             else if (month.StartLocal - Month.BeijingOffset < quarantineBefore)
                 SqliteQuarantine.Drop(files.PathOf(month), quarantineBefore);

@@ -4,19 +4,15 @@ using Qingjian.Monitoring.Line.Storage;
 namespace Qingjian.Monitoring.Line.Gateway.Raw;
 
 /// <summary>Joins many small commits into compressed blocks. A block is unpacked and compared before its originals go, and the swap is
-/// one transaction.</summary>
+/// one transaction. A damaged commit stays as it is, between two blocks.</summary>
 internal static class SqliteRepack
 {
     private const int BlockBytes = 2 * 1024 * 1024;
 
-    public static int Run(string path, long before, CancellationToken stop)
+    public static int Run(string path, SqliteRawBlocks blocks, Month month, long before, CancellationToken stop)
     {
         using var file = SqliteFile.OpenForWriting(path);
-        using var next = file.Prepare(
-            """
-            SELECT first, last, bytes, received_until FROM chunk WHERE first > ?1 AND packed = 0 AND received_until < ?2 ORDER BY first LIMIT 2000
-            """
-        );
+        using var next = file.Prepare($"{SqliteRawBlocks.Rows} WHERE first > ?1 AND packed = 0 AND received_until < ?2 ORDER BY first LIMIT 2000");
         var moved = 0;
         var (cursor, written) = (0L, 0L);
         var block = new ArrayBufferWriter<byte>(BlockBytes);
@@ -26,23 +22,29 @@ internal static class SqliteRepack
             long first = 0,
                 last = 0,
                 until = 0;
+            var (began, stations) = (cursor, (IReadOnlyList<string>?)null);
             next.Bind(1, cursor).Bind(2, before);
             while (block.WrittenCount < BlockBytes && next.Step())
             {
                 // A block must not span a stretch that is packed already: its range would then hide the other's.
                 if (first != 0 && next.Int64(0) != last + 1)
                     break;
+                var commit = blocks.Read(file, SqliteRawBlocks.RowOf(next), stations ??= blocks.StationNames(month, file));
+                cursor = commit.First;
+                if (commit.IsDamaged)
+                    break;
                 if (first == 0)
                     first = next.Int64(0);
                 last = next.Int64(1);
-                until = Math.Max(until, next.Int64(3));
-                block.Write(next.Blob(2));
+                until = Math.Max(until, commit.ReceivedUntil);
+                block.Write(commit.Bytes.Span);
             }
             next.Reset();
-            if (first == 0)
+            if (cursor == began)
                 break;
+            if (first == 0)
+                continue;
             moved += Swap(file, first, last, until, block.WrittenSpan);
-            cursor = last;
             written += file.TakeBytesWritten();
             if (written < WalKeeper.BytesBeforeCheckpoint)
                 continue;

@@ -35,10 +35,24 @@ internal static class PacketDigest
     }
 
     /// <summary>Whether the packets of a seal are still those it was made of, and where one of them stands.</summary>
-    /// <returns>Place from 1, 0 when the packet is not among them.</returns>
-    public static (bool Intact, int Place) Check(IRawStore raw, RawSeal seal, RawId packet)
+    /// <returns>Place from 1, 0 when the packet is not among them; and in Chinese which of them lie in damaged blocks, null for none.</returns>
+    public static (bool Intact, int Place, string? Unreadable) Check(IRawStore raw, RawSeal seal, RawId packet)
     {
         var found = Between(raw, new RawId(seal.FirstPacket), new RawId(seal.LastPacket));
-        return (found.Count == seal.Packets && BatchRoot.Of([.. found.Select(one => one.Digest)]) == seal.Root, found.FindIndex(one => one.Id == packet) + 1);
+        var damaged = raw
+            .Blocks.Damaged.Where(chunk => chunk.First <= new RawId(seal.LastPacket).Chunk && chunk.Last >= new RawId(seal.FirstPacket).Chunk)
+            .ToList();
+        if (damaged.Count > 0 && found.Count < seal.Packets)
+        {
+            var blocks = string.Join('、', damaged.OrderBy(chunk => chunk.First).Select(chunk => chunk.Name));
+            // Behind a gap the place is not known.
+            var place = damaged.Exists(chunk => chunk.First < packet.Chunk) ? 0 : found.FindIndex(one => one.Id == packet) + 1;
+            return (false, place, $"本批 {seal.Packets} 条中有 {seal.Packets - found.Count} 条在已损坏的{blocks} 里，读不出来");
+        }
+        return (
+            found.Count == seal.Packets && BatchRoot.Of([.. found.Select(one => one.Digest)]) == seal.Root,
+            found.FindIndex(one => one.Id == packet) + 1,
+            null
+        );
     }
 }

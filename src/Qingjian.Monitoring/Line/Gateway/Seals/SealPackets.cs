@@ -28,6 +28,9 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
         var open = new List<(RawId Id, string Digest)>(MostPackets);
         for (var at = new RawId(after).Chunk - 1; seals.Count < SealsAtOnce && raw.Next(Math.Max(0, at)) is { } chunk; at = chunk.Last)
         {
+            // No seal spans packets that it could not read: it would no longer fit if they were put back.
+            if (chunk.IsDamaged && open.Count > 0)
+                Close(open, seals);
             foreach (var packet in chunk)
             {
                 if (packet.Id.Value <= after || seals.Count == SealsAtOnce)

@@ -96,6 +96,8 @@ public sealed class AnswerAfterCommitTests
 
         public void Reopen() => inner.Reopen();
 
+        public RawBlocks Blocks => inner.Blocks;
+
         public long LastChunk => inner.LastChunk;
 
         public RawChunk? Next(long after) => inner.Next(after);
@@ -116,7 +118,7 @@ public sealed class AnswerAfterCommitTests
 
         public int Repack(long before, CancellationToken stop) => inner.Repack(before, stop);
 
-        public void Drop(long packetsBefore, long quarantineBefore) => inner.Drop(packetsBefore, quarantineBefore);
+        public void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null) => inner.Drop(packetsBefore, quarantineBefore, spared);
 
         public long BytesOnDisk() => inner.BytesOnDisk();
 

@@ -16,6 +16,27 @@ public sealed class PostgresRawStoreTests : RawStoreContract
 
     private protected override IRawStore Store => store;
 
+    private protected override void ChangeSecond(string assignment)
+    {
+        using var change = source.CreateCommand($"UPDATE monitoring.raw_chunk SET {assignment} WHERE first = 2");
+        change.ExecuteNonQuery();
+    }
+
+    // Long values lie in pieces in a table of their own, from which one is taken away.
+    private protected override void BreakPages()
+    {
+        using var change = source.CreateCommand(
+            """
+            DO $$ DECLARE pieces regclass := (SELECT reltoastrelid FROM pg_class WHERE relname = 'raw_chunk_2026_11'); BEGIN
+                UPDATE pg_class SET relkind = 'r' WHERE oid = pieces;
+                EXECUTE format('DELETE FROM %s WHERE chunk_seq = 1', pieces);
+                UPDATE pg_class SET relkind = 't' WHERE oid = pieces;
+            END $$
+            """
+        );
+        change.ExecuteNonQuery();
+    }
+
     private protected override void Restart()
     {
         store.Dispose();

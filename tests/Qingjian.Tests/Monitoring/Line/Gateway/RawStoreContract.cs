@@ -6,7 +6,7 @@ using Xunit;
 namespace Qingjian.Tests.Monitoring.Line.Gateway;
 
 /// <summary>What every raw store promises: what was committed is there, the same packet once, another one under the same key beside the first.</summary>
-public abstract class RawStoreContract : IDisposable
+public abstract partial class RawStoreContract : IDisposable
 {
     private protected const long Nov22 = 1795276800000; // 2026-11-22 00:00 Beijing, as an instant
     private const string Mn = "010000A8900016F000169DC0";

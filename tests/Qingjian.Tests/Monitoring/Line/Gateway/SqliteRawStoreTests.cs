@@ -1,4 +1,5 @@
 using Qingjian.Monitoring.Line.Gateway.Raw;
+using Qingjian.Monitoring.Line.Storage;
 
 namespace Qingjian.Tests.Monitoring.Line.Gateway;
 
@@ -15,6 +16,24 @@ public sealed class SqliteRawStoreTests : RawStoreContract
     {
         store.Dispose();
         store = new SqliteRawStore(folder.FullName);
+    }
+
+    private string November => Path.Combine(folder.FullName, "raw-2026-11.db");
+
+    private protected override void ChangeSecond(string assignment)
+    {
+        using var file = SqliteFile.OpenForWriting(November);
+        file.Run($"UPDATE chunk SET {assignment} WHERE first = 2");
+    }
+
+    private protected override void BreakPages()
+    {
+        store.Dispose();
+        using (var file = SqliteFile.OpenForWriting(November))
+            file.EmptyLog();
+        var pages = File.ReadAllBytes(November).Chunk(4096).ToList();
+        Array.Clear(pages.First(page => page.Skip(4).All(letter => letter == 'Z')));
+        File.WriteAllBytes(November, [.. pages.SelectMany(page => page)]);
     }
 
     public override void Dispose()

@@ -30,6 +30,7 @@ public abstract class OutageTests(HostFixture host)
         await TheLineIsCut();
         await TheProgramIsDown();
         await TheClockWasAhead();
+        await FoundOutagesAreLeftOutOfTheRate();
     }
 
     private async Task NobodyCriesWolf()
@@ -105,13 +106,13 @@ public abstract class OutageTests(HostFixture host)
         await At(18, 2, plants[..2]);
         (await Outages())[2..].ShouldBe(["noGateway 14:55-18:00 ours"]);
 
-        // Seven hours of the first plant are missing, and all but the last two were to be sent while we heard nobody.
+        // Seven hours of the first plant are missing, and all but the last were to be sent while we heard nobody.
         await At(20, 5, plants[..2], command: 2061);
         await plants[0].Run<WatchMissing>();
         using var engineer = await host.Engineer();
         (await Triggers(engineer)).ShouldNotContain("data_missing");
         var ours = await host.InScope(all => OurFault.Read(all.GetRequiredService<MonitoringDb>(), default));
-        Enumerable.Range(9, 10).Where(hour => ours.OfHour(BeijingTime.InstantOf(new(2026, 11, 18, hour, 0, 0))) is null).ShouldBe([9, 17, 18]);
+        Enumerable.Range(9, 10).Where(hour => ours.OfHour(BeijingTime.InstantOf(new(2026, 11, 18, hour, 0, 0))) is null).ShouldBe([9, 18]);
     }
 
     private async Task TheClockWasAhead()
@@ -124,6 +125,13 @@ public abstract class OutageTests(HostFixture host)
         (await Outages())[^1].ShouldEndWith("-20:30 ours");
         using var engineer = await host.Engineer();
         await engineer.GetAsync("/api/outages?q=中断").Done();
+    }
+
+    private async Task FoundOutagesAreLeftOutOfTheRate()
+    {
+        using var engineer = await host.Engineer();
+        var days = (await engineer.Read($"/api/transmission/calendar?outletId={plants[2].OutletId}&month=2026-11-01")).GetProperty("days");
+        days.EnumerateArray().Last().GetProperty("letters").Text("a34013")[11..18].ShouldBe("ooooooo");
     }
 
     private async Task At(int hour, int minute, SupervisionScene[]? sending = null, int command = 2011)

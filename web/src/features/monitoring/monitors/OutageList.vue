@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import AskButton from '@/ui/AskButton.vue'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { minuteText, spanText, toMillis } from '@/ui/words'
@@ -6,14 +7,17 @@ import { minuteText, spanText, toMillis } from '@/ui/words'
 
 <template>
   <ListPage name="outages" title="平台中断" path="/api/outages" :by-division="false" :initial="{ from: '', to: '' }" :row-path="row => `/outages/${row.id}`"
-    :shows="['since', 'endedAt', 'lasted', 'cause', 'state']"
+    :shows="['since', 'endedAt', 'lasted', 'cause', 'state', 'note']"
     :looks="{
       since: { kind: 'text', minWidth: 160, text: row => minuteText(row.since) },
       lasted: { label: '持续', text: row => spanText(toMillis(row.endedAt ?? Date.now()) - toMillis(row.since)) },
     }"
     :empty="{ title: '没有中断', detail: '平台连续五分钟收不到任何数采仪的报文，或者网关没有工作的，记在这里。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from as string" v-model:to="filter.to as string" /></template>
-    <template #above><p class="hint note">查明之前一律算作平台原因：这段时间不计为企业断线，不因此预警或者督办。传输有效率不作扣除，缺的数据恢复后补传。</p></template>
+    <template #actions="{ reload }">
+      <AskButton path="/api/outages" word="登记平台中断" duty="manageMonitors" next="对所有企业生效，涉及的日子几分钟内重新统计。" @done="reload" />
+    </template>
+    <template #above><p class="hint note">查明之前一律算作平台原因：这段时间不计为企业断线，不因此预警或者督办。因此缺失的小时不计入传输有效率的应传数，补传的照常计入。</p></template>
   </ListPage>
 </template>
 

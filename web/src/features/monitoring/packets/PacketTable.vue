@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
+import type { Schemas } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
+import { act } from '@/ui/say'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -16,20 +18,24 @@ const command = ref<number>()
 const opened = ref<InspectedPacket>()
 const drawer = ref(false)
 const older = ref<PacketRow[]>([])
+const olderDamaged = ref<Schemas['ListPacketsPacketList']['damaged']>([])
 const before = ref<string | null>(null)
 const load = useLoad(() => get('/api/packets', { monitor: props.monitor, command: command.value, size: 30 }))
-useLive('packets', () => { if (older.value.length === 0) void load.reload() })
-watch(command, () => { older.value = []; void load.reload() })
-watch(() => load.data.value, data => { if (older.value.length === 0) before.value = data?.before ?? null })
+const damaged = computed(() => [...load.data.value?.damaged ?? [], ...olderDamaged.value])
+const paged = computed(() => older.value.length + olderDamaged.value.length > 0)
+useLive('packets', () => { if (!paged.value) void load.reload() })
+watch(command, () => { older.value = []; olderDamaged.value = []; void load.reload() })
+watch(() => load.data.value, data => { if (!paged.value) before.value = data?.before ?? null })
 
 async function more() {
   const next = await get('/api/packets', { monitor: props.monitor, command: command.value, size: 50, before: before.value ?? undefined })
   older.value = [...older.value, ...next.items]
+  olderDamaged.value = [...olderDamaged.value, ...next.damaged]
   before.value = next.before
 }
 async function open(row: PacketRow) {
-  opened.value = await get(`/api/packets/${row.id}`)
-  drawer.value = true
+  opened.value = await act(() => get(`/api/packets/${row.id}`))
+  drawer.value = !!opened.value
 }
 const kinds = [
   { cn: 2011, word: '实时数据' },
@@ -48,7 +54,11 @@ const kinds = [
     </el-select>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="data.items.length === 0" class="quiet">最近一天没有报文。</p>
+        <details v-if="damaged.length" class="damaged">
+          <summary class="broken">另有 {{ damaged.length }} 条报文已经收到，但原文在磁盘上损坏，不在下表中</summary>
+          <p v-for="one in damaged" :key="one.id">{{ one.qn ? fullText(one.qn) : '无报文时间' }} {{ one.commandName }}（编号 {{ one.id }}）</p>
+        </details>
+        <p v-if="data.items.length + damaged.length === 0" class="quiet">最近一天没有报文。</p>
         <el-table v-else :data="[...data.items, ...older]" size="small" row-class-name="clickable" @row-click="open">
           <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="报文时间" width="160">{{ row.qn ? fullText(row.qn) : '无' }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="[...data.items, ...older]" label="到达时间" width="160">{{ fullText(row.receivedAt) }}</TableColumn>
@@ -66,7 +76,8 @@ const kinds = [
         <p class="quiet">
           到达 {{ opened.receivedAt ? fullText(opened.receivedAt) : '' }}，来自 {{ opened.peer }}{{ opened.marks.length ? `，${opened.marks.join('、')}` : '' }}
         </p>
-        <p v-if="opened.seal" :class="opened.seal.intact ? 'quiet' : 'broken'" :role="opened.seal.intact ? undefined : 'alert'">
+        <p v-if="opened.seal?.unreadable" class="broken" role="alert">已于 {{ fullText(opened.seal.at) }} 存证，现在无法核对：{{ opened.seal.unreadable }}。</p>
+        <p v-else-if="opened.seal" :class="opened.seal.intact ? 'quiet' : 'broken'" :role="opened.seal.intact ? undefined : 'alert'">
           {{ opened.seal.intact ? '已存证' : '存证校验不符：该批报文与存证日志中的根不一致，请通知审计管理员' }}：{{ fullText(opened.seal.at) }}，本批 {{ opened.seal.packets }} 条中的第
           {{ opened.seal.place }} 条，根 <span class="code">{{ opened.seal.root }}</span>
         </p>
@@ -80,6 +91,7 @@ const kinds = [
 <style scoped>
 .kind { width: 200px; margin-bottom: var(--gap-2); }
 .line { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; font-size: 12px; }
+.damaged { margin-bottom: var(--gap-2); }
 .more { margin-top: var(--gap-2); }
 .quiet { color: var(--ink-2); overflow-wrap: anywhere; }
 .broken { color: var(--overdue); font-weight: 600; overflow-wrap: anywhere; }

@@ -138,5 +138,6 @@ button.cell { cursor: pointer; }
 .missing { background: #f6d5d1; color: #8c2318; border-color: #e3b7b1; font-weight: 600; }
 .invalid { background: repeating-linear-gradient(45deg, #eceeed 0 4px, #dfe3e1 4px 8px); color: var(--ink); border-color: #cdd4d0; }
 .stopped { background: #e9edeb; color: var(--paused-text); border-color: #d3d8d5; }
+.outage { background: #fdf8e3; color: #6b5400; border-color: #e2d49a; }
 .check { background: #f4effa; color: #5d3f87; border-color: #d6c8e6; }
 </style>

@@ -7,7 +7,7 @@ import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText, shortText, toMillis } from '@/ui/words'
-import { percent, type RateRow } from './rate'
+import { percent, percentThen, type RateRow } from './rate'
 
 /** One row of the rates: how it was worked out, day by day, and what is missing. */
 const props = defineProps<{ row: RateRow, from?: string, to?: string }>()
@@ -34,10 +34,17 @@ const lines = computed<ChartSeries[]>(() => {
 <template>
   <div class="rate-card">
     <ul class="working">
-      <li>应传 {{ numberText(row.due) }} 组（已剔除停运和标样核查 {{ numberText(row.takenOut) }} 组），实传 {{ numberText(row.received) }} 组，有效 {{ numberText(row.valid) }} 组</li>
+      <li>
+        应传 {{ numberText(row.due) }} 组（已剔除停运和标样核查 {{ numberText(row.takenOut - row.excused) }} 组），实传
+        {{ numberText(row.received) }} 组，有效 {{ numberText(row.valid) }} 组
+      </li>
+      <li v-if="row.excused">
+        另剔除<RouterLink to="/outages">平台中断</RouterLink>期间缺失的 {{ numberText(row.excused) }} 组，缺数日历中标为“断”；不剔除时传输有效率为
+        {{ percent(row.received ? row.valid / (row.due + row.excused) : null) }}
+      </li>
       <li>传输率 = {{ numberText(row.received) }} ÷ {{ numberText(row.due) }} = {{ percent(row.transmission) }}</li>
       <li>有效率 = {{ numberText(row.valid) }} ÷ {{ numberText(row.received) }} = {{ percent(row.validity) }}</li>
-      <li>传输有效率 = 传输率 × 有效率 = {{ percent(row.product) }}；即时 {{ percent(row.productThen, '接入前，不区分') }}</li>
+      <li>传输有效率 = 传输率 × 有效率 = {{ percent(row.product) }}；即时 {{ percentThen(row.productThen, row) }}</li>
     </ul>
     <LoadState :load="days" :rows="4"><template #default="{ data }"><SeriesChart v-if="data.length > 1" :series="lines" :height="220" /></template></LoadState>
     <p v-if="row.outletId"><RouterLink :to="`/outlets/${row.outletId}/gaps`">打开缺数日历</RouterLink></p>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import ListPage from '@/ui/ListPage.vue'
@@ -10,7 +11,7 @@ import { numberText, plainText } from '@/ui/words'
 import RateCard from './RateCard.vue'
 import RatePeriod from './RatePeriod.vue'
 import { trustWord } from '@/features/registry/sources/source'
-import { levels, percent, type Level } from './rate'
+import { levels, percent, percentThen, type Level } from './rate'
 
 /** 传输率、有效率、传输有效率 by city, county, enterprise or outlet. */
 const divisions = useDivisions()
@@ -31,9 +32,9 @@ const summary = computed(() => load.data.value)
       product: { label: '传输有效率', text: row => percent(row.product) },
       transmission: { label: '传输率', text: row => percent(row.transmission) },
       validity: { label: '有效率', text: row => percent(row.validity) },
-      productThen: { label: '即时传输有效率', text: row => percent(row.productThen, '接入前') },
-      transmissionThen: { label: '即时传输率', text: row => percent(row.transmissionThen, '接入前') },
-      validityThen: { label: '即时有效率', text: row => percent(row.validityThen, '接入前') },
+      productThen: { label: '即时传输有效率', text: row => percentThen(row.productThen, row) },
+      transmissionThen: { label: '即时传输率', text: row => percentThen(row.transmissionThen, row) },
+      validityThen: { label: '即时有效率', text: row => percentThen(row.validityThen, row) },
     }"
     :empty="{ title: '尚未日结', detail: '每日13时对前一日的小时数据日结；数采仪联网并上报小时数据后，次日即可看到传输率、有效率和传输有效率。' }">
     <template #filters="{ filter }">
@@ -61,7 +62,7 @@ const summary = computed(() => load.data.value)
         </div>
         <div>
           <small>传输有效率（即时）</small>
-          <b>{{ percent(summary.total.productThen, '接入前') }}</b>
+          <b>{{ percentThen(summary.total.productThen, summary.total) }}</b>
           <span class="hint">{{ summary.inTimeHour ? `次日${summary.inTimeHour}时前` : `${summary.windowDays}日内` }}到达的数据</span>
         </div>
         <p class="hint">
@@ -69,6 +70,9 @@ const summary = computed(() => load.data.value)
           分母之和。{{ summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
             summary.since ? `；${summary.since} 之前为系统接入前，不区分到达时间` : ''
           }}。依据：{{ summary.rule }}，{{ summary.clause }}（{{ trustWord[summary.trust] ?? '未载入' }}）。
+        </p>
+        <p v-if="summary.total.excused" class="hint">
+          已剔除<RouterLink to="/outages">平台中断</RouterLink>期间缺失的 {{ numberText(summary.total.excused) }} 组。{{ summary.outageRuling }}。这是本系统的处理，上级平台的结果可能不同。
         </p>
       </section>
     </template>

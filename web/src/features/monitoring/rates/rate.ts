@@ -16,6 +16,9 @@ export const levels: { key: Level, word: string }[] = [
 export const percent = (share: number | null | undefined, none = '无') =>
   share === null || share === undefined ? none : `${(Math.round(share * 1e6) / 1e4).toFixed(2)}%`
 
+/** The same for a figure of 即时, which has none on days before the program listened. */
+export const percentThen = (share: number | null | undefined, row: RateRow) => percent(share, typeof row.dueThen === 'number' ? '无' : '接入前')
+
 /** Short sign and words of a cell: never by colour alone. */
 export const dueWords: Record<DueState, { sign: string, word: string }> = {
   received: { sign: '√', word: '有效' },
@@ -25,10 +28,11 @@ export const dueWords: Record<DueState, { sign: string, word: string }> = {
   invalid: { sign: '无', word: '无效' },
   stopped: { sign: '停', word: '停运' },
   check: { sign: '标', word: '标样核查' },
+  outage: { sign: '断', word: '平台中断（不计）' },
   pending: { sign: '·', word: '未到时' },
 }
 
 /** The cell that needs a look first stands for all factors of an hour. */
-export const gravity: DueState[] = ['missing', 'tooLate', 'invalid', 'late', 'check', 'stopped', 'pending', 'received']
+export const gravity: DueState[] = ['missing', 'tooLate', 'invalid', 'outage', 'late', 'check', 'stopped', 'pending', 'received']
 
 export const monthOf = (day: string) => `${day.slice(0, 7)}-01`

@@ -3,6 +3,7 @@ import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
+import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, numberText, unitText } from '@/ui/words'
 import PacketAnatomy from '../packets/PacketAnatomy.vue'
@@ -23,8 +24,8 @@ const cellOf = (row: RowView, code: string): CellView | undefined => row.cells.f
 /** A mean; an amount that came alone is no concentration. */
 const figure = (cell: CellView) => cell.value ?? cell.converted
 async function open(cell: CellView) {
-  packet.value = await get(`/api/packets/${cell.rawId}`)
-  drawer.value = true
+  packet.value = await act(() => get(`/api/packets/${cell.rawId}`))
+  drawer.value = !!packet.value
 }
 </script>
 

@@ -31,7 +31,8 @@ const subjectText = (subject: string) => `${objectWord(subject.split('/')[0]!)} 
       <el-button :loading="running" @click="ask">全面核验</el-button>
       <span v-if="load.problem.value" role="alert">{{ load.problem.value.message }}</span>
       <span v-else-if="check?.endedAt && result">
-        <StateTag v-bind="result.faultCount ? { word: `${numberText(result.faultCount)} 处不符`, tone: 'bad' } : { word: '全部相符', tone: 'good' }" />
+        <StateTag v-if="!result.faultCount && result.acknowledged?.length" :word="`除已确认的 ${result.acknowledged.length} 处损坏外相符`" tone="near" />
+        <StateTag v-else v-bind="result.faultCount ? { word: `${numberText(result.faultCount)} 处不符`, tone: 'bad' } : { word: '全部相符', tone: 'good' }" />
         {{ fullText(check.endedAt) }} 核对了 {{ numberText(result.entries) }} 条存证、{{ numberText(result.files) }} 个文件、{{ numberText(result.rows) }} 行记录
       </span>
       <span v-else-if="check">{{ plainText(check.askedBy) }} 于 {{ fullText(check.askedAt) }} 发起，正在核验；可以离开本页。</span>

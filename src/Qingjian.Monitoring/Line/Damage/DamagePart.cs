@@ -1,0 +1,32 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Running;
+
+namespace Qingjian.Monitoring.Line.Damage;
+
+/// <summary>Tells the administrator of damaged blocks. It is an alarm until he has acknowledged each.</summary>
+internal sealed class DamagePart(MonitoringDb db) : IHealthSource
+{
+    private const int MostNamed = 3;
+
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
+    {
+        var all = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(stop);
+        if (all.Count == 0)
+            return [];
+        var named = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MostNamed).Select(block => block.Sentence()));
+        return
+        [
+            new HealthPart("归档数据", Soundness.Doubtful, $"{all.Count} 处损坏", $"读不出{named}{(all.Count > MostNamed ? "等" : "")}。")
+            {
+                Advice = "都已确认。请继续保留损坏之前的备份。",
+                Path = "/damaged-blocks",
+                OfHouse = true,
+                Grave = true,
+            }.Unless(
+                all.Exists(block => block.State == DamagedBlockState.Found),
+                Soundness.Faulty,
+                "其他数据照常处理。请检查磁盘，把备份目录另存一份，再到“数据损坏”里确认。"
+            ),
+        ];
+    }
+}

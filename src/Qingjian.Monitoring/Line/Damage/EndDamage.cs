@@ -1,0 +1,14 @@
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Line.Damage;
+
+/// <summary>The block can be read again, as after its file was put back from a backup.</summary>
+internal sealed class EndDamage : ActOn<DamagedBlock, Plain>
+{
+    public override Task<Refusal?> Do(DamagedBlock thing, Plain ask, Work work)
+    {
+        work.Say("复查时已能完整读出");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,54 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Line.Gateway.Raw;
+using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+
+namespace Qingjian.Monitoring.Line.Damage;
+
+/// <summary>Reads a slice of the stored blocks each hour, round and round, so that damage is found while backups from before it still exist. It also reads the
+/// recorded ones again.</summary>
+[Job("巡检归档数据")]
+internal sealed class LookForDamage(MonitoringDb db, Desk<DamagedBlock> desk, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurring
+{
+    private const int ChunksAtOnce = 64;
+    private const string PacketCursor = "damage-packets",
+        HourCursor = "damage-hours";
+
+    // The commits of the last day are many and small, and are all read when they are packed.
+    private static readonly TimeSpan Young = TimeSpan.FromDays(1);
+
+    public async Task Run(CancellationToken stop)
+    {
+        var cursors = await db
+            .States.AsNoTracking()
+            .Where(state => state.Key == PacketCursor || state.Key == HourCursor)
+            .ToDictionaryAsync(state => state.Key, state => state.Value, stop);
+        await db.MoveTo(PacketCursor, ReadPackets(cursors.GetValueOrDefault(PacketCursor)), stop);
+
+        var start = stored.StartAfter(cursors.GetValueOrDefault(HourCursor));
+        foreach (var (mn, _) in start is null ? [] : stored.Hours(start.Value).FindAll(block => !block.Sound))
+            hours.Met(new(mn, start!.Value));
+        await db.MoveTo(HourCursor, start ?? 0, stop);
+
+        var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(stop);
+        await desk.Each<EndDamage, Plain>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), stop);
+    }
+
+    // Returns where the next run goes on.
+    private long ReadPackets(long after)
+    {
+        for (var read = 0; read < ChunksAtOnce; read++)
+        {
+            if (raw.Blocks.After(after) is not { } chunk || (db.Now - DateTimeOffset.FromUnixTimeMilliseconds(chunk.ReceivedUntil)).Duration() < Young)
+                return 0;
+            after = chunk.Last;
+        }
+        return after;
+    }
+
+    private bool IsReadable(DamagedBlock block) =>
+        block.Kind == DamagedBlockKind.Packets
+            ? raw.Blocks.Holding(block.Start) is { IsDamaged: false }
+            : stored.Hours(block.Start, block.Mn) is [{ Sound: true }];
+}

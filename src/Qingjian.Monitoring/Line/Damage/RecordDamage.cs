@@ -1,0 +1,51 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Line.Gateway.Raw;
+using Qingjian.Monitoring.Line.Readings;
+using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
+
+namespace Qingjian.Monitoring.Line.Damage;
+
+/// <summary>Records the damaged blocks that the readers of this process have met, each once for the whole installation.</summary>
+[Job("登记损坏的数据", InEach = NodeRoles.Gateway | NodeRoles.Worker | NodeRoles.Web)]
+internal sealed class RecordDamage(
+    MonitoringDb db,
+    Desk<DamagedBlock> desk,
+    Leases leases,
+    IRawStore raw,
+    StoredBlocks stored,
+    DamagedHours hours,
+    DamagedChunks byChecks
+) : IRecurring
+{
+    private IQueryable<DamagedBlock> Recorded => db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable);
+
+    public async Task Run(CancellationToken stop)
+    {
+        while (byChecks.Found.TryDequeue(out var first))
+            raw.Blocks.Holding(first);
+        if (!raw.Blocks.Damaged.Any() && !hours.All.Any())
+            return;
+        await using var turn = await leases.TryTake("monitoring.damage", stop);
+        if (turn is null)
+            return;
+        var known = (await Recorded.ToListAsync(stop)).Select(block => (block.Mn, block.Start)).ToHashSet();
+        // Each is read once more, because it may have been put back since it was met.
+        var chunks = raw.Blocks.Damaged.Where(chunk => !known.Contains(("", chunk.First)) && raw.Blocks.Holding(chunk.First) is { IsDamaged: true });
+        var ofHours = hours.All.Where(block => !known.Contains((block.Mn, block.Start)) && stored.Hours(block.Start, block.Mn) is [{ Sound: false }]);
+        foreach (var block in DescribeDamage.Of(raw.Blocks, chunks, db.Now, stop).Concat(ofHours.Select(block => DescribeDamage.Of(block, db.Now))))
+            await desk.Keep(block, desk.Begin(block, "find", $"读不出{block.Sentence()}", stop));
+    }
+
+    /// <summary>The months of raw packets that retention has to spare, because they hold damaged bytes.</summary>
+    public async Task<HashSet<Month>> Months(CancellationToken stop)
+    {
+        var months = raw.Blocks.Damaged.Select(chunk => raw.Blocks.PlaceOf(chunk).Month).ToHashSet();
+        foreach (var block in await Recorded.Where(block => block.Kind == DamagedBlockKind.Packets).ToListAsync(stop))
+            if (Month.TryParse(block.Month, out var month))
+                months.UnionWith([month, Month.OfInstant(block.ToAt.ToUnixTimeMilliseconds())]);
+        return months;
+    }
+}

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { useRoute } from 'vue-router'
+import { words } from '@/api/words'
+import LifePage from '@/ui/LifePage.vue'
+import { fullText, numberText } from '@/ui/words'
+
+const id = String(useRoute().params.id)
+const effects = {
+  packets: '这些报文的原文不能查看、核对存证和转发。已经由它们得出的监测数据和判定不受影响；尚未得出的，系统会向数采仪补要。损坏的内容原样保留，所在月份到期也不清理。',
+  hours: '这台数采仪这几天的小时数据不能查看，也不再重新判定和统计；已有的判定和统计不变。损坏的内容原样保留。',
+}
+</script>
+
+<template>
+  <LifePage :path="`/api/damaged-blocks/${id}`" topic="damaged-blocks" :title="block => block.name" :state="block => words.DamagedBlockState[block.state]"
+    :looks="{ acknowledge: { primary: true } }"
+    :facts="block => [
+      ['种类', words.DamagedBlockKind[block.kind].word], ['月份', block.month], ['时段起', fullText(block.fromAt)], ['时段止', fullText(block.toAt)],
+      ['报文条数', block.packets ? numberText(block.packets) : undefined], ['发现', fullText(block.foundAt)],
+    ]">
+    <template #texts="{ thing }">
+      <div v-if="thing.state !== 'readable'" class="advice">
+        <h3>影响</h3>
+        <p>{{ effects[thing.kind] }}</p>
+        <h3>怎么办</h3>
+        <ol>
+          <li>请机房或者供货方检查服务器的磁盘；有故障的尽快更换。</li>
+          <li>把备份目录另存一份，免得损坏之前的恢复点到期被清理。</li>
+          <li>办案要用这些数据的，把损坏之前的备份恢复到另一台机器上查看。不要恢复到本机，否则此后的数据都会丢失。</li>
+          <li>点“确认已处理”，写明检查结果和备份存放处，告警随后解除。</li>
+        </ol>
+      </div>
+    </template>
+  </LifePage>
+</template>
+
+<style scoped>
+.advice h3 { margin: var(--gap-3) 0 var(--gap-2); }
+.advice ol { margin: 0; padding-left: 20px; }
+</style>
