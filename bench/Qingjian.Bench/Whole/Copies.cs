@@ -12,6 +12,8 @@ internal sealed record Series(IEnumerable<string> Batches, Func<string, bool, st
 /// <summary>Copies rows of the house within their table, by SQL that both engines understand.</summary>
 internal sealed class Copies(DbConnection db)
 {
+    private readonly List<string> dropped = [];
+
     public bool OnPostgres => db is NpgsqlConnection;
 
     /// <summary>An id with six of its digits replaced by a number; for 0 the id itself.</summary>
@@ -25,7 +27,7 @@ internal sealed class Copies(DbConnection db)
     /// <summary>A day or an instant <c>n.days</c> earlier; null for a column that is neither.</summary>
     public string? Earlier(string column, bool text) =>
         text
-            ? column == "day" || column.EndsWith("_on", StringComparison.Ordinal)
+            ? column == "day" || (column.EndsWith("_on", StringComparison.Ordinal) && column != "nobody_in_on")
                 ? DayBefore(column)
                 : null
             : column is "at" or "since" or "step_since" or "shows_from" || column.EndsWith("_at", StringComparison.Ordinal)
@@ -46,12 +48,41 @@ internal sealed class Copies(DbConnection db)
         );
         var insert = $"INSERT INTO {table} ({string.Join(", ", columns.Select(column => $"\"{column.Name}\""))}) SELECT {string.Join(", ", values)}";
         var rows = 0L;
+        await DropIndexes(table, keys: false);
         await Run("BEGIN");
         // Now and then a tag equals the digits that it replaces.
+        var fresh = columns.Contains(("id", true)) && series.Differs("id", true) is { } id ? $"{id} <> one.id" : "TRUE";
         foreach (var batch in series.Batches)
-            rows += await Run($"{insert} FROM ({batch}) n CROSS JOIN one WHERE TRUE ON CONFLICT DO NOTHING");
+            rows += await Run($"{insert} FROM ({batch}) n CROSS JOIN one WHERE {fresh} ON CONFLICT DO NOTHING");
         await Run("COMMIT; DROP TABLE one");
         Console.WriteLine($"{table}: {rows:n0} more in {watch.Elapsed.TotalSeconds:0} s");
+    }
+
+    /// <summary>PostgreSQL makes an index several times faster than it fills one row by row.</summary>
+    /// <param name="table">It goes without them until <see cref="MakeIndexes"/>.</param>
+    /// <param name="keys">The unique ones too, where no copy can repeat a row.</param>
+    public async Task DropIndexes(string table, bool keys)
+    {
+        if (!OnPostgres)
+            return;
+        var indexes = $"FROM pg_index LEFT JOIN pg_constraint c ON conindid = indexrelid WHERE indrelid = '{table}'::regclass AND ({keys} OR NOT indisunique)";
+        var make = await Value(
+            $"SELECT string_agg(coalesce('ALTER TABLE {table} ADD CONSTRAINT ' || conname || ' ' || pg_get_constraintdef(c.oid), "
+                + $"replace(pg_get_indexdef(indexrelid), ' ON ONLY ', ' ON ')), ';') {indexes}"
+        );
+        if (make.Length == 0)
+            return;
+        dropped.Add(make);
+        await Run(await Value($"SELECT string_agg(coalesce('ALTER TABLE {table} DROP CONSTRAINT ' || conname, 'DROP INDEX ' || indexrelid::regclass), ';') {indexes}"));
+    }
+
+    public async Task MakeIndexes()
+    {
+        var watch = Stopwatch.StartNew();
+        foreach (var make in dropped)
+            await Run(make);
+        dropped.Clear();
+        Console.WriteLine($"indexes made in {watch.Elapsed.TotalSeconds:0} s");
     }
 
     public async Task<int> Run(string sql)

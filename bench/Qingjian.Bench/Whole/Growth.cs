@@ -22,7 +22,7 @@ internal static class Growth
         var (copies, seed) = (new Copies(db), Seed.Of(place));
         await copies.Run(
             copies.OnPostgres
-                ? "SET synchronous_commit = off; SET session_replication_role = replica; SET jit = off; SET temp_buffers = '256MB'"
+                ? "SET synchronous_commit = off; SET session_replication_role = replica; SET jit = off; SET temp_buffers = '256MB'; SET maintenance_work_mem = '2GB'"
                 : "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF; PRAGMA cache_size = -2000000"
         );
         await Registry(copies, Math.Max(Place.Cities, (int)Math.Ceiling(Sources * percent / 100.0 / 60)));
@@ -30,6 +30,7 @@ internal static class Growth
         await new PastReadings(copies, store, seed.Today, 522 * percent / 100).Grow();
         await new PastMatters(copies, 200_000 * percent / 100).Grow(seed);
         await PastFiles.Grow(copies, place.Folder, 1_000_000 * percent / 100);
+        await copies.MakeIndexes();
         // The copies are neither in the evidence log nor in its batches of the audit trail, and are not to enter now.
         await copies.Run(
             "INSERT INTO platform_audit_batch SELECT position, '', 0, '' FROM platform_audit WHERE position > (SELECT max(position) - 10000 FROM platform_audit) "

@@ -42,7 +42,8 @@ internal sealed class PastMonitoring(Copies copies, DateOnly today, int weeks)
         await copies.Rows("monitoring_judged_outlet", "TRUE", cities, ("no", "one.no + n.i * 1000"));
         await copies.Rows("monitoring_judged", "TRUE", cities, ("outlet", "one.outlet + n.i * 1000"));
         var day = today.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber;
-        foreach (var (period, perDay) in new[] { (1, 24), (2, 1) })
+        await copies.DropIndexes("monitoring_judged", keys: true);
+        foreach (var (period, perDay) in new[] { (2, 1), (1, 24) })
         {
             var (from, until) = ((day - 7) * perDay, day * perDay);
             await copies.Run($"DELETE FROM monitoring_judged WHERE period = {period} AND slot < {from}");
@@ -63,7 +64,9 @@ internal sealed class PastMonitoring(Copies copies, DateOnly today, int weeks)
             await copies.Run($"DELETE FROM {table} WHERE day < '{today.AddDays(-7):O}'");
         else if (week.StartsWith("start_at", StringComparison.Ordinal))
             await copies.Run($"DELETE FROM {table} WHERE start_at < {Start(-7)}");
+        await copies.DropIndexes(table, keys: table.StartsWith("monitoring_day_", StringComparison.Ordinal));
         await copies.Rows(table, week, before, old);
+        await copies.MakeIndexes();
     }
 
     private string Within(string instant) => $"{instant} >= {Start(-7)} AND {instant} < {Start(0)}";

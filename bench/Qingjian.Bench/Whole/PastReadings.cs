@@ -66,6 +66,7 @@ internal sealed class PastReadings(Copies copies, HouseStore store, DateOnly tod
         await copies.Run($"DELETE FROM monitoring.reading WHERE time < {end - Week}");
         await copies.Rows("monitoring.reading", "kind IN (3, 4)", cities, ("station", $"one.station + n.i * {stations}"));
         await copies.Run($"CREATE TEMP TABLE week AS SELECT * FROM monitoring.reading WHERE kind IN (3, 4) AND time < {end} ORDER BY time, station");
+        await copies.DropIndexes("monitoring.reading", keys: true);
         var rows = 0L;
         for (var week = weeks; week > 0; week--)
             rows += await copies.Run($"INSERT INTO monitoring.reading SELECT time - {week * Week}, station, 0, kind, parts FROM week");
