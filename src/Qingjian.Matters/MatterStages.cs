@@ -20,7 +20,6 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
             .Where(c => c.RegisteredAt >= since)
             .Select(c => new
             {
-                c.Id,
                 c.ThreadId,
                 c.FoundAt,
                 c.RegisteredAt,
@@ -31,11 +30,11 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
             .In(division)
             .Where(i => i.StartedAt >= since)
             .Select(i => new { i.ThreadId, i.StartedAt })
-            .ToListAsync(stop);
+            .Shared(stop);
 
         var registered = clues.GroupBy(clue => clue.ThreadId).ToDictionary(group => group.Key, group => group.Min(clue => clue.RegisteredAt));
         var waiting = await db.Clues.AsNoTracking().In(division).CountAsync(c => c.State == ClueState.Registered, stop);
-        var drafts = await db.Inspections.AsNoTracking().In(division).CountAsync(i => i.State == InspectionState.Draft, stop);
+        var drafts = await db.Inspections.AsNoTracking().In(division).Where(i => i.State == InspectionState.Draft).SharedCount(stop);
 
         return
         [

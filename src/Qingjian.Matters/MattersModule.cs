@@ -29,6 +29,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Overview;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Search;
+using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters;
@@ -41,6 +42,9 @@ public static class MattersModule
     {
         MattersCorrections.Add(services);
         services.AddModuleDb<MattersDb>("matters");
+        services.AddSingleton(
+            new ViewOver("platform_coming_visit", "matters_field_task", "matters_resolution", "platform_stamp_request", "platform_countersignature")
+        );
         services
             .AddDeadlines()
             .AddForms()

@@ -56,6 +56,7 @@ public static class PlatformModule
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<HouseStore>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>();
         services.AddCluster(configuration);
+        services.AddSingleton(all => all.GetRequiredService<HouseStore>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
         services.AddSingleton(_ => new ReadingTurns(Environment.ProcessorCount));
         services.AddHealthChecks().AddCheck<StoreCheck>("store", failureStatus: null, tags: [], timeout: TimeSpan.FromSeconds(5));
         services.AddModuleDb<PlatformDb>("platform");
@@ -137,6 +138,7 @@ public static class PlatformModule
         app.Use(PreferBackground.Run);
         app.Use(UploadRoom.Guard);
         app.Use(VisitLooks.Record);
+        app.Use((http, next) => http.RequestServices.GetRequiredService<AnswerSharing>().Run(http, next));
         app.Use(app.ApplicationServices.GetRequiredService<ReadingTurns>().Take);
     }
 

@@ -16,6 +16,7 @@ using Qingjian.Platform.Overview;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Settings;
+using Qingjian.Platform.Storage;
 using Qingjian.Platform.Submissions;
 using Qingjian.Platform.Undo;
 using Qingjian.Platform.Upward;
@@ -60,6 +61,7 @@ public static class RegistryModule
         services.AddOptions<MapOptions>().Bind(configuration.GetSection("Map")).ValidateDataAnnotations().ValidateOnStart();
         services.AddSetting<MapOptions>(MapOptions.Setting);
         services.AddModuleDb<RegistryDb>("registry");
+        services.AddSingleton(new ViewOver("platform_segment", "registry_labelled", "registry_label"));
         services.AddSingleton<Divisions>().AddSingleton<IDivisions>(all => all.GetRequiredService<Divisions>());
         services.AddDepartments().AddHome();
         services.AddScoped<MoveSource>().AddScoped<MisplacedSources>();

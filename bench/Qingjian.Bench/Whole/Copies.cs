@@ -73,7 +73,9 @@ internal sealed class Copies(DbConnection db)
         if (make.Length == 0)
             return;
         dropped.Add(make);
-        await Run(await Value($"SELECT string_agg(coalesce('ALTER TABLE {table} DROP CONSTRAINT ' || conname, 'DROP INDEX ' || indexrelid::regclass), ';') {indexes}"));
+        await Run(
+            await Value($"SELECT string_agg(coalesce('ALTER TABLE {table} DROP CONSTRAINT ' || conname, 'DROP INDEX ' || indexrelid::regclass), ';') {indexes}")
+        );
     }
 
     public async Task MakeIndexes()

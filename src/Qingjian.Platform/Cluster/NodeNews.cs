@@ -12,6 +12,7 @@ namespace Qingjian.Platform.Cluster;
 public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log) : BackgroundService
 {
     private const string Commit = "commit";
+    private const string Written = "written.";
     private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
 
@@ -60,6 +61,8 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
         if (!node.Clustered)
             return Task.CompletedTask;
         house.Committed.Own += () => Tell(Commit);
+        house.Writes.Own += write => Tell(Written + write);
+        On(Written, house.Writes.Note);
         On(Commit, _ => house.Committed.Ring());
         return Task.WhenAll(Keep(Listen, stoppingToken), Keep(Speak, stoppingToken));
     }

@@ -114,7 +114,7 @@ public static class Listing
         Expression<Func<T, TView>> view,
         CancellationToken stop,
         IReadOnlyDictionary<string, int>? counts = null
-    ) => await rows.PageOf(await rows.CountAsync(stop), query, orders, view, counts, stop);
+    ) => await rows.PageOf(await rows.SharedCount(stop), query, orders, view, counts, stop);
 
     /// <summary>The rows themselves, for a list that makes what it shows outside the database.</summary>
     public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken stop) =>
@@ -133,7 +133,7 @@ public static class Listing
         if (query.Text is not null)
             rows = await rows.Searched(stop);
         var (counts, under) = (await tabs.Counts(rows, stop), rows.Under(tabs, query.State));
-        var total = tabs.Total(counts, query.State) ?? await under.CountAsync(stop);
+        var total = tabs.Total(counts, query.State) ?? await under.SharedCount(stop);
         return await under.PageOf(total, query, orders, view, counts, stop);
     }
 

@@ -1,6 +1,5 @@
 using System.Linq.Expressions;
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
@@ -36,7 +35,7 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
     {
         var counts = new Dictionary<string, int>();
         foreach (var (name, condition) in this)
-            counts[name] = await rows.CountAsync(condition, stop);
+            counts[name] = await rows.Where(condition).SharedCount(stop);
         return counts;
     }
 
@@ -53,6 +52,9 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
 public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
     where TState : struct, Enum
 {
+    /// <summary>Counts the states while answers are shared, for a list whose filter names the person who asks.</summary>
+    public Func<IQueryable<T>, CancellationToken, Task<IReadOnlyDictionary<TState, int>>>? InCrowd { get; init; }
+
     internal override bool IsEmpty => false;
 
     /// <summary>Every row is in one state, so a tab with a condition of its own counts none anew.</summary>
@@ -74,8 +76,8 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
     public override async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken stop)
     {
         var counts = await base.Counts(rows, stop);
-        foreach (var group in await rows.GroupBy(state).Select(group => new { group.Key, Count = group.Count() }).ToListAsync(stop))
-            counts[Key(group.Key)] = group.Count;
+        foreach (var (each, count) in await (InCrowd is null || SharedAnswers.Asker is null ? rows.CountsBy(state, stop) : InCrowd(rows, stop)))
+            counts[Key(each)] = count;
         return counts;
     }
 

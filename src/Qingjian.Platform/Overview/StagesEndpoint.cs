@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Overview;
 
@@ -17,17 +17,16 @@ internal static class StagesEndpoint
 
     private static async Task<Ok<IReadOnlyList<Stage>>> Handle(
         IEnumerable<IStageSource> sources,
-        CallerContext caller,
-        TimeProvider clock,
+        PlatformDb db,
         CancellationToken stop,
         string? division = null
     )
     {
-        var today = BeijingTime.DayOf(clock.GetUtcNow());
+        var today = db.Today;
         var span = new StageSpan(today.AddDays(1 - Days), today);
         var stages = new List<Stage>();
         foreach (var source in sources)
-            stages.AddRange(await source.Read(division, span, stop));
-        return TypedResults.Ok<IReadOnlyList<Stage>>([.. stages.Where(stage => caller.Current.May(stage.Needs)).OrderBy(stage => stage.Order)]);
+            stages.AddRange(await db.Shared($"{source.GetType()} {division}", () => source.Read(division, span, stop), stop));
+        return TypedResults.Ok<IReadOnlyList<Stage>>([.. stages.Where(stage => db.Caller.May(stage.Needs)).OrderBy(stage => stage.Order)]);
     }
 }

@@ -54,6 +54,9 @@ public sealed class HouseStore : IDisposable
     /// <summary>Rings after each commit of a module.</summary>
     internal CommitBell Committed { get; } = new();
 
+    /// <summary>Which tables the modules have written.</summary>
+    internal TableWrites Writes { get; } = new();
+
     /// <summary>A file of this name stands in a data folder while a backup is put into it: no program starts on half of a house.</summary>
     public const string Restoring = "restoring";
 
@@ -109,7 +112,7 @@ public sealed class HouseStore : IDisposable
                 .AddInterceptors(SqliteDurability.Instance, SqliteInterrupts.Instance);
         else
             builder.UseNpgsql(Postgres, postgres => postgres.ExecutionStrategy(strategy => new RetryReads(strategy, Postgres)));
-        builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Committed, ModuleDb.NoteTasksRead.Instance);
+        builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Writes, Committed, TableReads.Collect.Instance, ModuleDb.NoteTasksRead.Instance);
     }
 
     /// <summary>Looks whether the database can keep what the program promises, before anything is written. With SQLite it takes the writer's

@@ -42,6 +42,8 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
         try
         {
             await Run(connection, stop);
+            if (await PostgresPlanner.Tune(postgres, stop))
+                house.Postgres.Clear();
         }
         finally
         {

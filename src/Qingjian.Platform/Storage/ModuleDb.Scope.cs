@@ -15,10 +15,14 @@ public abstract partial class ModuleDb
     internal IReadOnlyList<string> ScopeEnterprises => ScopeEnterprise is { } own ? [own, .. caller.Current.Enterprises] : [];
     internal string ScopeArea => $"|{caller.Current.DivisionCode}|";
     internal string ScopePerson => $"|{caller.Current.PersonId}|";
+    internal string ScopeGuest => Sharing is { WithoutGuests: true } ? Nameless : ScopePerson;
     internal string? ScopeOutside => caller.Current.IsOutside ? $"|{caller.Current.Role}|" : null;
 
     // A seal binds the officials of the house. The party keeps what was served on it, the police what was handed to them, the public what was published.
-    internal string? ScopeReader => caller.Current is { Role: not null, EnterpriseId: null, IsOutside: false } ? ScopePerson : null;
+    internal string? ScopeReader =>
+        caller.Current is not { Role: not null, EnterpriseId: null, IsOutside: false } ? null
+        : Sharing is { WithoutSeals: true } ? Nameless
+        : ScopePerson;
 
     /// <summary>What belongs to sealed cases.</summary>
     public DbSet<CaseSeal> CaseSeals => Set<CaseSeal>();
@@ -78,7 +82,7 @@ public abstract partial class ModuleDb
             );
         if (typeof(IShared).IsAssignableFrom(entity))
         {
-            Expression<Func<string, bool>> invited = guests => guests != "" && (guests.Contains(ScopeArea) || guests.Contains(ScopePerson));
+            Expression<Func<string, bool>> invited = guests => guests != "" && (guests.Contains(ScopeArea) || guests.Contains(ScopeGuest));
             body = Expression.OrElse(
                 body!,
                 ReplacingExpressionVisitor.Replace(invited.Parameters[0], Expression.Property(row, nameof(IShared.Guests)), invited.Body)

@@ -85,6 +85,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     // A test that switches live video on neither starts the machine's MediaMTX nor calls one that runs there.
                     ["Media:Program"] = "",
                     ["Media:ControlPort"] = $"{Ports.Free(3)}",
+                    // A client that calls itself strict shares answers, as pages do in a crowd.
+                    ["Web:ShareAnswersFrom"] = "0",
                     ["Urls"] = "http://127.0.0.1:0",
                 }
             );

@@ -85,7 +85,7 @@ internal static class ListTasks
         Texts = [t => t.Target, t => t.Title],
         County = t => t.Division,
         At = t => t.InitiatedAt,
-        Tabs = new Tabs<FieldTask, TaskState>(t => t.State),
+        Tabs = new Tabs<FieldTask, TaskState>(t => t.State) { InCrowd = TaskCounts.ByState },
         Sort = "-initiatedAt",
         OnlyOwnOrders = true,
         Orders =

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Vocabulary;
 using static Qingjian.Matters.Inquiry.Tasks.TaskState;
 
@@ -42,17 +41,7 @@ internal static class TaskStages
 
     public static async Task<List<Stage>> Count(IQueryable<FieldTask> rows, DateTimeOffset now, CancellationToken stop)
     {
-        var groups = await rows.GroupBy(t => new { t.State, t.Found })
-            .Select(of => new
-            {
-                of.Key.State,
-                of.Key.Found,
-                Count = of.Count(),
-                Late = of.Count(t => t.StepDue < now),
-                Since = of.Min(t => (DateTimeOffset?)t.StepSince),
-                LastVisit = of.Max(t => t.VisitOn),
-            })
-            .ToListAsync(stop);
+        var groups = await TaskCounts.Of(rows, now, stop);
         return
         [
             .. from stage in All

@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Storage;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
@@ -26,6 +27,7 @@ internal sealed class JudgedRows(MonitoringDb db)
         CancellationToken stop
     )
     {
+        ModuleDb.ReadsPlainly("monitoring_judged");
         var found = new Dictionary<(string, int), JudgedRow>();
         if (outlets is { Count: 0 } || through < from)
             return found;
@@ -75,6 +77,7 @@ internal sealed class JudgedRows(MonitoringDb db)
         var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), stop);
         var layouts = await Numbers("monitoring_judged_layout", "codes", rows.Select(row => row.Layout), stop);
         var number = await Batch(batch, book, root, verdicts, stop);
+        db.WrotePlainly("monitoring_judged");
         foreach (var some in rows.Chunk(RowsAtOnce))
         {
             await using var command = await Command("", stop);

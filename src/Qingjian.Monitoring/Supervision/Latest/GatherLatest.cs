@@ -7,6 +7,7 @@ using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -55,7 +56,14 @@ internal sealed class GatherLatest(
     /// <param name="division">Narrows to a division; null or empty for all the caller may see.</param>
     /// <param name="stop">Cancels.</param>
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
-    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken stop, string? enterpriseId = null)
+    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken stop, string? enterpriseId = null) =>
+        // Real-time values arrive all the time, and in no table whose writes are followed.
+        kind == PeriodKind.Realtime
+        || enterpriseId is not null
+            ? await Read(kind, division, enterpriseId, stop)
+            : [.. await db.Shared($"latest {kind} {division}", () => Read(kind, division, null, stop), stop)];
+
+    private async Task<List<LatestRow>> Read(PeriodKind kind, string? division, string? enterpriseId, CancellationToken stop)
     {
         var (now, today) = (db.Now, db.Today);
         var span = LatestSpan.Of(kind == PeriodKind.Day, BeijingTime.ClockOf(now));

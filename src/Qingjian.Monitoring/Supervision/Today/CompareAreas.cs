@@ -45,14 +45,16 @@ internal static class CompareAreas
 
     public static void Map(RouteGroupBuilder overview) => overview.MapGet("/areas", Handle).Requires(Duty.ReadOrders);
 
-    private static async Task<Ok<Areas>> Handle(
+    private static Task<Ok<Areas>> Handle(
         MonitoringDb db,
         RateRows rates,
         ISources sources,
         IDivisions divisions,
         CancellationToken stop,
         string? division = null
-    )
+    ) => db.Shared($"areas {division}", () => Read(db, rates, sources, divisions, division, stop), stop);
+
+    private static async Task<Ok<Areas>> Read(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, string? division, CancellationToken stop)
     {
         var (now, today) = (db.Now, db.Today);
         var span = new StageSpan(today.AddDays(1 - Length), today);

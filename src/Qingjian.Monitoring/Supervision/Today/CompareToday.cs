@@ -61,7 +61,10 @@ internal static class CompareToday
 
     public static void Map(RouteGroupBuilder overview) => overview.MapGet("/today", Handle).Requires(Duty.ReadOrders);
 
-    private static async Task<Ok<Today>> Handle(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, CancellationToken stop, string? division = null)
+    private static Task<Ok<Today>> Handle(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, CancellationToken stop, string? division = null) =>
+        db.Shared($"today {division}", () => Read(db, gather, unjudged, division, stop), stop);
+
+    private static async Task<Ok<Today>> Read(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, string? division, CancellationToken stop)
     {
         var (now, today) = (db.Now, db.Today);
         var before = UsualDay.Before(today).ToList();

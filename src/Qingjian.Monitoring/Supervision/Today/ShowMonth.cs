@@ -31,7 +31,10 @@ internal static class ShowMonth
 
     public static void Map(RouteGroupBuilder overview) => overview.MapGet("/month", Handle).Requires(Duty.ReadOrders);
 
-    private static async Task<Ok<Month>> Handle(MonitoringDb db, CancellationToken stop, string? division = null)
+    private static Task<Ok<Month>> Handle(MonitoringDb db, CancellationToken stop, string? division = null) =>
+        db.Shared($"month {division}", () => Read(db, division, stop), stop);
+
+    private static async Task<Ok<Month>> Read(MonitoringDb db, string? division, CancellationToken stop)
     {
         var today = db.Today;
         var (from, since) = (today.AddDays(1 - Length), BeijingTime.StartOf(today.AddDays(1 - Length)));

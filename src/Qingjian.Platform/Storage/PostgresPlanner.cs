@@ -1,0 +1,34 @@
+using Npgsql;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Gives the program's user three settings of the planner in its own database, unless somebody has chosen them already.</summary>
+internal static class PostgresPlanner
+{
+    // The access filters make queries look so costly that PostgreSQL compiles them, which takes longer than running them.
+    // Its price for a page out of order is that of a spinning disk with nothing in memory, and makes it read whole tables.
+    // With 4 MB of working memory a search forgets which rows its index has found, and checks whole pages again.
+    private const string Unchosen = """
+        SELECT string_agg(format('ALTER ROLE SESSION_USER IN DATABASE %I SET %s = %s', current_database(), name, wanted), ';')
+        FROM pg_settings JOIN (VALUES ('jit', 'off'), ('random_page_cost', '1.5'), ('work_mem', '32768')) own (name, wanted) USING (name) WHERE source = 'default'
+        """;
+
+    /// <summary>Answers whether something was set. It holds for the sessions that begin afterwards.</summary>
+    public static async Task<bool> Tune(NpgsqlConnection connection, CancellationToken stop)
+    {
+        await using var command = new NpgsqlCommand(Unchosen, connection);
+        if (await command.ExecuteScalarAsync(stop) is not string change)
+            return false;
+        command.CommandText = change;
+        try
+        {
+            await command.ExecuteNonQueryAsync(stop);
+            return true;
+        }
+        // A hosted database may forbid it. Everything works without, only more slowly.
+        catch (PostgresException fault) when (fault.SqlState == PostgresErrorCodes.InsufficientPrivilege)
+        {
+            return false;
+        }
+    }
+}

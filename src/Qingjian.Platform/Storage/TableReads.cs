@@ -1,0 +1,75 @@
+using System.Data.Common;
+using System.Text.RegularExpressions;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Collects the tables that are read while one shared answer is worked out.</summary>
+/// <param name="personId">Who asks.</param>
+internal sealed partial class TableReads(string personId)
+{
+    private static readonly AsyncLocal<TableReads?> Running = new();
+    private readonly HashSet<string> tables = new(StringComparer.Ordinal);
+
+    /// <summary>That of the answer which is being worked out; it ends with the asynchronous method that sets it.</summary>
+    public static TableReads? Current
+    {
+        get => Running.Value;
+        set => Running.Value = value;
+    }
+
+    public string PersonId => personId;
+
+    /// <summary>The person reads no sealed case, so the filter of seals does not name him.</summary>
+    public bool WithoutSeals { get; init; }
+
+    /// <summary>Being a guest makes no difference to the rows that are asked for, so the filter of guests does not name him.</summary>
+    public bool WithoutGuests { get; init; }
+
+    /// <summary>A query has named the person, so the answer may be his alone.</summary>
+    public bool Personal { get; set; }
+
+    public IReadOnlyCollection<string> Tables => tables;
+
+    /// <summary>The tables and views of a query, each as often as it is read.</summary>
+    public static IEnumerable<string> In(string sql) => Read().Matches(sql).Select(read => read.Groups[1].Value);
+
+    public void Add(IEnumerable<string> more)
+    {
+        lock (tables)
+            tables.UnionWith(more);
+    }
+
+    /// <summary>Whether the text or a value of a command holds the id of the person.</summary>
+    public bool IsNamedBy(DbCommand command) => Names(command.CommandText) || command.Parameters.Cast<DbParameter>().Any(each => Names(each.Value));
+
+    private bool Names(object? value) =>
+        value is string text
+            ? text.Replace("\\", "", StringComparison.Ordinal).Contains(personId, StringComparison.OrdinalIgnoreCase)
+            : value is IEnumerable<string?> many && many.Any(Names);
+
+    [GeneratedRegex("""\b(?:FROM|JOIN)\s+"?([a-z]\w+)""")]
+    private static partial Regex Read();
+
+    /// <summary>Adds what each query of a module reads.</summary>
+    internal sealed class Collect : IDbCommandInterceptor
+    {
+        public static Collect Instance { get; } = new();
+
+        public DbCommand CommandInitialized(CommandEndEventData eventData, DbCommand result)
+        {
+            if (Current is { } reads)
+            {
+                reads.Add(In(result.CommandText));
+                if (reads.IsNamedBy(result))
+                    reads.Personal = true;
+            }
+            return result;
+        }
+    }
+}
+
+/// <summary>Names the tables behind a view that queries read. Register one for each view, as a singleton.</summary>
+/// <param name="View">Its name in the database.</param>
+/// <param name="Tables">A write to one of them may change it.</param>
+public sealed record ViewOver(string View, params string[] Tables);

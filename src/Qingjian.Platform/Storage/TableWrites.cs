@@ -1,0 +1,121 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Knows which tables were written since a given moment, and in which states the written rows were. A write counts once it is committed.</summary>
+internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactionInterceptor, ISaveChangesInterceptor
+{
+    /// <summary>The property by which writes to one table are told apart.</summary>
+    public const string StateProperty = "State";
+
+    private const string Any = "*";
+
+    private readonly ConcurrentDictionary<string, long> written = new(StringComparer.Ordinal);
+    private readonly ConditionalWeakTable<DbContext, HashSet<string>> uncommitted = [];
+    private long moment;
+
+    /// <summary>Raised for each write of this program, with the text that <see cref="Note"/> takes in the other programs.</summary>
+    public event Action<string>? Own;
+
+    /// <summary>A number that grows with every write.</summary>
+    public long Moment => Interlocked.Read(ref moment);
+
+    /// <summary>Whether a table was written after a moment; with a state, whether a row that was or now is in that state may have been.</summary>
+    public bool Since(long then, string table, string? state = null) =>
+        Last(Any) > then || (state is null ? Last(table) : Math.Max(Last($"{table}:{state}"), Last($"{table}:{Any}"))) > then;
+
+    /// <param name="write">Table and state with a colon between them; null when anything may have been written.</param>
+    public void Note(string? write)
+    {
+        var now = Interlocked.Increment(ref moment);
+        foreach (var name in write is null ? [Any] : new[] { write, write.Split(':')[0] })
+            written.AddOrUpdate(name, now, (_, last) => Math.Max(last, now));
+    }
+
+    /// <summary>A context has written rows of a table, in whatever states.</summary>
+    public void Wrote(DbContext db, string table)
+    {
+        uncommitted.GetOrCreateValue(db).Add($"{table}:{Any}");
+        AfterStatement(db);
+    }
+
+    public ValueTask<InterceptionResult<int>> SavingChangesAsync(
+        DbContextEventData eventData,
+        InterceptionResult<int> result,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var writes = uncommitted.GetOrCreateValue(eventData.Context!);
+        foreach (var row in eventData.Context!.ChangeTracker.Entries().Where(row => row.State is not EntityState.Unchanged))
+        {
+            var table = row.Metadata.GetTableName();
+            // Without a version the stored row may be in another state than the one that was read.
+            if (row.Entity is IVersioned && row.Metadata.FindProperty(StateProperty) is { } state)
+                writes.UnionWith([$"{table}:{row.OriginalValues[state]}", $"{table}:{row.CurrentValues[state]}"]);
+            else
+                writes.Add($"{table}:{Any}");
+        }
+        return new(result);
+    }
+
+    public ValueTask<int> SavedChangesAsync(SaveChangesCompletedEventData eventData, int result, CancellationToken cancellationToken = default)
+    {
+        AfterStatement(eventData.Context!);
+        return new(result);
+    }
+
+    public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result)
+    {
+        if (result != 0 && eventData.Context is { } db)
+            foreach (Match write in Write().Matches(command.CommandText))
+                Wrote(db, write.Groups[1].Value);
+        return result;
+    }
+
+    public ValueTask<int> NonQueryExecutedAsync(
+        DbCommand command,
+        CommandExecutedEventData eventData,
+        int result,
+        CancellationToken cancellationToken = default
+    ) => new(NonQueryExecuted(command, eventData, result));
+
+    public void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => Publish(eventData.Context);
+
+    public Task TransactionCommittedAsync(DbTransaction transaction, TransactionEndEventData eventData, CancellationToken cancellationToken = default)
+    {
+        Publish(eventData.Context);
+        return Task.CompletedTask;
+    }
+
+    // A commit whose answer was lost may have been done.
+    public Task TransactionFailedAsync(DbTransaction transaction, TransactionErrorEventData eventData, CancellationToken cancellationToken = default) =>
+        TransactionCommittedAsync(transaction, eventData, cancellationToken);
+
+    private long Last(string name) => written.GetValueOrDefault(name);
+
+    private void AfterStatement(DbContext db)
+    {
+        if (db.Database.CurrentTransaction is null)
+            Publish(db);
+    }
+
+    private void Publish(DbContext? db)
+    {
+        if (db is null || !uncommitted.TryGetValue(db, out var writes))
+            return;
+        foreach (var write in writes)
+        {
+            Note(write);
+            Own?.Invoke(write);
+        }
+        writes.Clear();
+    }
+
+    [GeneratedRegex("""\b(?:INSERT INTO|UPDATE|DELETE FROM)\s+"?([a-z]\w+)""")]
+    private static partial Regex Write();
+}
