@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
@@ -33,4 +34,19 @@ internal static class AlarmRest
         }
         return until > now ? until : null;
     }
+
+    /// <summary>Whether a condition rests on although values have come, because they are of a time that it has left behind. So are nearly all that flow
+    /// back after a cut line.</summary>
+    /// <param name="rule">The condition.</param>
+    /// <param name="standing">Where it stands.</param>
+    /// <param name="newest">Start of the newest value that came, by kind.</param>
+    /// <param name="now">The present.</param>
+    public static bool Outlasts(AlarmRule rule, AlarmStanding? standing, IReadOnlyDictionary<PeriodKind, DateTimeOffset> newest, DateTimeOffset now) =>
+        standing?.RestsUntil > now
+        && standing.LookedAt <= now
+        && rule.Leaves()
+            .All(leaf =>
+                !newest.TryGetValue(GatherFeed.KindOf(leaf.Period), out var time)
+                || (leaf.Kind != AlarmTermKind.NoData && time < GatherFeed.BeginOf(leaf.Period, standing.State.At))
+            );
 }

@@ -23,14 +23,15 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
     // A standing that says the same is written again only now and then: looked at once more it comes to the same.
     private static readonly TimeSpan Freshened = TimeSpan.FromMinutes(10);
 
-    private const int OutletsAtOnce = 1000;
+    private const int OutletsAtOnce = 1000,
+        ActsAtOnce = 50;
 
     /// <summary>One look.</summary>
     /// <param name="which">Which conditions.</param>
-    /// <param name="only">Which outlets; null for all at which one of them does not rest.</param>
+    /// <param name="arrived">At which outlets; null for all at which one of them does not rest.</param>
     /// <param name="stop">Cancels.</param>
     /// <returns>Number of steps.</returns>
-    public async Task<int> Look(Func<AlarmRule, bool> which, IReadOnlyCollection<string>? only, CancellationToken stop)
+    public async Task<int> Look(Func<AlarmRule, bool> which, NewestArrivals? arrived, CancellationToken stop)
     {
         var conditions = (
             await db.Set<AlarmCondition>().AsNoTracking().Where(condition => condition.Enabled).OrderBy(condition => condition.Number).ToListAsync(stop)
@@ -40,8 +41,8 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         if (conditions.Count == 0)
             return 0;
         var steps = 0;
-        foreach (var some in (only ?? await Awake(conditions, stop)).Chunk(OutletsAtOnce))
-            steps += await Look(conditions, some, stop);
+        foreach (var some in (arrived?.Keys.ToList() ?? await Awake(conditions, stop)).Chunk(OutletsAtOnce))
+            steps += await Look(await Due(conditions, some, arrived, stop), stop);
         if (steps > 0)
             live.Raise("alarm-conditions");
         return steps;
@@ -68,48 +69,68 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         return [.. awake];
     }
 
-    private async Task<int> Look(List<AlarmCondition> conditions, string[] outlets, CancellationToken stop)
+    /// <summary>An outlet with the conditions that watch it, and where each goes on.</summary>
+    private sealed record Watched(SourceOutlet Outlet, List<(AlarmCondition Condition, AlarmStanding? Standing, AlarmState Begin)> Conditions)
     {
-        var now = BeijingTime.ClockOf(db.Now);
-        var duties = new DutiesOfDays(sources, outlets, stop);
-        var open = (await duties.Load(DateOnly.FromDateTime(now))).Values.Select(duty => duty.Outlet).Where(outlet => !outlet.Closed).ToList();
-        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), open, stop);
+        public DateTime From => Conditions.Min(each => each.Begin.At);
+
+        public List<AlarmTerm> Leaves => field ??= [.. Conditions.SelectMany(each => each.Condition.Rule.Leaves())];
+    }
+
+    private async Task<List<Watched>> Due(List<AlarmCondition> conditions, string[] outlets, NewestArrivals? arrived, CancellationToken stop)
+    {
         var ids = conditions.ConvertAll(condition => condition.Id);
         var standings = await db.Set<AlarmStanding>()
             .AsNoTracking()
             .Where(standing => ids.Contains(standing.ConditionId) && outlets.Contains(standing.OutletId))
             .ToDictionaryAsync(standing => (standing.ConditionId, standing.OutletId), stop);
-        var (steps, quiet) = (0, new List<AlarmStanding>());
-        foreach (var outlet in open)
+        var now = db.Now;
+        var awake = Array.FindAll(outlets, outlet => !conditions.TrueForAll(condition => Rests(condition, outlet)));
+        if (awake.Length == 0)
+            return [];
+        var open = (await sources.Outlets(awake, stop)).Values.Where(outlet => !outlet.Closed).ToList();
+        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), open, stop);
+        return
+        [
+            .. from outlet in open
+            let mine = conditions.FindAll(condition => Watches(condition.Scope, condition.Division, outlet, industries))
+            where !mine.TrueForAll(condition => Rests(condition, outlet.Id))
+            select new Watched(outlet, mine.ConvertAll(condition => With(condition, standings.GetValueOrDefault((condition.Id, outlet.Id))))),
+        ];
+
+        bool Rests(AlarmCondition condition, string outlet) =>
+            arrived is not null && AlarmRest.Outlasts(condition.Rule, standings.GetValueOrDefault((condition.Id, outlet)), arrived[outlet], now);
+
+        (AlarmCondition, AlarmStanding?, AlarmState) With(AlarmCondition condition, AlarmStanding? standing) =>
+            (condition, standing, Begin(condition, standing, BeijingTime.ClockOf(now)));
+    }
+
+    private async Task<int> Look(List<Watched> due, CancellationToken stop)
+    {
+        var now = BeijingTime.ClockOf(db.Now);
+        var duties = new DutiesOfDays(sources, due.ConvertAll(each => each.Outlet.Id), stop);
+        gather.Expect(due.Select(each => (each.Outlet.Id, each.Leaves, each.From)), now);
+        var (steps, quiet, acts) = (0, new List<AlarmStanding>(), new List<Act>());
+        foreach (var watched in due)
         {
-            var mine = conditions
-                .Where(condition => Watches(condition.Scope, condition.Division, outlet, industries))
-                .Select(condition => (Condition: condition, Standing: standings.GetValueOrDefault((condition.Id, outlet.Id))))
-                .ToList();
-            if (mine.Count == 0)
-                continue;
-            var begins = mine.ConvertAll(each => Begin(each.Condition, each.Standing, now));
-            var from = begins.Min(state => state.At);
+            var (outlet, from) = (watched.Outlet, watched.From);
+            await duties.Load(DateOnly.FromDateTime(now));
             await duties.Load(DateOnly.FromDateTime(from < now ? from : now));
-            var feed = await gather.Of(
-                outlet.Id,
-                [.. mine.SelectMany(each => each.Condition.Rule.Leaves())],
-                from,
-                now,
-                day => duties.Of(outlet.Id, day),
-                stop
-            );
-            foreach (var ((condition, standing), begin) in mine.Zip(begins))
+            var feed = await gather.Of(outlet.Id, watched.Leaves, from, now, day => duties.Of(outlet.Id, day), stop);
+            foreach (var (condition, standing, begin) in watched.Conditions)
             {
                 var (state, events) = FollowAlarm.To(condition.Rule, begin, feed, feed.KnownUntil(condition.Rule, now), book.Calendar);
                 var row = Row(condition, standing, outlet, state, AlarmRest.Until(condition.Rule, state, feed, now));
                 steps += events.Count;
                 if (events.Count > 0)
-                    await Keep(condition, row, isNew: standing is null, outlet, events, stop);
+                    acts.Add(ActOf(condition, row, isNew: standing is null, outlet, events));
                 else if (standing is null || !StillSays(standing, row))
                     quiet.Add(row);
             }
+            if (acts.Count >= ActsAtOnce)
+                await Keep(acts, stop);
         }
+        await Keep(acts, stop);
         await Remember(quiet, stop);
         return steps;
     }
@@ -171,29 +192,33 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         };
     }
 
-    private async Task Keep(
-        AlarmCondition condition,
-        AlarmStanding row,
-        bool isNew,
-        SourceOutlet outlet,
-        IReadOnlyList<AlarmEvent> events,
-        CancellationToken stop
-    )
+    private Act ActOf(AlarmCondition condition, AlarmStanding row, bool isNew, SourceOutlet outlet, IReadOnlyList<AlarmEvent> events)
     {
         db.Entry(row).State = isNew ? EntityState.Added : EntityState.Modified;
+        List<object> rows = [row];
         var act = new Act(
             "alarm.step",
             "alarm-condition",
             condition.Id,
             $"报警条件“{condition.Name}”：{outlet.EnterpriseName} {outlet.Code} {Word(condition, events[^1])}"
-        );
-        foreach (var each in events)
-            Put(condition, row, each, act);
-        await db.InTurn(() => db.Commit(act, stop), stop);
-        db.ChangeTracker.Clear();
+        )
+        {
+            Rows = rows,
+        };
+        rows.AddRange(events.Select(each => Put(condition, row, each, act)));
+        return act;
     }
 
-    private void Put(AlarmCondition condition, AlarmStanding row, AlarmEvent each, Act act)
+    private async Task Keep(List<Act> acts, CancellationToken stop)
+    {
+        if (acts.Count == 0)
+            return;
+        await db.InTurn(() => db.CommitAll(acts, stop), stop);
+        db.ChangeTracker.Clear();
+        acts.Clear();
+    }
+
+    private AlarmStep Put(AlarmCondition condition, AlarmStanding row, AlarmEvent each, Act act)
     {
         var level = each.Level == 0 ? null : condition.Rule.Levels[each.Level - 1];
         var step = new AlarmStep
@@ -216,7 +241,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         };
         db.Add(step);
         if (level is null || each.Kind is not (AlarmEventKind.Raised or AlarmEventKind.Again))
-            return;
+            return step;
         var factor = level.When.Leaves().FirstOrDefault(term => term.Factor.Length > 0)?.Factor;
         act.Tell(
                 new AlarmConditionRaised(step.Id, condition.Id, row.OutletId, $"{level.Name}：{condition.Name}", each.Say, level.Colour, step.At)
@@ -225,6 +250,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
                 }
             )
             .Tell(new OutsideNotice("alarm.condition", level.Colour, $"报警条件{condition.Number}", row.Division, null, ["county", "city"]));
+        return step;
     }
 
     internal static string Word(AlarmCondition condition, AlarmEvent each) =>

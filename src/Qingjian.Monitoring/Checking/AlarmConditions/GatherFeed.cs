@@ -3,6 +3,7 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
@@ -10,7 +11,7 @@ using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
 /// <summary>Brings together what the conditions of one outlet look at: values of its loggers, those of record first, when they came, and limits.</summary>
-internal sealed class GatherFeed(IReadings readings, IStations stations, Rulebook book, ReadOutages outages)
+internal sealed class GatherFeed(StoredReadings readings, IStations stations, Rulebook book, ReadOutages outages)
 {
     // A momentary value speaks until the next one; after this long nothing is known.
     private static readonly TimeSpan LongestMoment = TimeSpan.FromMinutes(5),
@@ -24,6 +25,22 @@ internal sealed class GatherFeed(IReadings readings, IStations stations, Ruleboo
     private const string Sound = "NT";
 
     private OurFault? known;
+
+    private ReadAhead ahead = readings.Ahead([]);
+
+    /// <summary>Announces the next calls of <see cref="Of"/>, so that their readings are fetched together.</summary>
+    public void Expect(IEnumerable<(string OutletId, List<AlarmTerm> Leaves, DateTime From)> looks, DateTime now) =>
+        ahead = readings.Ahead(
+            from look in looks
+            from wanted in look.Leaves.GroupBy(leaf => leaf.Period)
+            from station in StationsOf(look.OutletId)
+            from span in SpansOf(station, wanted.Key, wanted, look.From, now)
+            select span
+        );
+
+    /// <summary>From when on values are read for a condition that goes on at a moment: the value that speaks then began before.</summary>
+    public static DateTimeOffset BeginOf(AlarmPeriod period, DateTime from) =>
+        BeijingTime.InstantOf(from - (period == AlarmPeriod.Hour ? TimeSpan.FromHours(1) : TimeSpan.FromMinutes(30)));
 
     /// <param name="outletId">The outlet.</param>
     /// <param name="leaves">Comparisons and silences of all its conditions.</param>
@@ -86,24 +103,22 @@ internal sealed class GatherFeed(IReadings readings, IStations stations, Ruleboo
         DateTime now
     )
     {
-        var kind = KindOf(period);
-        // The value that speaks at the beginning began before; a silence is counted from the last that came before.
-        var begin = BeijingTime.InstantOf(from - (period == AlarmPeriod.Hour ? TimeSpan.FromHours(1) : TimeSpan.FromMinutes(30)));
-        var until = BeijingTime.InstantOf(now);
-        var silence = wanted.Exists(leaf => leaf.Kind == AlarmTermKind.NoData);
-        foreach (
-            var station in stations
-                .SpeakingFor(outletId)
-                .OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record))
-        )
-        {
-            IEnumerable<Reading> read = readings.Of(station.Mn, kind, begin, until);
-            if (silence && readings.Latest(station.Mn, kind, begin - LongestSilence, begin) is { } last)
-                read = read.Prepend(last);
-            foreach (var reading in read)
-                if (station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.Holds(BeijingTime.DayOf(reading.Time))) is { } binding)
-                    yield return (station, binding, reading);
-        }
+        foreach (var station in StationsOf(outletId))
+        foreach (var reading in SpansOf(station, period, wanted, from, now).SelectMany(ahead.Of))
+            if (station.Bindings.FirstOrDefault(each => each.OutletId == outletId && each.Holds(BeijingTime.DayOf(reading.Time))) is { } binding)
+                yield return (station, binding, reading);
+    }
+
+    private IEnumerable<Station> StationsOf(string outletId) =>
+        stations.SpeakingFor(outletId).OrderByDescending(station => station.Bindings.Any(binding => binding.OutletId == outletId && binding.Record));
+
+    private static IEnumerable<ReadingSpan> SpansOf(Station station, AlarmPeriod period, IEnumerable<AlarmTerm> wanted, DateTime from, DateTime now)
+    {
+        var begin = BeginOf(period, from);
+        // A silence is counted from the last that came before.
+        if (wanted.Any(leaf => leaf.Kind == AlarmTermKind.NoData))
+            yield return new(station.Mn, KindOf(period), begin - LongestSilence, begin, lastOnly: true);
+        yield return new(station.Mn, KindOf(period), begin, BeijingTime.InstantOf(now));
     }
 
     private static void Put(
@@ -129,7 +144,12 @@ internal sealed class GatherFeed(IReadings readings, IStations stations, Ruleboo
             };
         var speaks = period == AlarmPeriod.Realtime ? from + Clamped(3 * station.RtdInterval) : end;
         if (codes.Contains(""))
+        {
             Came("");
+            // The values need not even be unpacked.
+            if (codes.Count == 1)
+                return;
+        }
         foreach (var factor in reading.Factors)
         {
             if (!codes.Contains(factor.Code) || (binding.Codes.Count > 0 && !binding.Codes.Contains(factor.Code)))

@@ -26,11 +26,17 @@ internal sealed class WatchConditions(
     protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken stop)
     {
         var periods = arrivals.Changes.Select(change => change.Kind).ToHashSet();
-        var outlets = new HashSet<string>(StringComparer.Ordinal);
+        var outlets = new NewestArrivals();
         foreach (var change in arrivals.Changes)
-            if (Stations.Find(change.Mn) is { } station)
-                outlets.UnionWith(station.Bindings.Where(binding => binding.Holds(BeijingTime.DayOf(change.Time))).Select(binding => binding.OutletId));
-        outlets.RemoveWhere(outlet => !arrivals.Lanes.Carry(outlet));
+        foreach (var binding in Stations.Find(change.Mn)?.Bindings ?? [])
+        {
+            if (!binding.Holds(BeijingTime.DayOf(change.Time)) || !arrivals.Lanes.Carry(binding.OutletId))
+                continue;
+            if (!outlets.TryGetValue(binding.OutletId, out var newest))
+                outlets[binding.OutletId] = newest = [];
+            if (change.Time > newest.GetValueOrDefault(change.Kind))
+                newest[change.Kind] = change.Time;
+        }
         await services
             .GetRequiredService<FollowConditions>()
             .Look(rule => rule.Leaves().Any(leaf => periods.Contains(GatherFeed.KindOf(leaf.Period))), outlets, stop);
@@ -45,6 +51,9 @@ internal sealed class WatchConditions(
         );
     }
 }
+
+/// <summary>Start of the newest value that has just come, by outlet and kind.</summary>
+internal sealed class NewestArrivals : Dictionary<string, Dictionary<PeriodKind, DateTimeOffset>>;
 
 /// <summary>Looks again by the clock: momentary values, which no list of changes names, silences, and what only time moves.</summary>
 [Job("按时检查报警条件")]
