@@ -6,74 +6,69 @@ using System.Text.Json.Nodes;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Simulator.Loggers;
+using static Qingjian.Bench.Whole.CrowdPages;
 
 namespace Qingjian.Bench.Whole;
 
 /// <summary>300 people with a page open that follows the live signals, while all loggers send and recurring work runs. Each turns to another page about once a
-/// minute, and every second somebody registers a clue. One in ten sees the whole city, the others a county.</summary>
-internal sealed class Crowd(Seed seed)
+/// minute, and every second somebody registers a clue, in one county after the other. One in ten sees the whole city, the others a county.</summary>
+internal sealed class Crowd
 {
+    private const string City = "611000";
     private static readonly string[] Counties = ["611002", "611021", "611022", "611023", "611024", "611025", "611026"];
-    private static readonly Part Bell = new("/api/inbox/counts", "inbox");
 
+    private readonly Stopwatch clock = Stopwatch.StartNew();
     private readonly ConcurrentBag<(string What, double Milliseconds)> waits = [];
-    private int requests,
-        failed;
+    private readonly ConcurrentBag<(string Route, double Milliseconds, string? Fault)> requests = [];
+    private readonly ConcurrentBag<Visit> clueLists = [];
+    private readonly List<(string Id, string County, double At)> acts = [];
 
-    /// <summary>A question of a page, asked again so many milliseconds after a signal of its topic.</summary>
-    private sealed record Part(string Path, string Topic = "", int Within = 500);
+    // The first page of each list in each area, from which people open single things.
+    private readonly Dictionary<(string Area, string List), string[]> things = [];
+    private int signals;
 
-    private static (string Name, Part[] Parts)[] Pages =>
-        [
-            (
-                "overview",
-                [
-                    new("/api/overview/today", "verdicts", 5_000),
-                    new("/api/overview/month", "verdicts", 5_000),
-                    new("/api/overview/areas", "verdicts", 10_000),
-                    new("/api/overview/stages", "clues", 5_000),
-                    new("/api/inbox?size=5", "inbox"),
-                    new("/api/readings/latest?size=40", "readings", 30_000),
-                ]
-            ),
-            ("inbox", [new("/api/inbox", "inbox"), new("/api/inbox/counts?whole=true", "inbox")]),
-            ("clues", [new("/api/clues", "clues")]),
-            ("tasks", [new("/api/tasks", "tasks")]),
-            ("cases", [new("/api/cases", "cases")]),
-            ("orders", [new("/api/orders", "orders")]),
-            ("sources", [new("/api/sources", "sources")]),
-            ("latest values", [new("/api/readings/latest", "readings", 15_000)]),
-        ];
+    private sealed record Person(HttpClient Client, bool Heads, string Area);
+
+    /// <summary>A page while somebody has it open.</summary>
+    /// <param name="Thing">What stands for <c>{id}</c> in its questions.</param>
+    private sealed record Visit(Person Who, Page Page, string Thing, double From)
+    {
+        public double? Until { get; set; }
+
+        /// <summary>The latest answer to the first question of the page.</summary>
+        public string Shown { get; set; } = "";
+
+        /// <summary>When each clue first stood in the list.</summary>
+        public ConcurrentDictionary<string, double> Seen { get; } = [];
+    }
+
+    private double Now => clock.Elapsed.TotalMilliseconds;
 
     public static async Task Run(Place place, TimeSpan length)
     {
         await using var house = await place.Open(scheduled: true);
         using var queries = new Queries(place);
-        var crowd = new Crowd(Seed.Of(place));
-        List<HttpClient> people = [];
+        var crowd = new Crowd();
+        List<Person> people = [];
         for (var number = 0; number < Place.People; number++)
-            people.Add(
-                await house.As(
-                    number % 3 == 0 ? Role.EnforcementLead : Role.EnforcementOfficer,
-                    $"person{number}",
-                    number % 10 == 0 ? "611000" : Counties[number % 7]
-                )
-            );
-        await crowd.Alone(people[0], people[1], people[3]);
+        {
+            var (heads, area) = (number % 3 == 0, number % 10 == 0 ? City : Counties[number % 7]);
+            var client = await house.As(heads ? Role.EnforcementLead : Role.EnforcementOfficer, $"person{number}", area);
+            client.Timeout = Timeout.InfiniteTimeSpan;
+            people.Add(new(client, heads, area));
+        }
+        await crowd.WarmUp(people);
         using var stop = new CancellationTokenSource(length);
-        var (tally, spent, asked) = (new Tally(), Environment.CpuUsage.TotalTime, queries.Count);
+        var (tally, spent, asked, end) = (new Tally(), Environment.CpuUsage.TotalTime, queries.Count, crowd.Now + length.TotalMilliseconds);
         await Task.WhenAll([
             .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, TimeProvider.System, tally).Run(0, stop.Token)),
             .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), stop.Token))),
-            Until(crowd.Act(people[0], stop.Token)),
+            Until(crowd.Act(people, stop.Token)),
         ]);
-        foreach (var some in crowd.waits.GroupBy(wait => wait.What).OrderBy(some => some.Key, StringComparer.Ordinal))
-        {
-            var times = some.Select(wait => wait.Milliseconds).Order().ToList();
-            Console.WriteLine($"{some.Key}: {times.Count} times, p50 {Quantile.Of(times, 0.5):0} ms, p95 {Quantile.Of(times, 0.95):0} ms");
-        }
+        crowd.Report(end);
         Console.WriteLine(
-            $"{crowd.requests / length.TotalSeconds:0.0} requests and {(queries.Count - asked) / length.TotalSeconds:0} queries a second, {crowd.failed} failed; "
+            $"{crowd.requests.Count / length.TotalSeconds:0.0} requests, {crowd.signals / length.TotalSeconds:0} signals and "
+                + $"{(queries.Count - asked) / length.TotalSeconds:0} queries a second, {crowd.requests.Count(each => each.Fault is not null)} failed; "
                 + $"{tally.Answered} of {tally.Sent} packets answered; {(Environment.CpuUsage.TotalTime - spent) / length:0.00} cores; {Place.Memory}"
         );
     }
@@ -87,113 +82,198 @@ internal sealed class Crowd(Seed seed)
         catch (OperationCanceledException) { }
     }
 
-    // What each question costs while nobody else asks; the first calls compile it.
-    private async Task Alone(params HttpClient[] some)
+    private static string[] Ids(string? list) => list is null ? [] : [.. JsonNode.Parse(list)!["items"]!.AsArray().Select(row => $"{row!["id"]}")];
+
+    // Each page is opened once, and one clue registered, so that their code is compiled.
+    private async Task WarmUp(List<Person> people)
     {
-        Console.WriteLine("alone, for the head of the city, an officer of a county and the head of a county:");
-        foreach (var part in Pages.SelectMany(page => page.Parts).Append(Bell))
+        var began = Now;
+        foreach (var person in people.Where(each => each.Heads && each.Area != City).DistinctBy(each => each.Area))
+        foreach (var list in Lists)
+            things[(person.Area, list)] = Ids(await Send(person, list, new(HttpMethod.Get, list), default));
+        foreach (var list in Lists)
+            things[(City, list)] = [.. Counties.SelectMany(county => things[(county, list)])];
+        foreach (var (person, page) in Of(heads: true).Select(page => (people[3], page)).Distinct().Append((people[1], Of(heads: false)[0])))
         {
-            List<string> times = [];
-            foreach (var person in some)
-            {
-                var least = double.MaxValue;
-                for (var call = 0; call < 3; call++)
-                {
-                    var watch = Stopwatch.StartNew();
-                    await Ask(person, part.Path, default);
-                    least = Math.Min(least, watch.Elapsed.TotalMilliseconds);
-                }
-                times.Add($"{least, 5:0} ms");
-            }
-            Console.WriteLine($"{string.Join(' ', times)}  {part.Path}");
+            var visit = Open(person, page, new Random(0));
+            await Task.WhenAll(visit.Page.Parts.Append(Bell).Select(part => Ask(visit, part, false, default)));
         }
-        requests = 0;
+        await Register(people[0], new Random(0), default);
+        Console.WriteLine($"warmed up in {(Now - began) / 1000:0} s");
+        ReportFaults();
+        requests.Clear();
     }
 
-    private async Task Sit(HttpClient person, Random random, CancellationToken stop)
+    // Where an area has no such thing, its people stay at the workbench.
+    private Visit Open(Person person, Page page, Random random) =>
+        (page.From is null ? Searched : things[(person.Area, page.From)]) is { Length: > 0 } some
+            ? new(person, page, some[random.Next(some.Length)], Now)
+            : new(person, Of(person.Heads)[0], "", Now);
+
+    private async Task Sit(Person person, Random random, CancellationToken stop)
     {
-        var (open, waiting) = (Array.Empty<Part>(), new ConcurrentDictionary<Part, bool>());
-        using var tab = new SemaphoreSlim(1);
+        var (pages, waiting, tab) = (Of(person.Heads), new ConcurrentDictionary<Part, bool>(), new SemaphoreSlim(1));
         await Task.Delay(random.Next(60_000), stop);
-        await Task.WhenAll(Turn(), Hear());
+        var open = Next();
+        await Task.WhenAll(Hear(), Ask(open, Frame, false, stop), Ask(open, Bell, false, stop), Turn());
+
+        Visit Next() => Open(person, pages[random.Next(pages.Length)], random);
 
         async Task Turn()
         {
             while (true)
             {
-                var (name, parts) = Pages[random.Next(Pages.Length)];
-                open = parts;
-                await Time($"page {name}", Task.WhenAll(parts.Select(part => Ask(person, part.Path, stop))));
+                if (open.Page == Clues)
+                    clueLists.Add(open);
+                await Time($"page {open.Page.Name}", () => Task.WhenAll(open.Page.Parts.Select(part => Ask(open, part, false, stop))));
                 await Task.Delay(random.Next(30_000, 90_000), stop);
+                open.Until = Now;
+                open = Next();
             }
         }
 
         async Task Hear()
         {
-            await using var line = await person.GetStreamAsync("/api/live", stop);
+            await using var line = await person.Client.GetStreamAsync("/api/live", stop);
             await foreach (var signal in SseParser.Create(line).EnumerateAsync(stop))
-            foreach (var part in open.Append(Bell))
-                if (part.Topic == $"{JsonNode.Parse(signal.Data)!["topic"]}".Split('/')[0] && waiting.TryAdd(part, true))
-                    _ = Until(Again(part));
+            {
+                Interlocked.Increment(ref signals);
+                var (said, visit) = (JsonNode.Parse(signal.Data)!, open);
+                var topic = $"{said["topic"]}";
+                foreach (var part in visit.Page.Parts.Append(Bell).Where(part => topic == "*" ? part.Topics.Length > 0 : part.Topics.Contains(topic)))
+                    if ((visit.Page.From is null || part == Bell || Shows(visit, said["ids"])) && waiting.TryAdd(part, true))
+                        _ = Until(Again(part));
+            }
         }
 
+        static bool Shows(Visit visit, JsonNode? ids) =>
+            ids is null || visit.Shown.Length == 0 || ids.AsArray().Any(id => visit.Shown.Contains($"{id}", StringComparison.Ordinal));
+
+        // As the pages do it: one look at a time.
         async Task Again(Part part)
         {
             await Task.Delay(part.Within, stop);
-            using var again = new HttpRequestMessage(HttpMethod.Get, part.Path) { Headers = { { Unasked.Header, "1" } } };
-            await Time("a page looks again", Look());
-
-            // As the pages do it: one look at a time.
-            async Task Look()
-            {
-                await tab.WaitAsync(stop);
-                waiting.TryRemove(part, out _);
-                await Count(person.SendAsync(again, stop));
-                tab.Release();
-            }
+            await tab.WaitAsync(stop);
+            waiting.TryRemove(part, out _);
+            if (open is var visit && (part == Bell || visit.Page.Parts.Contains(part)))
+                await Time("a page looks again", () => Ask(visit, part, true, stop));
+            tab.Release();
         }
     }
 
-    private async Task Act(HttpClient lead, CancellationToken stop)
+    private async Task Act(List<Person> people, CancellationToken stop)
     {
-        var enterpriseId = $"{(await Asking.Read(await lead.GetAsync($"/api/tasks/{seed.Visit}", stop)))["enterpriseId"]}";
+        var random = new Random(0);
+        var officers = people.Where(each => !each.Heads && each.Area != City && things[(each.Area, Sources)].Length > 0).ToList();
         using var second = new PeriodicTimer(TimeSpan.FromSeconds(1));
-        while (await second.WaitForNextTickAsync(stop))
+        for (var number = 0; await second.WaitForNextTickAsync(stop); number++)
         {
-            var clue = new
+            var officer = officers[number % officers.Count];
+            await Time("an act", async () =>
             {
-                sourceCode = "other",
-                foundAt = DateTimeOffset.UtcNow,
-                enterpriseId,
-                element = "air",
-                content = "料场未覆盖。",
-                fileIds = Array.Empty<string>(),
-            };
-            await Time("an act", Count(lead.PostAsJsonAsync("/api/clues", clue, stop)));
+                if (await Register(officer, random, stop) is { } answer)
+                    acts.Add(($"{JsonNode.Parse(answer)!["id"]}", officer.Area, Now));
+            });
         }
     }
 
-    private Task Ask(HttpClient person, string path, CancellationToken stop) => Count(person.GetAsync(path, stop));
-
-    private async Task Count(Task<HttpResponseMessage> call)
+    private Task<string?> Register(Person person, Random random, CancellationToken stop)
     {
-        Interlocked.Increment(ref requests);
-        using var answer = await call;
-        if (!answer.IsSuccessStatusCode)
-            Interlocked.Increment(ref failed);
+        var firms = things[(person.Area, Sources)];
+        var clue = new
+        {
+            sourceCode = "other",
+            foundAt = DateTimeOffset.UtcNow,
+            enterpriseId = firms[random.Next(firms.Length)],
+            element = "air",
+            content = "料场未覆盖。",
+            fileIds = Array.Empty<string>(),
+        };
+        return Send(person, "POST /api/clues", new(HttpMethod.Post, "/api/clues") { Content = JsonContent.Create(clue) }, stop);
     }
 
-    // What is still unanswered at the end counts with the time it has waited.
-    private async Task Time(string what, Task call)
+    private Task Ask(Visit visit, Part part, bool unasked, CancellationToken stop) =>
+        Task.WhenAll(
+            part.Paths.Select(async path =>
+            {
+                var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
+                if (unasked)
+                    request.Headers.Add(Unasked.Header, "1");
+                if (await Send(visit.Who, path, request, stop) is not { } answer || path != visit.Page.Parts[0].Paths[0])
+                    return;
+                visit.Shown = answer;
+                if (visit.Page == Clues)
+                    foreach (var id in Ids(answer))
+                        visit.Seen.TryAdd(id, Now);
+            })
+        );
+
+    private async Task<string?> Send(Person person, string route, HttpRequestMessage request, CancellationToken stop)
     {
-        var watch = Stopwatch.StartNew();
+        var (began, fault) = (Now, (string?)null);
         try
         {
-            await call;
+            using var answer = await person.Client.SendAsync(request, stop);
+            fault = answer.IsSuccessStatusCode ? null : $"{(int)answer.StatusCode}";
+            return fault is null ? await answer.Content.ReadAsStringAsync(stop) : null;
+        }
+        catch (HttpRequestException broken)
+        {
+            fault = $"{broken.HttpRequestError}";
+            return null;
         }
         finally
         {
-            waits.Add((what, watch.Elapsed.TotalMilliseconds));
+            request.Dispose();
+            requests.Add((route, Now - began, fault));
         }
+    }
+
+    // What is still unanswered at the end counts with the time it has waited.
+    private async Task Time(string what, Func<Task> call)
+    {
+        var began = Now;
+        try
+        {
+            await call();
+        }
+        finally
+        {
+            waits.Add((what, Now - began));
+        }
+    }
+
+    private void Report(double end)
+    {
+        Console.WriteLine("requests, their summed time and their median, by route:");
+        foreach (var route in requests.GroupBy(each => each.Route, each => each.Milliseconds).OrderByDescending(route => route.Sum()))
+            Console.WriteLine($"{route.Count(), 6} {route.Sum() / 1000, 8:0.0} s {Quantile.Of(route.Order().ToList(), 0.5), 6:0} ms  {route.Key}");
+        ReportFaults();
+        foreach (var some in waits.GroupBy(wait => wait.What, wait => wait.Milliseconds).OrderBy(some => some.Key, StringComparer.Ordinal))
+            Say(some.Key, some);
+        Say("all pages", waits.Where(wait => wait.What.StartsWith("page ", StringComparison.Ordinal)).Select(wait => wait.Milliseconds));
+
+        // A list that shows a later clue has this one too, if only on its second page. What never showed counts until the list was left.
+        var shown = (
+            from list in clueLists
+            let left = list.Until ?? end
+            from act in acts
+            where act.At >= list.From && act.At < left && (list.Who.Area == City || list.Who.Area == act.County)
+            let at = acts.Where(later => later.At >= act.At).Min(later => list.Seen.GetValueOrDefault(later.Id, double.MaxValue))
+            select (Waited: Math.Max(0, Math.Min(at, left) - act.At), Never: at > left)
+        ).ToList();
+        Say($"a colleague's clue shows ({shown.Count(each => each.Never)} not before the list was left)", shown.Select(each => each.Waited));
+
+        static void Say(string what, IEnumerable<double> taken)
+        {
+            if (taken.Order().ToList() is { Count: > 0 } times)
+                Console.WriteLine($"{what}: {times.Count} times, p50 {Quantile.Of(times, 0.5):0} ms, p95 {Quantile.Of(times, 0.95):0} ms");
+        }
+    }
+
+    private void ReportFaults()
+    {
+        foreach (var (what, count) in requests.Where(each => each.Fault is not null).CountBy(each => $"{each.Fault} {each.Route}"))
+            Console.WriteLine($"failed {count} times: {what}");
     }
 }
