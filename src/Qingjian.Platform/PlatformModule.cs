@@ -55,6 +55,7 @@ public static class PlatformModule
             );
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<HouseStore>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>();
+        services.AddSingleton<LiveLines>().AddHostedService(all => all.GetRequiredService<LiveLines>());
         services.AddCluster(configuration);
         services.AddSingleton(all => all.GetRequiredService<HouseStore>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
         services.AddSingleton(_ => new ReadingTurns(Environment.ProcessorCount));

@@ -60,6 +60,7 @@ public static class SignInModule
         return services
             .AddScoped<Sessions>()
             .AddScoped<IPostHolders, PostHolders>()
+            .AddScoped<ISignedIn, SignedInPeople>()
             .AddScoped<Platform.Corrections.ICorrectionLookups, CorrectionLookups>()
             .AddScoped<IEndedPosts, PostHolders>()
             .AddScoped<Platform.OfficialSeals.IOfficials, People.Officials>()

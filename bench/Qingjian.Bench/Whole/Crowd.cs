@@ -55,6 +55,7 @@ internal sealed class Crowd
             var (heads, area) = (number % 3 == 0, number % 10 == 0 ? City : Counties[number % 7]);
             var client = await house.As(heads ? Role.EnforcementLead : Role.EnforcementOfficer, $"person{number}", area);
             client.Timeout = Timeout.InfiniteTimeSpan;
+            client.DefaultRequestHeaders.Add("X-Strict", "1");
             people.Add(new(client, heads, area));
         }
         await crowd.WarmUp(people);
@@ -141,7 +142,7 @@ internal sealed class Crowd
                 var (said, visit) = (JsonNode.Parse(signal.Data)!, open);
                 var topic = $"{said["topic"]}";
                 foreach (var part in visit.Page.Parts.Append(Bell).Where(part => topic == "*" ? part.Topics.Length > 0 : part.Topics.Contains(topic)))
-                    if ((visit.Page.From is null || part == Bell || Shows(visit, said["ids"])) && waiting.TryAdd(part, true))
+                    if ((visit.Page.From is null || part != visit.Page.Parts[0] || Shows(visit, said["ids"])) && waiting.TryAdd(part, true))
                         _ = Until(Again(part));
             }
         }

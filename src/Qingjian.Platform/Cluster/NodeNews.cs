@@ -6,11 +6,14 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Cluster;
 
-/// <summary>"Look again" between the programs of a house, by <c>LISTEN</c> and <c>NOTIFY</c>. News carries a topic and no content. Told many times
+/// <summary>"Look again" between the programs of a house, by <c>LISTEN</c> and <c>NOTIFY</c>. News carries a topic and at most ids. Told many times
 /// within 50 ms it may be heard once; what is told while a line is broken is lost, so after a break every listener is called. A program that serves
 /// alone tells and hears nothing.</summary>
 public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log) : BackgroundService
 {
+    /// <summary>So many bytes fit into one piece of news behind a short prefix. PostgreSQL refuses 8,000.</summary>
+    public const int Longest = 7800;
+
     private const string Commit = "commit";
     private const string Written = "written.";
     private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(50);
@@ -22,7 +25,7 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
     private readonly Bell bell = new();
 
     /// <summary>Tells the other programs, soon and without waiting. Call it after the commit that it is about.</summary>
-    /// <param name="topic">Up to 200 characters, such as <c>law</c> or <c>live.orders</c>.</param>
+    /// <param name="topic">Within <see cref="Longest"/>, such as <c>law</c> or <c>live.orders</c>.</param>
     public void Tell(string topic)
     {
         if (node.Clustered && untold.TryAdd(topic, true))

@@ -40,7 +40,8 @@ public sealed record InboxItem(
     public string? Type { get; init; }
 }
 
-/// <summary>A module's contribution to the inbox of the present caller. Register with <c>AddScoped&lt;IInboxSource, …&gt;()</c>.</summary>
+/// <summary>A module's contribution to the inbox of the present caller. Register with <c>AddScoped&lt;IInboxSource, …&gt;()</c>.
+/// If its lines follow from other people's clues, tasks, cases or orders, see that <see cref="Live.Audience"/> tells its readers of them.</summary>
 public interface IInboxSource
 {
     /// <summary>Kinds this source answers for.</summary>

@@ -1,68 +1,47 @@
-using System.Net.ServerSentEvents;
-using System.Runtime.CompilerServices;
+using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Live;
 
+/// <summary>The stream of server-sent events. The framework's own result would send each event by itself; here all that wait go in one write.</summary>
 internal static class LiveEndpoint
 {
-    internal sealed record Look(string Topic);
-
-    // A signal names no firm, but these would tell those outside the bureau when it plans its visits.
-    private static readonly string[] Planning = ["tasks", "draws", "target-lists", "campaigns", "outings", "notebooks", "video-calls", "sightings"];
-
     public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/live", Listen).Requires(Duty.SignedIn).WithTags("live").ExcludeFromDescription();
 
     [OutOfTurn]
-    private static ServerSentEventsResult<Look> Listen(
-        LiveSignals signals,
-        CallerContext caller,
-        IServiceScopeFactory scopes,
-        HttpResponse response,
-        CancellationToken stop
-    )
+    private static async Task Listen(LiveLines lines, CallerContext caller, ISignedIn signedIn, IHostApplicationLifetime program, HttpResponse response, CancellationToken stop)
     {
+        (response.ContentType, response.Headers.CacheControl, response.Headers.ContentEncoding) = ("text/event-stream", "no-cache,no-store", "identity");
         // nginx would else keep the events back until it has a full buffer.
         response.Headers["X-Accel-Buffering"] = "no";
-        return TypedResults.ServerSentEvents(Events(signals, caller.Current, scopes, stop));
-    }
-
-    private static async IAsyncEnumerable<SseItem<Look>> Events(
-        LiveSignals signals,
-        Caller reader,
-        IServiceScopeFactory scopes,
-        [EnumeratorCancellation] CancellationToken stop
-    )
-    {
-        yield return new(new Look("connected"));
-        // An event with a name of its own is no message to a page: it only keeps the line open.
-        await foreach (var topic in signals.Listen(stop))
-        {
-            if (topic is LiveSignals.Heartbeat or "people" && await HasEnded(reader.PostId, scopes, stop))
-                yield break;
-            if (reader.May(Duty.ReadClues) || !Planning.Contains(topic))
-                yield return new(new Look(topic), topic == LiveSignals.Heartbeat ? topic : null);
-        }
-    }
-
-    private static async Task<bool> HasEnded(string postId, IServiceScopeFactory scopes, CancellationToken stop)
-    {
-        await using var scope = scopes.AsHouse();
+        response.HttpContext.Features.GetRequiredFeature<IHttpResponseBodyFeature>().DisableBuffering();
+        var line = new LiveLine(caller.Current, signedIn.SessionName);
+        // An open line is a request under way: the web server would wait for its end as long as it may.
+        await using var end = program.ApplicationStopping.Register(line.End);
+        lines.Add(line);
         try
         {
-            return (await scope.ServiceProvider.GetRequiredService<IEndedPosts>().Among([postId], stop)).Count > 0;
+            await response.WriteAsync(Event(new("connected")), stop);
+            await foreach (var looks in line.Listen(stop))
+                await response.WriteAsync(string.Concat(looks.Select(Event)), stop);
         }
-        catch (Exception fault) when (fault.IsStoreAway())
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The line carries no data, and the next heartbeat asks again.
-            return false;
+            // The page was closed.
+        }
+        finally
+        {
+            lines.Remove(line);
         }
     }
+
+    // An event with a name of its own is no message to a page: it only keeps the line open.
+    private static string Event(Look look) =>
+        $"{(look.Topic == LiveTopics.Heartbeat ? $"event: {look.Topic}\n" : "")}data: {JsonSerializer.Serialize(look, JsonSerializerOptions.Web)}\n\n";
 }

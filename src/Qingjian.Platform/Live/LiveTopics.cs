@@ -3,6 +3,17 @@ namespace Qingjian.Platform.Live;
 /// <summary>The names of all live signals. The interface document carries them, and the pages can listen to no other.</summary>
 public static class LiveTopics
 {
+    /// <summary>The reader's own inbox.</summary>
+    public const string Inbox = "inbox";
+
+    /// <summary>The inbox of anybody in the reader's area. It is raised with <see cref="Inbox"/>.</summary>
+    public const string Turns = "turns";
+
+    internal const string Heartbeat = "heartbeat";
+
+    /// <summary>Pages take it for every topic.</summary>
+    internal const string Everything = "*";
+
     /// <summary>Those that code raises by name. A test holds every call of <see cref="LiveSignals.Raise"/> to them and to the topics of the lives.</summary>
     public static IReadOnlyList<string> Named { get; } =
     [
@@ -66,5 +77,5 @@ public static class LiveTopics
     ];
 
     /// <summary>The named ones and the topic of each life, in the order of the alphabet.</summary>
-    public static IReadOnlyList<string> With(IEnumerable<string> ofLives) => [.. Named.Union(ofLives).Order(StringComparer.Ordinal)];
+    public static IReadOnlyList<string> With(IEnumerable<string> ofLives) => [.. Named.Union(ofLives).Append(Turns).Order(StringComparer.Ordinal)];
 }

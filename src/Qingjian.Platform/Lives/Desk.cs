@@ -389,8 +389,7 @@ public sealed class Desk<T>
     private async Task Commit(Work work)
     {
         await db.Commit(work.Act, work.Stop);
-        foreach (var topic in work.Topics)
-            live.Raise(topic);
+        live.RaiseFor(db, work.Topics);
     }
 
     private Work WorkOn(T thing, string name, string title, CancellationToken stop, object? part = null) =>

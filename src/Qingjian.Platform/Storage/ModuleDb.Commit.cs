@@ -11,6 +11,7 @@ namespace Qingjian.Platform.Storage;
 public abstract partial class ModuleDb
 {
     private bool committing;
+    private Change? change;
 
     /// <summary>Set while the rows of an import are written.</summary>
     internal ImportTracing? Tracing { get; set; }
@@ -121,9 +122,14 @@ public abstract partial class ModuleDb
         }
         lines.AddRange(steps);
         lines.AddRange(await CaseSeal.Spread(this, acts, stop));
-        lines.AddRange(await LifeLines.Turns(this, living, now, stop));
+        var turns = await LifeLines.Turns(this, living, now, stop);
+        lines.AddRange(turns);
+        (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
         await Append(lines, stop);
     }
+
+    /// <summary>What the commits since the last call have touched; null where that is not known.</summary>
+    internal Change? TakeChange() => Interlocked.Exchange(ref change, null) is { IsKnown: true } known ? known : null;
 
     /// <summary>Writes whose turn it is for things stored before turns were kept; no act, so no record.</summary>
     internal async Task WriteTurns(IReadOnlyList<ILiving> things, CancellationToken stop) =>

@@ -4,7 +4,7 @@ import { call, get } from '@/api/client'
 import { Problem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { rememberFor } from '@/ui/remembered'
-import { closeLive } from '@/ui/useLive'
+import { closeLive, reopenLive } from '@/ui/useLive'
 
 export type Session = Schemas['SessionView']
 
@@ -55,7 +55,7 @@ export const useSession = defineStore('session', () => {
 
   async function switchPost(postId: string, all = false) {
     await call('POST', '/api/session/post', { postId, together: all })
-    closeLive()
+    reopenLive()
     await refresh()
   }
 

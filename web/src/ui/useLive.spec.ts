@@ -2,7 +2,8 @@ import { mount } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { defineComponent } from 'vue'
 import { call, get } from '@/api/client'
-import { closeLive, useLive } from './useLive'
+import { closeLive, useLive, useLiveFor } from './useLive'
+import { useLoad } from './useLoad'
 
 class Stream {
   static readonly CLOSED = 2
@@ -11,7 +12,7 @@ class Stream {
   onmessage?: (event: { data: string }) => void
   constructor() { Stream.opened.push(this) }
   close() { this.readyState = Stream.CLOSED }
-  say(topic: string) { this.onmessage?.({ data: JSON.stringify({ topic }) }) }
+  say(topic: string, ids?: string[]) { this.onmessage?.({ data: JSON.stringify({ topic, ids }) }) }
 }
 
 function turn(state: 'visible' | 'hidden') {
@@ -37,6 +38,19 @@ it('looks again once for several topics, and not for another', async () => {
   const page = mount(defineComponent(() => { useLive(['orders', 'cases'], lookAgain); return () => null }))
   for (const [said, looks] of [[['clues'], 0], [['cases'], 1], [['orders', 'cases'], 2]] as const) {
     for (const topic of said) Stream.opened[0]!.say(topic)
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(lookAgain).toHaveBeenCalledTimes(looks)
+  }
+  page.unmount()
+})
+
+it('lets the page of one thing look again for what it names, and whenever that is in doubt', async () => {
+  const lookAgain = vi.fn()
+  const slowly = () => new Promise(resolve => setTimeout(resolve, 100, { id: 'c1', tasks: [{ id: 't1' }] }))
+  const page = mount(defineComponent(() => { useLiveFor(useLoad(slowly), 'clues', lookAgain); return () => null }))
+  // The first signal comes before the answer.
+  for (const [ids, looks] of [[['c2'], 1], [['c2'], 1], [['c2', 'c1'], 2], [['t1'], 3], [undefined, 4]] as const) {
+    Stream.opened[0]!.say('clues', ids && [...ids])
     await vi.advanceTimersByTimeAsync(1_000)
     expect(lookAgain).toHaveBeenCalledTimes(looks)
   }

@@ -1,8 +1,9 @@
 import { onActivated, onDeactivated, onScopeDispose } from 'vue'
 import { byItself, justActed } from '@/api/client'
 import type { Topic } from '@/api/words'
+import type { Load } from './useLoad'
 
-type Hearer = (topic: string) => void
+type Hearer = (topic: string, ids?: string[]) => void
 const hearers = new Set<Hearer>()
 const EVERYTHING = '*'
 let source: EventSource | undefined
@@ -19,8 +20,9 @@ function open() {
     const said: unknown = JSON.parse(String(event.data))
     if (typeof said === 'object' && said !== null && 'topic' in said) {
       const topic = String(said.topic)
+      const ids = 'ids' in said && Array.isArray(said.ids) ? said.ids.map(String) : undefined
       // What changed while the line was down was not heard: look at all of it again.
-      hearers.forEach(hear => hear(topic === 'connected' && broken ? EVERYTHING : topic))
+      hearers.forEach(hear => hear(topic === 'connected' && broken ? EVERYTHING : topic, ids))
       if (topic === 'connected') broken = false
     }
   }
@@ -37,6 +39,12 @@ function open() {
 export function closeLive() {
   source?.close()
   source = undefined
+}
+
+/** The server chooses the signals by the post in which the stream was opened, so another post needs another stream. */
+export function reopenLive() {
+  closeLive()
+  open()
 }
 
 document.addEventListener('visibilitychange', () => {
@@ -72,13 +80,30 @@ async function inTurn(look: () => void) {
  * Many events in half a second (or as many milliseconds as given) are one call; while the page is put aside the call waits until it is shown.
  */
 export function useLive(topics: Topic | readonly Topic[], lookAgain: () => void, within = 500) {
+  listen(topics, lookAgain, within, () => true)
+}
+
+/**
+ * The same for the page of one thing. Where a signal says which things changed, it calls back only if one of the answers names one of them.
+ * An answer that is missing or on its way may name anything.
+ */
+export function useLiveFor(shown: Load<unknown> | Load<unknown>[], topics: Topic | readonly Topic[], lookAgain: () => void) {
+  listen(topics, lookAgain, 500, ids => [shown].flat().some(({ data, loading, problem }) => {
+    if (data.value === undefined || loading.value || problem.value) return true
+    const text = JSON.stringify(data.value)
+    return ids.some(id => text.includes(id))
+  }))
+}
+
+function listen(topics: Topic | readonly Topic[], lookAgain: () => void, within: number, shows: (ids: string[]) => boolean) {
   const names = [topics].flat()
   let shown = true
   let missed = false
   let timer: ReturnType<typeof setTimeout> | undefined
 
-  const hear: Hearer = said => {
+  const hear: Hearer = (said, ids) => {
     if (said !== EVERYTHING && !names.some(name => said === name || said.startsWith(`${name}/`))) return
+    if (ids && !shows(ids)) return
     if (!shown) { missed = true; return }
     timer ??= setTimeout(() => { timer = undefined; if (attended()) lookAgain(); else void inTurn(lookAgain) }, within)
   }

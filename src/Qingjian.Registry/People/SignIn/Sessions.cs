@@ -21,8 +21,11 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     public Session InUse
     {
         get => field ?? throw new InvalidOperationException("Nobody is signed in.");
-        set;
+        set => (field, HashInUse) = (value, value.Hash);
     }
+
+    /// <summary>Its hash; null where the request has none.</summary>
+    public string? HashInUse { get; private set; }
 
     /// <summary>Its account, to be changed.</summary>
     public Task<Account> Owner(CancellationToken stop)

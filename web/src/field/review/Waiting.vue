@@ -39,6 +39,7 @@ async function read() {
 }
 const load = useLoad(read)
 useLive('inbox', () => void load.reload(), 3000)
+useLive('clues', () => { if (box.value === 'filing') void load.reload() }, 3000)
 watch(box, () => { page.value = 1 })
 watch([box, page], () => {
   load.data.value = undefined

@@ -10,7 +10,7 @@ import AskForm from '@/ui/AskForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TimeLine from '@/ui/TimeLine.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
-import { useLive } from '@/ui/useLive'
+import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText, shortText } from '@/ui/words'
 import DossierButton from '../binding/DossierButton.vue'
@@ -44,7 +44,7 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/cases/${id}`))
 watch(load.data, () => { tabTitle.value = load.data.value ? load.data.value.case.number || load.data.value.case.title : undefined })
 const choices = useLoad(() => get(`/api/cases/${id}/choices`))
-useLive('cases', () => void reload())
+useLiveFor(load, 'cases', () => void reload())
 useLive('stamp-requests', () => { if (load.data.value?.papers.some(paper => paper.portalWarning)) void load.reload() })
 
 const drawer = ref(false)

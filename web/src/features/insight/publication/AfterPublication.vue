@@ -13,7 +13,7 @@ import PublicityLines from './PublicityLines.vue'
 const props = defineProps<{ file: Answer<'/api/publications/{id}'> }>()
 const router = useRouter()
 const load = useLoad(() => get(`/api/case-publicity/${props.file.head.caseId}`))
-useLive('inbox', () => void load.reload())
+useLive('turns', () => void load.reload())
 const lines = computed(() => load.data.value?.lines.filter(line => line.publicationId === props.file.head.id).slice(1) ?? [])
 const base = computed(() => `/api/publications/${props.file.head.id}`)
 const shown = computed(() => props.file.head.state === 'published' && !props.file.noPenalty)

@@ -19,7 +19,7 @@ import { buttons } from '@/ui/next'
 import PaperLinks from '@/ui/PaperLinks.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import { useLive } from '@/ui/useLive'
+import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText, sizeText, today } from '@/ui/words'
 import ClueActs from './ClueActs.vue'
@@ -31,8 +31,7 @@ const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
 const page = usePage(() => load.data.value?.number)
 const id = page.param('id')
 const load = useLoad(() => get(`/api/clues/${id}`))
-useLive('clues', () => void load.reload())
-useLive('tasks', () => void load.reload())
+useLiveFor(load, ['clues', 'tasks'], () => void load.reload())
 
 const acting = ref('')
 const session = useSession()

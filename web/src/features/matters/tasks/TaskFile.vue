@@ -17,7 +17,7 @@ import { act as doing } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { linesOf } from '@/ui/timeLine'
-import { useLive } from '@/ui/useLive'
+import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { words } from '@/api/words'
 import { hoursText, plainText } from '@/ui/words'
@@ -36,7 +36,7 @@ const columns = matchMedia('(max-width: 700px)').matches ? 1 : 2
 const page = usePage(() => load.data.value?.number)
 const id = page.param('id')
 const load = useLoad(() => get(`/api/tasks/${id}`))
-useLive('tasks', () => void load.reload())
+useLiveFor(load, 'tasks', () => void load.reload())
 
 const acting = ref('')
 const acts = computed(() => buttons(load.data.value?.next, {

@@ -13,7 +13,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import { useLive } from '@/ui/useLive'
+import { useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText, toMillis, unitText } from '@/ui/words'
 import OrderActs from './OrderActs.vue'
@@ -24,7 +24,7 @@ const router = useRouter()
 const page = usePage(() => load.data.value?.number)
 const id = page.param('id')
 const load = useLoad(() => get(`/api/orders/${id}`))
-useLive('orders', () => void load.reload())
+useLiveFor(load, 'orders', () => void load.reload())
 // The first opening counts as receipt; doing it again changes nothing.
 watch(() => load.data.value?.id, now => { if (now) void call('POST', `/api/orders/${id}/receive`).catch(() => undefined) })
 

@@ -11,7 +11,7 @@ import WorkSections from './WorkSections.vue'
 /** All matters of the area that wait for one kind of step, whoever has to take it. */
 const props = defineProps<{ title: string, parts: readonly { step: string, title: string }[], empty: string }>()
 const load = useLoad(() => Promise.all(props.parts.map(part => get('/api/workbench/team', { step: part.step }))))
-useLive('inbox', () => void load.reload())
+useLive('turns', () => void load.reload())
 const sections = computed(() => (load.data.value ?? [])
   .map(({ items }, at) => ({ title: props.parts[at]!.title, count: items.length, rows: items.map(item => single(item)), looks: true }))
   .filter(section => section.count > 0))

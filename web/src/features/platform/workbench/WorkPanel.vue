@@ -23,7 +23,7 @@ const tab = ref<'todo' | 'going' | 'done'>(session.post?.role === 'superiorReade
 const going = useLoad(() => (props.heads ? get('/api/workbench/team') : get('/api/workbench/box', { box: 'waiting' })))
 const done = useLoad<Slice>(() => get('/api/inbox', { box: 'done', size: 50 }), false)
 watch(tab, chosen => { if (chosen === 'done') void done.reload() })
-useLive('inbox', () => void going.reload(), 5_000)
+useLive(props.heads ? ['inbox', 'turns'] : 'inbox', () => void going.reload(), 5_000)
 
 const load = computed(() => ({ todo: props.todo, going, done })[tab.value])
 const plain = (title: string, items: readonly Item[]) =>

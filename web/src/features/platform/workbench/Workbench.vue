@@ -28,7 +28,8 @@ const watches = computed(() => session.may('reviewData') && !choices.off.include
 const todo = useLoad(() => get('/api/workbench/box'))
 const pressed = useLoad(() => get('/api/workbench/box', { box: 'urged' }))
 const trips = useLoad(() => get('/api/workbench/visits'), inspects)
-useLive('inbox', () => { void todo.reload(); void pressed.reload(); if (inspects) void trips.reload() })
+useLive('inbox', () => { void todo.reload(); void pressed.reload() })
+if (inspects) useLive(['inbox', 'tasks'], () => void trips.reload())
 
 const items = computed(() => todo.data.value?.items ?? [])
 // What lies in his 待办 too stands there.

@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
 import ReturnedNotes from '@/ui/ReturnedNotes.vue'
 import { act } from '@/ui/say'
-import { useLive } from '@/ui/useLive'
+import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, dayOfCell, plainText, today } from '@/ui/words'
 import MergeForm from '../merging/MergeForm.vue'
@@ -62,7 +62,7 @@ const weeks = useLoad(async () => (session.may('readVerdicts') ? get('/api/verdi
 const all = [load, history, open, entries, weeks]
 watch(on, () => { for (const one of all) void one.reload() })
 useLive('sources', () => { for (const one of [load, history, entries]) void one.reload() })
-useLive(['orders', 'verdicts', 'clues', 'tasks', 'cases'], () => { for (const one of [history, open, weeks]) void one.reload() })
+useLiveFor([load, history, open], ['orders', 'verdicts', 'clues', 'tasks', 'cases'], () => { for (const one of [history, open, weeks]) void one.reload() })
 
 function go(change: Record<string, string>) {
   const query = { on: on.value, part: part.value, ...change }

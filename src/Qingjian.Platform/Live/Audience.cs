@@ -1,0 +1,81 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Live;
+
+/// <summary>Who hears of one change, and who is told which things it touched. In doubt somebody hears of it, and is not told which.</summary>
+/// <param name="topics">All that were raised with it.</param>
+/// <param name="things">The things that it names.</param>
+internal sealed class Audience(IReadOnlyList<string> topics, Change change, IReadOnlyList<ChangedThing> things)
+{
+    // A firm sees all its own things of these topics.
+    private static readonly string[] OfFirm = ["orders", "marks"];
+
+    // These reach the inbox of somebody outside the bureau only by a turn.
+    private static readonly string[] OfOffice = ["clues", "tasks", "complaints", "inspections"];
+
+    // Pages show things of these topics only within their area. Others, such as courses and checklists, are read across counties, and go to all.
+    private static readonly string[] Local = [.. OfFirm, .. OfOffice, "cases", "problems"];
+
+    // Those to whom an IInboxSource shows lines that follow from other people's things of the local topics.
+    private static readonly Duty[] Overseeing = [Duty.DispatchTasks, Duty.TriageClues, Duty.DecideCases, Duty.ConfirmRules, Duty.ReviewData];
+
+    private static readonly (string Topic, string Type, Duty Reads)[] Named =
+    [
+        ("clues", "clue", Duty.ReadClues),
+        ("tasks", "task", Duty.ReadClues),
+        ("cases", "case", Duty.ReadCases),
+        ("orders", "order", Duty.ReadOrders),
+    ];
+
+    private readonly string[] about = [.. topics.Except([LiveTopics.Inbox, LiveTopics.Turns])];
+    private readonly string[] areas = [.. change.Areas.Union(things.Select(thing => thing.Division))];
+    private readonly HashSet<string?> handlers = [.. things.SelectMany(thing => thing.Handlers)];
+    private readonly List<ChangedThing> named = [.. things.Where(thing => Named.Any(kind => kind.Type == thing.Type))];
+
+    public bool Hears(Caller post, string topic)
+    {
+        if (topic is not (LiveTopics.Inbox or LiveTopics.Turns) && !Local.Contains(topic))
+            return true;
+        if (change.Turns.Any(turn => turn.Fits(post)) || handlers.Contains(post.PersonId) || handlers.Contains(post.FormerPersonId))
+            return true;
+        if (!IsOfficial(post))
+            return HearsOutside(post, topic);
+        if (change.Ids.Contains(post.PersonId) || change.Ids.Contains(post.DivisionCode))
+            return true;
+        return Reaches(post) && (topic != LiveTopics.Inbox || !IsOnlyAbout(Local) || Overseeing.Any(post.May));
+    }
+
+    /// <summary>The ids of the things and of their firms; null unless he may read every one of them.</summary>
+    public IEnumerable<string>? IdsFor(Caller reader, string topic) =>
+        named.Count > 0
+        && !change.Removes
+        && !things.Any(thing => thing.IsSecret)
+        && IsOfficial(reader)
+        && Named.Any(kind => kind.Topic == topic)
+        && Named.All(kind => reader.May(kind.Reads))
+        && named.TrueForAll(thing => thing.Division.StartsWith(reader.Division, StringComparison.Ordinal))
+            ? named.SelectMany(thing => new[] { thing.Id, thing.EnterpriseId }).OfType<string>()
+            : null;
+
+    private static bool IsOfficial(Caller post) => post is { EnterpriseId: null, IsOutside: false, Granted: null } && post.May(Duty.ReadClues);
+
+    // A signal that came only when the matter is about him would tell a firm of a clue or a case. So he hears all of a topic, or none of it.
+    private bool HearsOutside(Caller post, string topic)
+    {
+        var own = post.EnterpriseId is null || change.Ids.Any(post.Sees);
+        return topic switch
+        {
+            LiveTopics.Turns => post.May(Duty.ReadCases),
+            LiveTopics.Inbox => post.Granted is not null || !IsOnlyAbout([.. OfFirm, .. OfOffice]) || (own && about.Any(each => OfFirm.Contains(each))),
+            _ => own || !OfFirm.Contains(topic),
+        };
+    }
+
+    // What belongs to the city also concerns its counties.
+    private bool Reaches(Caller post) =>
+        areas.Any(area => area.StartsWith(post.Division, StringComparison.Ordinal) || post.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal))
+        || change.Turns.Any(turn => turn.Division.StartsWith(post.Division, StringComparison.Ordinal));
+
+    private bool IsOnlyAbout(string[] some) => about.Length > 0 && about.All(each => some.Contains(each));
+}

@@ -1,0 +1,87 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
+using System.Threading.Channels;
+using Qingjian.Platform.Access;
+
+namespace Qingjian.Platform.Live;
+
+/// <summary>One event of the stream.</summary>
+/// <param name="Ids">The things that changed and those that they hang on; null when it may be any of the topic.</param>
+internal sealed record Look(string Topic, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyCollection<string>? Ids = null);
+
+/// <summary>What one open page has still to be told. Signals of one topic are merged, so a slow reader loses none and holds up nobody.</summary>
+internal sealed class LiveLine(Caller reader, string? session)
+{
+    /// <summary>Beyond so many things the signal stands for all of its topic.</summary>
+    public const int MostIds = 100;
+
+    // Lines also come into an inbox as time passes, without any act: it is asked again every five minutes.
+    private const int BeatsPerInbox = 12;
+
+    // Even without ids, these would tell those outside the bureau when it plans its visits.
+    private static readonly string[] Planning = ["tasks", "draws", "target-lists", "campaigns", "outings", "notebooks", "video-calls", "sightings"];
+    private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, HashSet<string>?> untold = [];
+    private readonly Channel<bool> bell = Channel.CreateBounded<bool>(1);
+
+    public Caller Reader => reader;
+    public string? Session => session;
+
+    /// <summary>All posts of the reader, since his inbox page also counts what waits in the others; null until they have been read.</summary>
+    public IReadOnlyList<Caller>? Posts { get; set; }
+
+    /// <summary>Whether his session lasted at the latest check. Nobody else is told ids.</summary>
+    public bool SignedIn { get; set; }
+
+    /// <summary>Proxies cut a line that is silent for a minute.</summary>
+    public TimeSpan HeartbeatEvery { get; init; } = TimeSpan.FromSeconds(25);
+
+    public void Tell(IEnumerable<string> topics, Audience? audience = null) =>
+        Tell(
+            from topic in topics
+            where audience is null || Posts is null || audience.Hears(reader, topic) || Posts.Any(post => audience.Hears(post, topic))
+            select new Look(topic, SignedIn ? audience?.IdsFor(reader, topic)?.ToList() : null)
+        );
+
+    public void Tell(IEnumerable<Look> looks)
+    {
+        lock (gate)
+        {
+            foreach (var (topic, ids) in looks.Where(look => reader.May(Duty.ReadClues) || !Planning.Contains(look.Topic)))
+            {
+                var all = ids is null ? null : untold.GetValueOrDefault(topic, []);
+                all?.UnionWith(ids!);
+                untold[topic] = all?.Count <= MostIds ? all : null;
+            }
+            if (untold.Count > 0)
+                bell.Writer.TryWrite(true);
+        }
+    }
+
+    public void End() => bell.Writer.TryComplete();
+
+    /// <summary>All that is untold, whenever there is something, until the line is ended.</summary>
+    public async IAsyncEnumerable<List<Look>> Listen([EnumeratorCancellation] CancellationToken stop)
+    {
+        var beats = 0;
+        await using var beat = new Timer(
+            _ => Tell(++beats % BeatsPerInbox == 0 ? [LiveTopics.Heartbeat, LiveTopics.Inbox] : new[] { LiveTopics.Heartbeat }),
+            null,
+            HeartbeatEvery,
+            HeartbeatEvery
+        );
+        await foreach (var _ in bell.Reader.ReadAllAsync(stop))
+        {
+            List<Look> looks;
+            lock (gate)
+            {
+                looks = [.. untold.Select(each => new Look(each.Key, each.Value))];
+                untold.Clear();
+            }
+            yield return looks;
+            await Task.Delay(Gather, stop);
+        }
+    }
+}

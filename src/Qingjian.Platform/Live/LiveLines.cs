@@ -1,0 +1,143 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Live;
+
+/// <summary>The open lines of this process. It hands each signal to those whom it concerns, and asks the database once for all of them.</summary>
+internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes, ILogger<LiveLines> log) : BackgroundService
+{
+    private const int MostWaiting = 1000;
+
+    // Machines raise these all day long. They go out together, at a pace that a person can follow.
+    private static readonly string[] Frequent = ["readings", "packets", "verdicts", "evidence"];
+    private static readonly TimeSpan Pace = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan LongestLookUp = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan CheckEvery = TimeSpan.FromSeconds(25);
+
+    private readonly ConcurrentDictionary<LiveLine, bool> lines = new();
+    private readonly ConcurrentDictionary<string, bool> paced = new();
+    private readonly ConcurrentQueue<LiveSignals.Signal> waiting = new();
+    private readonly Bell raised = new(),
+        changed = new(),
+        people = new();
+
+    public void Add(LiveLine line) => lines[line] = true;
+
+    public void Remove(LiveLine line) => lines.TryRemove(line, out _);
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        signals.Raised += Take;
+        return base.StartAsync(cancellationToken);
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        return Task.WhenAll(
+            Repeat(raised, Timeout.InfiniteTimeSpan, Pace, TellPaced),
+            Repeat(changed, Timeout.InfiniteTimeSpan, Gather, () => TellChanges(stoppingToken)),
+            Repeat(people, CheckEvery, Pace, () => Ask((services, limit) => Check([.. lines.Keys], services, limit), stoppingToken))
+        );
+
+        async Task Repeat(Bell bell, TimeSpan longest, TimeSpan rest, Func<Task> work)
+        {
+            while (true)
+            {
+                await bell.Wait(longest, stoppingToken);
+                await work();
+                await Task.Delay(rest, stoppingToken);
+            }
+        }
+    }
+
+    private static string[] TopicsOf(LiveSignals.Signal signal) => signal.Topics.Contains(LiveTopics.Inbox) ? [.. signal.Topics, LiveTopics.Turns] : [.. signal.Topics];
+
+    private void Take(LiveSignals.Signal signal)
+    {
+        if (lines.IsEmpty)
+            return;
+        if (signal.Topics.Contains("people"))
+            people.Ring();
+        if (signal.Change is not null && waiting.Count < MostWaiting)
+        {
+            waiting.Enqueue(signal);
+            changed.Ring();
+        }
+        else if (signal.Topics is [var topic] && Frequent.Contains(topic))
+        {
+            paced[topic] = true;
+            raised.Ring();
+        }
+        else
+            Tell(TopicsOf(signal), null);
+    }
+
+    private void Tell(string[] topics, Audience? audience)
+    {
+        foreach (var (line, _) in lines)
+            line.Tell(topics, audience);
+    }
+
+    private Task TellPaced()
+    {
+        Tell([.. paced.Keys.Where(topic => paced.TryRemove(topic, out _))], null);
+        return Task.CompletedTask;
+    }
+
+    private async Task TellChanges(CancellationToken stop)
+    {
+        List<LiveSignals.Signal> some = [];
+        while (waiting.TryDequeue(out var signal))
+            some.Add(signal);
+        if (some.Count > 0 && !await Ask(TellConcerned, stop))
+            Tell([.. some.SelectMany(TopicsOf).Distinct()], null);
+
+        async Task TellConcerned(IServiceProvider services, CancellationToken limit)
+        {
+            await Check([.. lines.Keys.Where(line => line.Posts is null)], services, limit);
+            var things = await ChangedThing.Among(services.GetRequiredService<PlatformDb>(), [.. some.SelectMany(each => each.Change!.Ids).Distinct()], limit);
+            foreach (var each in some)
+                Tell(TopicsOf(each), new(each.Topics, each.Change!, things.FindAll(thing => each.Change!.Ids.Contains(thing.Id))));
+        }
+    }
+
+    private static async Task Check(List<LiveLine> some, IServiceProvider services, CancellationToken stop)
+    {
+        if (some.Count == 0)
+            return;
+        var signedIn = services.GetRequiredService<ISignedIn>();
+        var ended = await services.GetRequiredService<IEndedPosts>().Among(some.ConvertAll(line => line.Reader.PostId), stop);
+        var lasting = await signedIn.Lasting([.. some.Select(line => line.Session).OfType<string>()], stop);
+        var posts = (await signedIn.PostsOf(some.ConvertAll(line => line.Reader.PersonId), stop)).ToLookup(post => post.PersonId);
+        foreach (var line in some)
+        {
+            (line.SignedIn, line.Posts) = (lasting.Contains(line.Session ?? "") && !ended.Contains(line.Reader.PostId), [.. posts[line.Reader.PersonId]]);
+            if (ended.Contains(line.Reader.PostId))
+                line.End();
+        }
+    }
+
+    // False when the database did not answer.
+    private async Task<bool> Ask(Func<IServiceProvider, CancellationToken, Task> ask, CancellationToken stop)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(LongestLookUp);
+        try
+        {
+            await using var scope = scopes.AsHouse();
+            await ask(scope.ServiceProvider, limit.Token);
+            return true;
+        }
+        catch (Exception fault)
+        {
+            if (!limit.IsCancellationRequested && !fault.IsStoreAway())
+                log.LogWarning(fault, "The readers of live signals could not be looked up.");
+            return false;
+        }
+    }
+}

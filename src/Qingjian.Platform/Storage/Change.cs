@@ -1,0 +1,81 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.ChangeTracking;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>What commits touched, as the rows stood before and after. Live signals find their readers by it; it never leaves the installation.</summary>
+internal sealed class Change
+{
+    // More would not fit into the news between processes.
+    private const int MostIds = 150;
+    private const int IdLength = 32;
+
+    /// <summary>Division codes; an empty one stands for the whole installation.</summary>
+    public HashSet<string> Areas { get; init; } = [];
+
+    /// <summary>The ids of the rows, and all that they name: things, firms, people and guests.</summary>
+    public HashSet<string> Ids { get; init; } = [];
+
+    /// <summary>Whose inbox held or holds one of the things.</summary>
+    public HashSet<Addressee> Turns { get; init; } = [];
+
+    /// <summary>A thing was deleted or left its firm, so the stored rows no longer say which pages show it.</summary>
+    public bool Removes { get; set; }
+
+    /// <summary>Whether it says where it happened, and was small enough to be noted whole.</summary>
+    internal bool IsKnown => Areas.Count > 0 && Ids.Count <= MostIds;
+
+    /// <summary>Notes a commit that is about to be saved.</summary>
+    public void Add(ModuleDb db, IReadOnlyList<EntityEntry> changed, IEnumerable<string> actedOn, IReadOnlyList<TurnRow> turns)
+    {
+        Ids.UnionWith(actedOn.TakeWhile(_ => Ids.Count <= MostIds));
+        foreach (var entry in changed.TakeWhile(_ => Ids.Count <= MostIds))
+            Add(entry);
+        if (Ids.Count > MostIds)
+            return;
+        // An act may change only what hangs on its thing.
+        foreach (var entry in db.ChangeTracker.Entries<ILiving>().Where(each => each.State == EntityState.Unchanged && Ids.Contains(each.Entity.Id)))
+            Add(entry);
+        foreach (var turn in turns)
+        {
+            var before = db.Entry(turn) is { State: EntityState.Modified } entry ? (TurnRow)entry.OriginalValues.ToObject() : turn;
+            Removes |= before.EnterpriseId != turn.EnterpriseId;
+            Turns.UnionWith(
+                from row in new[] { before, turn }
+                where row.Box != InboxBox.Done
+                select new Addressee(row.Division, row.EnterpriseId, row.Duty, row.People, row.Roles, row.OrganisationId)
+            );
+        }
+    }
+
+    private void Add(EntityEntry entry)
+    {
+        Removes |= entry is { State: EntityState.Deleted, Entity: ILiving };
+        if (entry.Entity is IScoped scoped)
+            Areas.Add(scoped.Division);
+        foreach (var property in entry.Metadata.GetProperties().Where(each => each.ClrType == typeof(string)))
+        foreach (var value in new[] { entry.CurrentValues[property], entry.OriginalValues[property] }.OfType<string>())
+            if (property.Name == nameof(IScoped.Division))
+                Areas.Add(value);
+            else if (property.Name == nameof(IShared.Guests))
+                Ids.UnionWith(NameList.In(value));
+            else if (value.Length > 0 && (property.Name.EndsWith("Id", StringComparison.Ordinal) || LooksLikeId(value)))
+                Ids.Add(value);
+    }
+
+    private static bool LooksLikeId(string value) => value.Length == IdLength && value.All(char.IsAsciiHexDigitLower);
+
+    /// <summary>The conditions of a turn that say to whom it is shown.</summary>
+    internal sealed record Addressee(string Division, string? EnterpriseId, Duty? Duty, string People, string Roles, string? OrganisationId)
+    {
+        public bool Fits(Caller post) =>
+            (Division.Length == 0 || Division.StartsWith(post.Division, StringComparison.Ordinal))
+            && post.Sees(EnterpriseId)
+            && (Duty is not { } duty || post.May(duty))
+            && (People.Length == 0 || People.Contains($"|{post.PersonId}|", StringComparison.Ordinal))
+            && (Roles.Length == 0 || Roles.Contains($"|{post.Role}|", StringComparison.Ordinal))
+            && (OrganisationId is null || OrganisationId == post.OrganisationId);
+    }
+}
