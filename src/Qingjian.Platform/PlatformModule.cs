@@ -62,7 +62,7 @@ public static class PlatformModule
         services.AddHealthChecks().AddCheck<StoreCheck>("store", failureStatus: null, tags: [], timeout: TimeSpan.FromSeconds(5));
         services.AddModuleDb<PlatformDb>("platform");
         services.AddScoped<CallerContext>();
-        services.AddScoped<TurnInbox>().AddMatterSearch();
+        services.AddScoped<TurnInbox>().AddScoped<KeptInbox>().AddSingleton<OpenTurns>().AddMatterSearch();
         services.AddSingleton<Law.OwnLaw>().AddScoped(scope => new Law.LawPlaces(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new StepFeed(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new AuditTrail(scope.GetRequiredService<PlatformDb>()));

@@ -21,7 +21,7 @@ internal static class CrowdPages
     public static string[] Lists { get; } = [Sources, "/api/clues", "/api/tasks", "/api/cases"];
     public static string[] Searched { get; } = ["水泥", "污水处理", "矿业", "料场未覆盖", "12号"];
     public static Part Frame { get; } = new(["/api/session", "/api/menu", "/api/public/place", "/api/divisions/tree?own=true"], []);
-    public static Part Bell { get; } = new(["/api/inbox/counts"], ["inbox"]);
+    public static Part Bell { get; } = new(["/api/inbox/open"], ["inbox"]);
     public static Page Clues { get; } = new("clues", [new([$"/api/clues?sort=-registeredAt&{FirstPage}"], ["clues"]), new(["/api/clues/sources"], [])]);
 
     private static readonly Page OfHead = new(
@@ -71,7 +71,7 @@ internal static class CrowdPages
                 new(["/api/readings/latest?size=40"], ["readings"], 30_000),
             ]
         ),
-        new("inbox", [new(["/api/inbox?box=todo&page=1&size=20", "/api/inbox/counts?whole=true", "/api/inbox/kinds?box=todo"], ["inbox"])]),
+        new("inbox", [new(["/api/inbox?box=todo&page=1&size=20", "/api/inbox/kinds?box=todo"], ["inbox"]), new(["/api/inbox/counts?whole=true"], ["inbox"], 5_000), new(Bell.Paths, [])]),
         Clues,
         new(
             "tasks",

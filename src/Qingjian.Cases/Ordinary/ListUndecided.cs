@@ -24,7 +24,7 @@ internal static class ListUndecided
 
     private static async Task<Ok<Undecided>> Handle(MattersDb db, CancellationToken stop, bool mine = false)
     {
-        var rows = await db.Set<Case>()
+        var undecided = db.Set<Case>()
             .AsNoTracking()
             .Where(file => CaseLife.Undecided.Contains(file.State))
             .Select(file => new
@@ -37,8 +37,8 @@ internal static class ListUndecided
                 file.FiledOn,
                 file.WorkDueOn,
                 file.Party,
-            })
-            .ToListAsync(stop);
+            });
+        var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(stop), stop);
         var lines = (
             from row in rows
             let officers = row.Roles.FindAll(role => role.Role == CaseRoleKind.Investigator)

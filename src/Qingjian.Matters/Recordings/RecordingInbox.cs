@@ -21,7 +21,8 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
         var waiting = db.Sealed()
             .Where(record => (record.LeadPersonId == me || record.SecondPersonId == me) && record.StartedAt >= since)
             .Where(db.Being(FilmingState.Missing));
-        var first = most > 0 ? await waiting.OrderBy(record => record.EndedAt).Take(most).ToListAsync(stop) : [];
+        var heads = waiting.Select(record => new { record.Id, record.Number, record.Target, record.EnterpriseId, record.StartedAt, record.EndedAt, record.SealedAt });
+        var first = most > 0 ? await heads.OrderBy(record => record.EndedAt).Take(most).ToListAsync(stop) : [];
         var lines = first.Select(record => new InboxItem(
             Kind,
             record.Id,
@@ -29,7 +30,7 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             "上传录像或说明原因",
             "笔录封存",
             record.SealedAt!.Value,
-            law.DueOf(record),
+            law.DueOf(record.StartedAt, record.EndedAt),
             FilmingState.Missing.InChinese(),
             $"/inspections/{record.Id}"
         )
@@ -37,6 +38,6 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             EnterpriseId = record.EnterpriseId,
             Matter = "现场检查还没有上传录像",
         });
-        return new([.. lines], await waiting.CountAsync(stop));
+        return new([.. lines], first.Count < most ? first.Count : await waiting.CountAsync(stop));
     }
 }

@@ -22,5 +22,7 @@ internal sealed class RecordingLaw(IOptions<HouseOptions> house)
     public RecordingRule On(DateOnly day) => rules.On(day).Body;
 
     /// <summary>When the files of a visit have to be stored; null while it has no end.</summary>
-    public DateTimeOffset? DueOf(Inspection record) => record.EndedAt?.AddHours(For(record).Body.StoreWithinHours);
+    public DateTimeOffset? DueOf(Inspection record) => DueOf(record.StartedAt, record.EndedAt);
+
+    public DateTimeOffset? DueOf(DateTimeOffset start, DateTimeOffset? end) => end?.AddHours(On(BeijingTime.DayOf(start)).StoreWithinHours);
 }

@@ -12,7 +12,8 @@ internal sealed class ReadingTurns : IDisposable
 
     public ReadingTurns(int cores)
     {
-        (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(1, cores / 2)));
+        // With a single turn, one slow question would keep a colleague's change from every page.
+        (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(2, cores)));
         // A query of SQLite holds its thread, and the pool adds but two threads a second to its least number.
         ThreadPool.GetMinThreads(out var workers, out var ports);
         ThreadPool.SetMinThreads(Math.Max(workers, 4 * cores + 12), ports);

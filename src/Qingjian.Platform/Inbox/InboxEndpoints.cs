@@ -19,6 +19,7 @@ internal static class InboxEndpoints
         var inbox = app.MapGroup("/api/inbox").WithTags("inbox");
         inbox.MapGet("/", List).Requires(Duty.SignedIn);
         inbox.MapGet("/counts", Counts).Requires(Duty.SignedIn);
+        inbox.MapGet("/open", Open).Requires(Duty.SignedIn).WithSummary("还没有办完的各栏的数量");
         inbox.MapGet("/kinds", Kinds).Requires(Duty.SignedIn).WithSummary("待办一栏中各类事项的数量");
         var workbench = app.MapGroup("/api/workbench").WithTags("工作台");
         workbench.MapGet("/box", Box).Requires(Duty.SignedIn).WithSummary("工作台上的一栏，不分页");
@@ -49,29 +50,24 @@ internal static class InboxEndpoints
     private static async Task<Ok<InboxSlice>> Team(TurnInbox turns, CancellationToken stop, string? step = null) =>
         TypedResults.Ok(await turns.OfTeam(step, MostOnWorkbench, stop));
 
-    // Each open page asks at each change; the boxes that follow from others are counted only for who looks at them.
-    private static async Task<Ok<InboxCounts>> Counts(TurnInbox turns, WholeInbox inbox, CancellationToken stop, bool whole = false)
+    // The bell of every page asks this. What somebody has handled in all his years is counted only when he looks at it.
+    private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken stop)
     {
-        var mine = await turns.Counts(stop);
-        return TypedResults.Ok(
-            new InboxCounts(
-                await Total(InboxBox.Todo),
-                await Total(InboxBox.Done),
-                await Total(InboxBox.Urged),
-                await Total(InboxBox.Returned),
-                await Total(InboxBox.Forwarded),
-                await Total(InboxBox.Extended),
-                await Total(InboxBox.Copied),
-                await Derived(InboxBox.Started),
-                await Derived(InboxBox.Waiting),
-                await Derived(InboxBox.Overdue)
-            )
-        );
-
-        async Task<int> Total(InboxBox box) => mine.GetValueOrDefault(box) + (await inbox.OfSources(box, null, 0, stop)).Total;
-
-        async Task<int?> Derived(InboxBox box) => whole ? (await inbox.Read(box, null, 0, stop)).Total : null;
+        var open = await inbox.Counts(stop);
+        return TypedResults.Ok(new OpenCounts(open[InboxBox.Todo], open[InboxBox.Urged], open[InboxBox.Returned], open[InboxBox.Forwarded], open[InboxBox.Extended], open[InboxBox.Copied], open[InboxBox.Overdue]));
     }
+
+    private static async Task<Ok<InboxCounts>> Counts(WholeInbox inbox, CancellationToken stop, bool whole = false)
+    {
+        var open = await inbox.Counts(stop);
+        return TypedResults.Ok(new InboxCounts(open[InboxBox.Todo], await Total(InboxBox.Done), open[InboxBox.Urged], open[InboxBox.Returned], open[InboxBox.Forwarded], open[InboxBox.Extended], open[InboxBox.Copied],
+            whole ? await Total(InboxBox.Started) : null, whole ? await Total(InboxBox.Waiting) : null, whole ? open[InboxBox.Overdue] : null));
+
+        async Task<int> Total(InboxBox box) => (await inbox.Read(box, null, 0, stop)).Total;
+    }
+
+    /// <summary>Lines in each box that holds open work.</summary>
+    internal sealed record OpenCounts(int Todo, int Urged, int Returned, int Forwarded, int Extended, int Copied, int Overdue);
 
     /// <summary>Lines per box.</summary>
     internal sealed record InboxCounts(

@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Inbox;
 
 /// <summary>The inbox of everything that has a life: one table says whose turn it is, so one question fills a box and one counts them all.</summary>
-internal sealed class TurnInbox(PlatformDb db)
+internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 {
     private static readonly InboxBox[] Boxes = Enum.GetValues<InboxBox>();
     private static readonly string[] Teamwork = ["complaint", "clue", "task", "problem", "case"];
@@ -21,8 +21,10 @@ internal sealed class TurnInbox(PlatformDb db)
     /// <param name="stop">Cancels.</param>
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
     {
-        var rows = In(box).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
-        var total = await rows.CountAsync(stop);
+        if (await Kept(box, stop) is { } mine)
+            return First(string.IsNullOrEmpty(kind) ? mine : mine.FindAll(row => row.Kind == kind), row => row.Since.UtcTicks, most);
+        var rows = (await In(box, stop)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
+        var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, stop) : rows.CountAsync(stop));
         if (total == 0 || most == 0)
             return new([], total);
         var sorted = LooksBack(box)
@@ -36,8 +38,8 @@ internal sealed class TurnInbox(PlatformDb db)
     }
 
     /// <summary>How many lines of each kind a box has.</summary>
-    public Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken stop) =>
-        In(box)
+    public async Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken stop) =>
+        (await Kept(box, stop))?.CountBy(row => row.Kind).ToDictionary() ?? await (await In(box, stop))
             .GroupBy(row => row.Kind)
             .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
@@ -49,6 +51,15 @@ internal sealed class TurnInbox(PlatformDb db)
     public async Task<InboxSlice> OfTeam(string? step, int most, CancellationToken stop)
     {
         var (area, now) = (db.Caller.Division, db.Now);
+        if (kept.Serves && string.IsNullOrEmpty(step))
+        {
+            var waiting = await kept.Seen(
+                row => row.Box == InboxBox.Todo && row.Division.StartsWith(area, StringComparison.Ordinal) && row.Duty != Duty.StateDefence,
+                row => Teamwork.Contains(row.ObjectType) && !(row.ShowsFrom > now),
+                stop
+            );
+            return First(waiting, _ => 0, most);
+        }
         var open = db.Set<TurnRow>()
             .AsNoTracking()
             .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && Teamwork.Contains(row.ObjectType) && row.Duty != Duty.StateDefence);
@@ -60,6 +71,22 @@ internal sealed class TurnInbox(PlatformDb db)
         );
         var some = await rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
         return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(stop));
+    }
+
+    // Null where the database has to be asked.
+    private async Task<List<TurnRow>?> Kept(InboxBox box, CancellationToken stop)
+    {
+        if (!kept.Serves || LooksBack(box))
+            return null;
+        var now = db.Now;
+        return box == InboxBox.Overdue ? (await kept.Mine(InboxBox.Todo, stop)).FindAll(row => row.DueAt < now) : await kept.Mine(box, stop);
+    }
+
+    private InboxSlice First(List<TurnRow> rows, Func<TurnRow, long> then, int most)
+    {
+        var some = rows.OrderBy(row => row.DueAt?.UtcTicks ?? long.MaxValue).ThenBy(then).ThenBy(row => row.ObjectId, StringComparer.Ordinal).Take(most).ToList();
+        db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
+        return new(some.ConvertAll(row => ItemOf(row, row.Box)), rows.Count);
     }
 
     private InboxItem ItemOf(TurnRow row, InboxBox box) =>
@@ -87,29 +114,24 @@ internal sealed class TurnInbox(PlatformDb db)
     /// <summary>Whether a box holds what the caller has handled, the latest first.</summary>
     public static bool LooksBack(InboxBox box) => box is InboxBox.Done or InboxBox.Started or InboxBox.Waiting;
 
+    private async Task<IQueryable<TurnRow>> In(InboxBox box, CancellationToken stop)
+    {
+        if (box != InboxBox.Waiting || !kept.Serves)
+            return In(box);
+        var ids = await kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(stop), stop);
+        return Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => ids.Contains(row.ObjectId));
+    }
+
     private IQueryable<TurnRow> In(InboxBox box)
     {
-        var (person, former, lying) = (
-            db.Caller.PersonId,
-            Former,
-            LooksBack(box) ? InboxBox.Done
-            : box == InboxBox.Overdue ? InboxBox.Todo
-            : box
-        );
-        var (rows, fitting, all, now) = (
-            lying == InboxBox.Done ? Once(Handled(), first: -1) : Once(Open(), first: 1).Where(row => row.Box == lying),
-            Open(),
-            db.Set<TurnRow>(),
-            db.Now
-        );
+        var (lying, his) = (box == InboxBox.Overdue ? InboxBox.Todo : box, Handled(box));
+        // What he has handled is found from his steps: every thing that ever was has a row in that box.
+        var rows = LooksBack(box)
+            ? Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => his.Contains(row.ObjectId))
+            : Once(Open(), first: 1).Where(row => row.Box == lying);
+        var (fitting, all, now) = (Open(), db.Set<TurnRow>(), db.Now);
         return box switch
         {
-            InboxBox.Started => rows.Where(row =>
-                db.Set<Step>()
-                    .Any(step =>
-                        step.ObjectId == row.ObjectId && (step.PersonId == person || step.PersonId == former) && step.FromState == null && step.ToState != null
-                    )
-            ),
             InboxBox.Waiting => rows.Where(row =>
                 all.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
                 && !fitting.Any(next => next.ObjectType == row.ObjectType && next.ObjectId == row.ObjectId && next.Box == InboxBox.Todo)
@@ -128,19 +150,19 @@ internal sealed class TurnInbox(PlatformDb db)
                 (thing.Step, thing.DueAt) = (next.Step, next.DueAt);
     }
 
-    /// <summary>Lines in each box; one without any may be left out.</summary>
+    /// <summary>Lines in each box of open turns; one without any may be left out.</summary>
     public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken stop)
     {
+        if (kept.Serves)
+            return (await kept.Mine(null, stop)).CountBy(row => row.Box).ToDictionary();
         // Every open page asks this. Named box by box and as a range, his area is all that the store goes through.
         var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", Open().Where(row => Boxes.Contains(row.Box)));
-        var counts = await open.Where(row => row.Division.CompareTo(area) >= 0 && row.Division.CompareTo(last) <= 0)
+        return await open.Where(row => row.Division.CompareTo(area) >= 0 && row.Division.CompareTo(last) <= 0)
             .Select(row => new { row.Box, row.ObjectId })
             .Concat(open.Where(row => row.Division == "").Select(row => new { row.Box, row.ObjectId }))
             .GroupBy(row => row.Box)
             .Select(group => new { group.Key, Count = group.Select(row => row.ObjectId).Distinct().Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
-        counts[InboxBox.Done] = await Handled().Select(row => row.ObjectId).Distinct().CountAsync(stop);
-        return counts;
     }
 
     // Whoever fits two turns of one thing finds it once in a box. Before the first ordinal there is nothing to look for.
@@ -152,12 +174,19 @@ internal sealed class TurnInbox(PlatformDb db)
             )
         );
 
-    // Found from his steps: every thing that ever was has a row in this box.
-    private IQueryable<TurnRow> Handled()
+    private Task<int> CountHandled(InboxBox box, CancellationToken stop)
+    {
+        var his = Handled(box);
+        return Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).Distinct().CountAsync(stop);
+    }
+
+    private IQueryable<string> Handled(InboxBox box) =>
+        ActedOn(box == InboxBox.Started ? db.Set<Step>().Where(step => step.FromState == null && step.ToState != null) : db.Set<Step>());
+
+    private IQueryable<string> ActedOn(IQueryable<Step> steps)
     {
         var (person, former) = (db.Caller.PersonId, Former);
-        var his = db.Set<Step>().Where(step => step.PersonId == person || step.PersonId == former).Select(step => step.ObjectId);
-        return Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId));
+        return (person == former ? steps.Where(step => step.PersonId == person) : steps.Where(step => step.PersonId == person || step.PersonId == former)).Select(step => step.ObjectId);
     }
 
     private IQueryable<TurnRow> Open()

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 
@@ -9,10 +10,13 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     /// <summary>No box is read deeper.</summary>
     public const int DeepestRow = 2000;
 
+    private static readonly InboxBox[] Open = [InboxBox.Todo, InboxBox.Urged, InboxBox.Returned, InboxBox.Forwarded, InboxBox.Extended, InboxBox.Copied];
+
     /// <summary>The first lines of a box in their order, and how many there are.</summary>
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
     {
-        var (mine, others) = (await turns.Read(box, kind, most, stop), await OfSources(box, kind, most, stop));
+        var mine = await turns.Read(box, kind, most, stop);
+        var others = await db.KeptForAsker($"{most} lines of further sources in {box} {kind}", () => OfSources(box, kind, most, stop), stop);
         var items = mine.Items.Concat(others.Items);
         var sorted = TurnInbox.LooksBack(box)
             ? items.OrderByDescending(i => i.ArrivedAt)
@@ -24,14 +28,45 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     public async Task<List<InboxKind>> Kinds(InboxBox box, CancellationToken stop)
     {
         var kinds = await turns.Kinds(box, stop);
-        foreach (var source in sources)
-        foreach (var kind in source.Kinds)
-            kinds[kind] = kinds.GetValueOrDefault(kind) + (await Of(source, box, kind, 0, stop)).Total;
+        foreach (var (kind, count) in await db.KeptForAsker($"kinds of further sources in {box}", () => KindsOfSources(box, stop), stop))
+            kinds[kind] = kinds.GetValueOrDefault(kind) + count;
         return [.. kinds.Where(each => each.Value > 0).OrderByDescending(each => each.Value).Select(each => new InboxKind(each.Key, each.Value))];
     }
 
-    /// <summary>What the further sources have.</summary>
-    public async Task<InboxSlice> OfSources(InboxBox box, string? kind, int most, CancellationToken stop)
+    /// <summary>How many lines each box has that holds open work.</summary>
+    public async Task<Dictionary<InboxBox, int>> Counts(CancellationToken stop)
+    {
+        var (mine, others) = (await turns.Counts(stop), await db.KeptForAsker("counts of further sources", () => CountsOfSources(stop), stop));
+        var counts = others.ToDictionary(each => each.Key, each => each.Value + mine.GetValueOrDefault(each.Key));
+        if (mine.ContainsKey(InboxBox.Todo))
+            counts[InboxBox.Overdue] += (await turns.Read(InboxBox.Overdue, null, 0, stop)).Total;
+        return counts;
+    }
+
+    private async Task<Dictionary<InboxBox, int>> CountsOfSources(CancellationToken stop)
+    {
+        var counts = Open.Append(InboxBox.Overdue).ToDictionary(box => box, _ => 0);
+        foreach (var source in sources)
+        foreach (var box in Open)
+        {
+            var lines = (await source.Read(box, 0, stop)).Total;
+            counts[box] += lines;
+            if (box == InboxBox.Todo && lines > 0)
+                counts[InboxBox.Overdue] += (await Of(source, InboxBox.Overdue, null, 0, stop)).Total;
+        }
+        return counts;
+    }
+
+    private async Task<List<InboxKind>> KindsOfSources(InboxBox box, CancellationToken stop)
+    {
+        List<InboxKind> kinds = [];
+        foreach (var source in sources)
+        foreach (var kind in source.Kinds)
+            kinds.Add(new(kind, (await Of(source, box, kind, 0, stop)).Total));
+        return kinds;
+    }
+
+    private async Task<InboxSlice> OfSources(InboxBox box, string? kind, int most, CancellationToken stop)
     {
         var (items, total) = (new List<InboxItem>(), 0);
         foreach (var source in sources.Where(s => string.IsNullOrEmpty(kind) || s.Kinds.Contains(kind)))

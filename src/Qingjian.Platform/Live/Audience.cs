@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Live;
 internal sealed class Audience(IReadOnlyList<string> topics, Change change, IReadOnlyList<ChangedThing> things)
 {
     // A firm sees all its own things of these topics.
-    private static readonly string[] OfFirm = ["orders", "marks"];
+    private static readonly string[] OfFirm = ["orders", "marks", "reminders"];
 
     // These reach the inbox of somebody outside the bureau only by a turn.
     private static readonly string[] OfOffice = ["clues", "tasks", "complaints", "inspections"];

@@ -46,6 +46,9 @@ internal static class ReadWeek
         IReadOnlyList<Hours> Recorded
     );
 
+    // A whole task is many times as much to read.
+    private sealed record Brief(string Id, string Target, TaskState State, TaskPriority Priority, DateOnly? VisitOn, DateTimeOffset? StepDue, List<CrewMember> Crew);
+
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases);
 
     private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, CancellationToken stop)
@@ -55,7 +58,7 @@ internal static class ReadWeek
         List<DateOnly> days = [.. Enumerable.Range(0, 7).Select(monday.AddDays)];
         var area = division is { Length: 6 } && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode;
         var (tasks, sunday) = (db.Tasks.AsNoTracking().In(area), days[^1]);
-        var planned = await VisitBudget.Out(tasks).Where(task => task.VisitOn >= monday && task.VisitOn <= sunday).ToListAsync(stop);
+        var planned = await VisitBudget.Out(tasks).Where(task => task.VisitOn >= monday && task.VisitOn <= sunday).Select(task => new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew)).ToListAsync(stop);
         var (start, end) = (BeijingTime.StartOf(monday), BeijingTime.StartOf(sunday.AddDays(1)));
         var made = await (
             from task in VisitBudget.Out(tasks)
@@ -64,11 +67,12 @@ internal static class ReadWeek
             orderby record.StartedAt, task.Id
             select new
             {
-                Task = task,
+                Task = new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew),
                 record.StartedAt,
                 record.EndedAt,
             }
         ).ToListAsync(stop);
+        db.LooksAt(planned.Concat(made.Select(each => each.Task)).Select(task => task.Id));
         var waiting = tasks.Where(task => task.State == TaskState.Triaged || task.State == TaskState.Returned);
         var running = await VisitBudget
             .Out(db.Tasks)
@@ -79,7 +83,7 @@ internal static class ReadWeek
 
         var fit = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
         foreach (var each in days)
-            fit[each] = await officers.Qualified(area, BeijingTime.StartOf(each), stop);
+            fit[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.Qualified(area, BeijingTime.StartOf(each), stop), stop);
         // Officers of a county stand in the city's week too once they have a visit in it; their days off are their county's to know.
         var people = fit
             .Values.SelectMany(some => some)
@@ -110,6 +114,8 @@ internal static class ReadWeek
         );
     }
 
-    private static Entry View(FieldTask task) =>
-        new(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, [.. task.Crew.Select(member => member.PersonId)]);
+    private static Entry View(FieldTask task) => View(new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew));
+
+    private static Entry View(Brief task) =>
+        new(task.Id, task.Target, task.State, task.Priority, task.VisitOn, task.StepDue, [.. task.Crew.Select(member => member.PersonId)]);
 }

@@ -120,7 +120,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
             stop
         );
         live.Raise("samplers");
-        live.Raise("inbox");
+        live.RaiseFor(db, "inbox");
     }
 }
 

@@ -210,11 +210,11 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
     }
 
     [Fact]
-    public async Task The_live_channel_says_that_something_changed_and_never_what()
+    public async Task The_live_channel_names_no_planned_visit()
     {
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         (await callers.Ask(await callers.Holding(null, ""), "GET", "/api/live")).Status.ShouldBe(401);
-        using var line = new StreamReader(await (await callers.Holding(Duty.SignedIn, Sibling)).GetStreamAsync("/api/live", late.Token));
+        using var line = new StreamReader(await (await callers.Holding(Duty.Inspect, Own)).GetStreamAsync("/api/live", late.Token));
         (await line.ReadLineAsync(late.Token)).ShouldBe("""data: {"topic":"connected"}""");
         var firm = (await Holdings.Read(host)).Below("/api/sources")!.Id;
         var lead = await callers.Holding(Duty.DispatchTasks, Own);

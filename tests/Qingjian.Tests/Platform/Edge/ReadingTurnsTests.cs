@@ -42,9 +42,9 @@ public sealed class ReadingTurnsTests : IDisposable
             again.Request.Headers[Unasked.Header] = "1";
             _ = Ask(turns, again);
         }
-        begun.ShouldBe(1);
-        _ = Ask(turns, Request());
         begun.ShouldBe(2);
+        _ = Ask(turns, Request());
+        begun.ShouldBe(3);
     }
 
     [Fact]

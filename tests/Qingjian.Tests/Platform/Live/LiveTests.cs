@@ -34,6 +34,7 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         var files = Sources("src", "*.cs").ToList();
         var raised = files.SelectMany(file => Regex.Matches(file.Text, @"[lL]ive\.Raise\((.+)\);").SelectMany(call => Names(file, call))).ToHashSet();
+        raised.UnionWith(files.SelectMany(file => Regex.Matches(file.Text, @"[lL]ive\.RaiseFor\(.+")).SelectMany(call => Quoted(call.Value)));
         raised.Except(Declared()).ShouldBeEmpty("Add a new topic to LiveTopics, and raise it as a text in quotes or as a constant called Topic.");
         LiveTopics.Named.Except(raised).ShouldBeEmpty("Nothing raises these.");
 
@@ -69,11 +70,21 @@ public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
     [Fact]
     public async Task A_quiet_line_has_a_heartbeat()
     {
-        var signals = new LiveSignals { HeartbeatEvery = TimeSpan.FromMilliseconds(20) };
+        var line = new LiveLine(Caller.System, null) { HeartbeatEvery = TimeSpan.FromMilliseconds(20) };
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        await using var topics = signals.Listen(limit.Token).GetAsyncEnumerator(limit.Token);
+        await using var topics = line.Listen(limit.Token).GetAsyncEnumerator(limit.Token);
         (await topics.MoveNextAsync()).ShouldBeTrue();
-        topics.Current.ShouldBe(LiveSignals.Heartbeat);
+        topics.Current.ShouldContain(new Look(LiveTopics.Heartbeat));
+    }
+
+    [Fact]
+    public async Task A_slow_reader_loses_nothing()
+    {
+        var line = new LiveLine(Caller.System, null);
+        line.Tell([new Look("cases", ["a"]), new("cases", ["b"]), new("tasks"), new("tasks", ["c"]), new("orders", ["d"]), new("orders")]);
+        line.Tell(Enumerable.Range(0, 5 * LiveLine.MostIds).Select(number => new Look("clues", [$"{number}"])));
+        var told = await line.Listen(default).FirstAsync();
+        told.Select(look => $"{look.Topic} {string.Concat(look.Ids ?? ["all"])}").ShouldBe(["cases ab", "tasks all", "orders all", "clues all"]);
     }
 
     private IReadOnlyList<string> Declared() => LiveTopics.With(host.Services.GetServices<ILife>().Select(life => life.Topic));

@@ -97,8 +97,7 @@ internal static class ListReminders
             return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。").ToProblem();
         (reminder.SeenAt, reminder.SeenBy) = (db.Now, db.Caller.Name);
         await db.Commit(new Act("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), stop);
-        live.Raise("reminders");
-        live.Raise("inbox");
+        live.RaiseFor(db, "reminders", "inbox");
         return TypedResults.NoContent();
     }
 

@@ -157,8 +157,7 @@ internal sealed class RemindTrends(
             stop
         );
         db.ChangeTracker.Clear();
-        live.Raise("reminders");
-        live.Raise("inbox");
+        live.RaiseFor(db, "reminders", "inbox");
     }
 
     // The supervision rules say what a trend leads to: a warning on the desk and among the orders, closed by itself.

@@ -20,9 +20,10 @@ import OtherPosts from './OtherPosts.vue'
 
 const route = useRoute()
 const router = useRouter()
-const whole = useLoad(() => get('/api/inbox/counts', { whole: true }))
-const counts = computed(() => ({ ...inbox.counts, ...whole.data.value }))
 const inbox = useInbox()
+const whole = useLoad(() => get('/api/inbox/counts', { whole: true }))
+void inbox.ask()
+const counts = computed(() => ({ ...whole.data.value, ...inbox.counts }))
 const session = useSession()
 
 const chosen = (value: unknown): BoxKey => boxes.find(one => one.key === value)?.key ?? 'todo'
@@ -43,7 +44,9 @@ const tick = (items: InboxItem[], on: unknown) =>
 watch(() => route.query.box, now => { if (now !== undefined) pick(chosen(now)) })
 watch([box, kind], () => { page.value = 1; load.data.value = undefined; void load.reload() })
 watch(page, () => load.reload())
-useLive('inbox', () => { void load.reload(); void whole.reload(); void kinds.reload() })
+useLive('inbox', () => { void load.reload(); void kinds.reload() })
+// What he has handled in all his years is dear to count. The bell brings the other numbers.
+useLive('inbox', () => void whole.reload(), 5_000)
 
 const words = computed(() => boxes.find(one => one.key === box.value)!)
 const otherPosts = computed(() => session.posts.some(post => post.id !== session.post?.id && !post.enterpriseId))

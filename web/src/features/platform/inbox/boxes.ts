@@ -25,6 +25,6 @@ export type InboxItem = Schemas['InboxItem']
 export const useInbox = defineStore('inbox', () => {
   const counts = shallowRef<Partial<Record<BoxKey, number | null>>>({})
   // A failure here must not disturb the page: the inbox itself tells what is wrong.
-  const ask = () => get('/api/inbox/counts').then(now => { counts.value = now }, () => {})
+  const ask = () => get('/api/inbox/open').then(now => { counts.value = now }, () => {})
   return { counts, ask }
 })

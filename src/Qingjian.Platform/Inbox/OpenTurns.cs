@@ -1,0 +1,121 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Inbox;
+
+/// <summary>The open turns of the whole installation in memory, for requests that share answers. Every act writes this table, so an answer about all of it
+/// would never last. Here only the turns of the things that were written are read again.</summary>
+internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, TimeProvider clock) : IDisposable
+{
+    // For what was written outside the program.
+    private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+
+    private readonly SemaphoreSlim alone = new(1);
+    private readonly Dictionary<string, TurnRow[]> things = [];
+    private readonly Dictionary<Address, Pile> piles = [];
+    private long moment;
+    private DateTimeOffset readAt;
+
+    private sealed record Address(InboxBox Box, string Division, Duty? Duty, string People, string NotPeople, string Roles, string? OrganisationId);
+
+    /// <summary>The turns of one address, each with the earlier turns of its thing in the same box.</summary>
+    private sealed record Pile(TurnRow Sample, Dictionary<TurnRow, TurnRow[]> Turns);
+
+    /// <summary>Of each thing the first turn in each box that meets two conditions. No filter of access applies, and nobody may change the rows.</summary>
+    /// <param name="addressed">Looks only at the box, the area and whose turn it is.</param>
+    /// <param name="shown">Looks at the rest.</param>
+    /// <param name="stop">Cancels the waiting.</param>
+    public async Task<List<TurnRow>> Where(Func<TurnRow, bool> addressed, Func<TurnRow, bool> shown, CancellationToken stop)
+    {
+        await alone.WaitAsync(stop);
+        try
+        {
+            await CatchUp();
+            List<TurnRow> found = [];
+            Predicate<TurnRow> fits = row => addressed(row) && shown(row);
+            foreach (var pile in piles.Values.Where(pile => addressed(pile.Sample)))
+            foreach (var (row, earlier) in pile.Turns)
+                if (shown(row) && !Array.Exists(earlier, fits))
+                    found.Add(row);
+            return found;
+        }
+        finally
+        {
+            alone.Release();
+        }
+    }
+
+    /// <summary>Those of some things that wait for anybody.</summary>
+    public async Task<List<string>> Waiting(IEnumerable<string> ids, CancellationToken stop)
+    {
+        await alone.WaitAsync(stop);
+        try
+        {
+            await CatchUp();
+            return [.. ids.Where(id => things.TryGetValue(id, out var turns) && Array.Exists(turns, turn => turn.Box == InboxBox.Todo))];
+        }
+        finally
+        {
+            alone.Release();
+        }
+    }
+
+    public void Dispose() => alone.Dispose();
+
+    private static Address AddressOf(TurnRow row) => new(row.Box, row.Division, row.Duty, row.People, row.NotPeople, row.Roles, row.OrganisationId);
+
+    // Others wait for it, so it goes on when its request is given up.
+    private async Task CatchUp()
+    {
+        var (until, written) = house.Writes.TurnsSince(moment);
+        var ids = (clock.GetUtcNow() - readAt).Duration() < Longest ? written : null;
+        if (ids is not [])
+        {
+            var rows = await Read(ids);
+            foreach (var id in ids ?? [.. things.Keys])
+                Remove(id);
+            foreach (var turns in rows.GroupBy(row => row.ObjectId))
+                Add([.. turns]);
+        }
+        (moment, readAt) = (until, ids is null ? clock.GetUtcNow() : readAt);
+    }
+
+    private async Task<List<TurnRow>> Read(List<string>? ids)
+    {
+        await using var scope = scopes.AsHouse();
+        var open = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
+        var rows = await (ids is null ? open : open.Where(row => ids.Contains(row.ObjectId))).ToListAsync();
+        // The turns of one thing, and the things of one kind, have most of their texts in common.
+        Dictionary<string, string> texts = [];
+        foreach (var row in rows)
+        {
+            (row.Division, row.Kind, row.Title, row.FromWhom) = (One(row.Division), One(row.Kind), One(row.Title), One(row.FromWhom));
+            (row.State, row.Path, row.Step, row.People) = (One(row.State), One(row.Path), One(row.Step), One(row.People));
+        }
+        return rows;
+
+        string One(string text) => texts.TryAdd(text, text) ? text : texts[text];
+    }
+
+    private void Add(TurnRow[] turns)
+    {
+        things[turns[0].ObjectId] = turns;
+        foreach (var row in turns)
+        {
+            if (!piles.TryGetValue(AddressOf(row), out var pile))
+                pile = piles[AddressOf(row)] = new(row, []);
+            pile.Turns[row] = Array.FindAll(turns, other => other.ObjectType == row.ObjectType && other.Box == row.Box && other.Ordinal < row.Ordinal);
+        }
+    }
+
+    private void Remove(string id)
+    {
+        things.Remove(id, out var turns);
+        foreach (var row in turns ?? [])
+            if (piles[AddressOf(row)].Turns is var pile && pile.Remove(row) && pile.Count == 0)
+                piles.Remove(AddressOf(row));
+    }
+}
