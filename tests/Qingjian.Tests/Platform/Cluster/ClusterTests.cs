@@ -87,6 +87,7 @@ public sealed class ClusterTests : IAsyncLifetime
         bundle.Faults.ShouldBeEmpty();
 
         await EachRoleAnswersItsOwn(here, worker, site);
+        await AClueShowsAtTheOther(one, two);
         await AZoneReachesAll(one, all);
         await ACalendarReachesAll(one, all);
         await ABackupAtOneProgramShowsAtTheOther(one, two);
@@ -109,6 +110,15 @@ public sealed class ClusterTests : IAsyncLifetime
         foreach (var path in new[] { "/api/public/decisions", "/api/log/checkpoint", "/api/log/entry/0", "/api/regions/611000" })
             ((await atWorker.GetAsync(path)).StatusCode, (await atSite.GetAsync(path)).StatusCode).ShouldBe((HttpStatusCode.NotFound, HttpStatusCode.OK), path);
         (await Task.WhenAll(atWorker.GetAsync("/health/ready"), atSite.GetAsync("/health/ready"))).ShouldAllBe(answer => answer.IsSuccessStatusCode);
+    }
+
+    private static async Task AClueShowsAtTheOther(Whole one, Whole two)
+    {
+        using var head = await one.As(Role.EnforcementLead);
+        using var page = await Live.OpenPage.Of(Task.FromResult(At(two, head)));
+        var clue = new { sourceCode = "other", foundAt = one.Clock.GetUtcNow(), target = "砂场", division = "611002", place = "河边", element = "air", content = "料场未覆盖。" };
+        var id = (await head.PostAsJsonAsync("/api/clues", clue).Done()).Id();
+        (await page.Until("clues"))["clues"].ShouldBe([id]);
     }
 
     private static async Task AZoneReachesAll(Whole at, Whole[] all)
