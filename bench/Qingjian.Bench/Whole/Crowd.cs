@@ -199,18 +199,19 @@ internal sealed class Crowd
 
     private Task Ask(Visit visit, Part part, bool unasked, CancellationToken stop) =>
         Task.WhenAll(
-            part.Paths.Select(path => path == Bell.Paths[0] ? bell : path).Select(async path =>
-            {
-                var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
-                if (unasked)
-                    request.Headers.Add(Unasked.Header, "1");
-                if (await Send(visit.Who, path, request, stop) is not { } answer || path != visit.Page.Parts[0].Paths[0])
-                    return;
-                visit.Shown = answer;
-                if (visit.Page == Clues)
-                    foreach (var id in Ids(answer))
-                        visit.Seen.TryAdd(id, Now);
-            })
+            part.Paths.Select(path => path == Bell.Paths[0] ? bell : path)
+                .Select(async path =>
+                {
+                    var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
+                    if (unasked)
+                        request.Headers.Add(Unasked.Header, "1");
+                    if (await Send(visit.Who, path, request, stop) is not { } answer || path != visit.Page.Parts[0].Paths[0])
+                        return;
+                    visit.Shown = answer;
+                    if (visit.Page == Clues)
+                        foreach (var id in Ids(answer))
+                            visit.Seen.TryAdd(id, Now);
+                })
         );
 
     private async Task<string?> Send(Person person, string route, HttpRequestMessage request, CancellationToken stop)

@@ -71,7 +71,14 @@ internal static class CrowdPages
                 new(["/api/readings/latest?size=40"], ["readings"], 30_000),
             ]
         ),
-        new("inbox", [new(["/api/inbox?box=todo&page=1&size=20", "/api/inbox/kinds?box=todo"], ["inbox"]), new(["/api/inbox/counts?whole=true"], ["inbox"], 5_000), new(Bell.Paths, [])]),
+        new(
+            "inbox",
+            [
+                new(["/api/inbox?box=todo&page=1&size=20", "/api/inbox/kinds?box=todo"], ["inbox"]),
+                new(["/api/inbox/counts?whole=true"], ["inbox"], 5_000),
+                new(Bell.Paths, []),
+            ]
+        ),
         Clues,
         new(
             "tasks",

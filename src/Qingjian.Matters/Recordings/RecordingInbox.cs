@@ -21,7 +21,16 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
         var waiting = db.Sealed()
             .Where(record => (record.LeadPersonId == me || record.SecondPersonId == me) && record.StartedAt >= since)
             .Where(db.Being(FilmingState.Missing));
-        var heads = waiting.Select(record => new { record.Id, record.Number, record.Target, record.EnterpriseId, record.StartedAt, record.EndedAt, record.SealedAt });
+        var heads = waiting.Select(record => new
+        {
+            record.Id,
+            record.Number,
+            record.Target,
+            record.EnterpriseId,
+            record.StartedAt,
+            record.EndedAt,
+            record.SealedAt,
+        });
         var first = most > 0 ? await heads.OrderBy(record => record.EndedAt).Take(most).ToListAsync(stop) : [];
         var lines = first.Select(record => new InboxItem(
             Kind,

@@ -56,6 +56,13 @@ public static class SharedAnswers
         return await request.Kept.Of<T>(new(key, reads, WorkAge, work), stop);
     }
 
+    /// <summary>The same for an answer that is the asker's own, and that he asks again and again.</summary>
+    internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken stop) =>
+        AnswerSharing.Current is { Caller: var caller } request && db.Caller == caller
+            // Its queries may name him, so the reads look out for an id that nobody has.
+            ? request.Kept.Of<T>(new($"{caller.PersonId} {caller.PostId} {db.Today:O} {question}", new(NewId.Make()), WorkAge, work), stop)
+            : work();
+
     /// <summary>Rows in each state that occurs. The counts are kept: after a write only the states that it touched are counted again.</summary>
     internal static Task<IReadOnlyDictionary<TState, int>> CountsBy<T, TState>(
         this IQueryable<T> rows,

@@ -54,14 +54,36 @@ internal static class InboxEndpoints
     private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken stop)
     {
         var open = await inbox.Counts(stop);
-        return TypedResults.Ok(new OpenCounts(open[InboxBox.Todo], open[InboxBox.Urged], open[InboxBox.Returned], open[InboxBox.Forwarded], open[InboxBox.Extended], open[InboxBox.Copied], open[InboxBox.Overdue]));
+        return TypedResults.Ok(
+            new OpenCounts(
+                open[InboxBox.Todo],
+                open[InboxBox.Urged],
+                open[InboxBox.Returned],
+                open[InboxBox.Forwarded],
+                open[InboxBox.Extended],
+                open[InboxBox.Copied],
+                open[InboxBox.Overdue]
+            )
+        );
     }
 
     private static async Task<Ok<InboxCounts>> Counts(WholeInbox inbox, CancellationToken stop, bool whole = false)
     {
         var open = await inbox.Counts(stop);
-        return TypedResults.Ok(new InboxCounts(open[InboxBox.Todo], await Total(InboxBox.Done), open[InboxBox.Urged], open[InboxBox.Returned], open[InboxBox.Forwarded], open[InboxBox.Extended], open[InboxBox.Copied],
-            whole ? await Total(InboxBox.Started) : null, whole ? await Total(InboxBox.Waiting) : null, whole ? open[InboxBox.Overdue] : null));
+        return TypedResults.Ok(
+            new InboxCounts(
+                open[InboxBox.Todo],
+                await Total(InboxBox.Done),
+                open[InboxBox.Urged],
+                open[InboxBox.Returned],
+                open[InboxBox.Forwarded],
+                open[InboxBox.Extended],
+                open[InboxBox.Copied],
+                whole ? await Total(InboxBox.Started) : null,
+                whole ? await Total(InboxBox.Waiting) : null,
+                whole ? open[InboxBox.Overdue] : null
+            )
+        );
 
         async Task<int> Total(InboxBox box) => (await inbox.Read(box, null, 0, stop)).Total;
     }

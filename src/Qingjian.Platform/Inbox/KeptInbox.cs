@@ -36,12 +36,14 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
         var rows = await open.Where(addressed, shown, stop);
         if (rows.Count == 0)
             return rows;
-        var mark = db.ScopePerson;
-        var hidden = await db.KeptForAsker(
-            "things that are hidden",
-            () => db.CaseSeals.Where(seal => !seal.Readers.Contains(mark)).Select(seal => seal.ObjectId).Concat(db.WithheldVisits().Select(visit => visit.ObjectId)).ToHashSetAsync(stop),
-            stop
-        );
+        var (mark, secrets) = (db.ScopePerson, open.Secrets);
+        var unseen = db
+            .CaseSeals.Where(seal => !seal.Readers.Contains(mark))
+            .Select(seal => seal.ObjectId)
+            .Concat(db.WithheldVisits().Select(visit => visit.ObjectId));
+        var (knew, hidden) = await db.KeptForAsker("things that are hidden", async () => (secrets, await unseen.ToHashSetAsync(stop)), stop);
+        if (knew < secrets)
+            hidden = await unseen.ToHashSetAsync(stop);
         if (hidden.Count > 0)
             rows.RemoveAll(row => hidden.Contains(row.ObjectId));
         return rows;

@@ -24,6 +24,9 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
     /// <summary>The turns of one address, each with the earlier turns of its thing in the same box.</summary>
     private sealed record Pile(TurnRow Sample, Dictionary<TurnRow, TurnRow[]> Turns);
 
+    /// <summary>Grows whenever turns of something secret may have been read. They can come before the news of the write that hides them.</summary>
+    public int Secrets { get; private set; }
+
     /// <summary>Of each thing the first turn in each box that meets two conditions. No filter of access applies, and nobody may change the rows.</summary>
     /// <param name="addressed">Looks only at the box, the area and whose turn it is.</param>
     /// <param name="shown">Looks at the rest.</param>
@@ -86,8 +89,11 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
     private async Task<List<TurnRow>> Read(List<string>? ids)
     {
         await using var scope = scopes.AsHouse();
-        var open = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
+        var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
+        var open = db.Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
         var rows = await (ids is null ? open : open.Where(row => ids.Contains(row.ObjectId))).ToListAsync();
+        if (ids is null || await ChangedThing.Secret(db, ids).AnyAsync())
+            Secrets++;
         // The turns of one thing, and the things of one kind, have most of their texts in common.
         Dictionary<string, string> texts = [];
         foreach (var row in rows)

@@ -39,7 +39,8 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 
     /// <summary>How many lines of each kind a box has.</summary>
     public async Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken stop) =>
-        (await Kept(box, stop))?.CountBy(row => row.Kind).ToDictionary() ?? await (await In(box, stop))
+        (await Kept(box, stop))?.CountBy(row => row.Kind).ToDictionary()
+        ?? await (await In(box, stop))
             .GroupBy(row => row.Kind)
             .Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
@@ -84,7 +85,11 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 
     private InboxSlice First(List<TurnRow> rows, Func<TurnRow, long> then, int most)
     {
-        var some = rows.OrderBy(row => row.DueAt?.UtcTicks ?? long.MaxValue).ThenBy(then).ThenBy(row => row.ObjectId, StringComparer.Ordinal).Take(most).ToList();
+        var some = rows.OrderBy(row => row.DueAt?.UtcTicks ?? long.MaxValue)
+            .ThenBy(then)
+            .ThenBy(row => row.ObjectId, StringComparer.Ordinal)
+            .Take(most)
+            .ToList();
         db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
         return new(some.ConvertAll(row => ItemOf(row, row.Box)), rows.Count);
     }
@@ -186,7 +191,9 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     private IQueryable<string> ActedOn(IQueryable<Step> steps)
     {
         var (person, former) = (db.Caller.PersonId, Former);
-        return (person == former ? steps.Where(step => step.PersonId == person) : steps.Where(step => step.PersonId == person || step.PersonId == former)).Select(step => step.ObjectId);
+        return (
+            person == former ? steps.Where(step => step.PersonId == person) : steps.Where(step => step.PersonId == person || step.PersonId == former)
+        ).Select(step => step.ObjectId);
     }
 
     private IQueryable<TurnRow> Open()

@@ -74,8 +74,9 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
 
     // What belongs to the city also concerns its counties.
     private bool Reaches(Caller post) =>
-        areas.Any(area => area.StartsWith(post.Division, StringComparison.Ordinal) || post.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal))
-        || change.Turns.Any(turn => turn.Division.StartsWith(post.Division, StringComparison.Ordinal));
+        areas.Any(area =>
+            area.StartsWith(post.Division, StringComparison.Ordinal) || post.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal)
+        ) || change.Turns.Any(turn => turn.Division.StartsWith(post.Division, StringComparison.Ordinal));
 
     private bool IsOnlyAbout(string[] some) => about.Length > 0 && about.All(each => some.Contains(each));
 }

@@ -15,7 +15,14 @@ internal static class LiveEndpoint
     public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/live", Listen).Requires(Duty.SignedIn).WithTags("live").ExcludeFromDescription();
 
     [OutOfTurn]
-    private static async Task Listen(LiveLines lines, CallerContext caller, ISignedIn signedIn, IHostApplicationLifetime program, HttpResponse response, CancellationToken stop)
+    private static async Task Listen(
+        LiveLines lines,
+        CallerContext caller,
+        ISignedIn signedIn,
+        IHostApplicationLifetime program,
+        HttpResponse response,
+        CancellationToken stop
+    )
     {
         (response.ContentType, response.Headers.CacheControl, response.Headers.ContentEncoding) = ("text/event-stream", "no-cache,no-store", "identity");
         // nginx would else keep the events back until it has a full buffer.

@@ -55,7 +55,8 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         }
     }
 
-    private static string[] TopicsOf(LiveSignals.Signal signal) => signal.Topics.Contains(LiveTopics.Inbox) ? [.. signal.Topics, LiveTopics.Turns] : [.. signal.Topics];
+    private static string[] TopicsOf(LiveSignals.Signal signal) =>
+        signal.Topics.Contains(LiveTopics.Inbox) ? [.. signal.Topics, LiveTopics.Turns] : [.. signal.Topics];
 
     private void Take(LiveSignals.Signal signal)
     {

@@ -8,20 +8,34 @@ namespace Qingjian.Platform.Storage;
 /// <param name="Handlers">Ids of the people who have acted on it.</param>
 internal sealed record ChangedThing(string Id, string Type, string Division, string? EnterpriseId, bool IsSecret, IReadOnlyList<string> Handlers)
 {
+    /// <summary>Those of some ids that are under a seal or would give a planned visit away.</summary>
+    public static IQueryable<string> Secret(ModuleDb db, List<string> ids) =>
+        db.CaseSeals.Select(seal => seal.ObjectId).Concat(db.ComingVisits.Select(visit => visit.ObjectId)).Where(id => ids.Contains(id));
+
     /// <summary>Those of some ids that are such things. Ask as the system.</summary>
     public static async Task<List<ChangedThing>> Among(ModuleDb db, List<string> ids, CancellationToken stop)
     {
         var things = await db.Set<TurnRow>()
             .Where(row => ids.Contains(row.ObjectId) && row.Ordinal == 0)
-            .Select(row => new { row.ObjectId, row.ObjectType, row.Division, row.EnterpriseId })
+            .Select(row => new
+            {
+                row.ObjectId,
+                row.ObjectType,
+                row.Division,
+                row.EnterpriseId,
+            })
             .ToListAsync(stop);
         var found = things.ConvertAll(thing => thing.ObjectId);
-        var secret = await db.CaseSeals.Select(seal => seal.ObjectId)
-            .Concat(db.ComingVisits.Select(visit => visit.ObjectId))
-            .Where(id => found.Contains(id))
-            .ToHashSetAsync(stop);
+        var secret = await Secret(db, found).ToHashSetAsync(stop);
         var steps = db.Set<Step>().Where(step => found.Contains(step.ObjectId)).Select(step => new { step.ObjectId, step.PersonId }).Distinct();
         var handlers = (await steps.ToListAsync(stop)).ToLookup(step => step.ObjectId, step => step.PersonId);
-        return things.ConvertAll(row => new ChangedThing(row.ObjectId, row.ObjectType, row.Division, row.EnterpriseId, secret.Contains(row.ObjectId), [.. handlers[row.ObjectId]]));
+        return things.ConvertAll(row => new ChangedThing(
+            row.ObjectId,
+            row.ObjectType,
+            row.Division,
+            row.EnterpriseId,
+            secret.Contains(row.ObjectId),
+            [.. handlers[row.ObjectId]]
+        ));
     }
 }

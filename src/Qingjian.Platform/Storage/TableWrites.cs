@@ -15,8 +15,14 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
 
     private const string Any = "*";
 
+    // Writes to turns are told apart by their thing, and the latest of them are remembered.
+    private const string Turns = "platform_turn";
+    private const string TurnsOfThing = $"{Turns}:#";
+    private const int MostTurns = 10_000;
+
     private readonly ConcurrentDictionary<string, long> written = new(StringComparer.Ordinal);
     private readonly ConditionalWeakTable<DbContext, HashSet<string>> uncommitted = [];
+    private readonly Queue<(long Moment, string Id)> turns = [];
     private long moment;
 
     /// <summary>Raised for each write of this program, with the text that <see cref="Note"/> takes in the other programs.</summary>
@@ -32,9 +38,29 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     /// <param name="write">Table and state with a colon between them; null when anything may have been written.</param>
     public void Note(string? write)
     {
-        var now = Interlocked.Increment(ref moment);
-        foreach (var name in write is null ? [Any] : new[] { write, write.Split(':')[0] })
-            written.AddOrUpdate(name, now, (_, last) => Math.Max(last, now));
+        lock (turns)
+        {
+            var now = Interlocked.Increment(ref moment);
+            written[write?.Split(':')[0] ?? Any] = now;
+            if (write?.StartsWith(TurnsOfThing, StringComparison.Ordinal) == true)
+                turns.Enqueue((now, write[TurnsOfThing.Length..]));
+            else if (write is not null)
+                written[write] = now;
+            if (turns.Count > MostTurns)
+                written[$"{Turns}:{Any}"] = Math.Max(Last($"{Turns}:{Any}"), turns.Dequeue().Moment);
+        }
+    }
+
+    /// <summary>The present moment, and the things whose turns were written after an earlier one; null when it may have been any.</summary>
+    public (long Moment, List<string>? Ids) TurnsSince(long then)
+    {
+        lock (turns)
+            return (
+                Moment,
+                !Since(then, Turns) ? []
+                : Since(then, Turns, Any) ? null
+                : [.. turns.Where(each => each.Moment > then).Select(each => each.Id).Distinct()]
+            );
     }
 
     /// <summary>A context has written rows of a table, in whatever states.</summary>
@@ -58,7 +84,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
             if (row.Entity is IVersioned && row.Metadata.FindProperty(StateProperty) is { } state)
                 writes.UnionWith([$"{table}:{row.OriginalValues[state]}", $"{table}:{row.CurrentValues[state]}"]);
             else
-                writes.Add($"{table}:{Any}");
+                writes.Add(row.Entity is Lives.TurnRow turn ? TurnsOfThing + turn.ObjectId : $"{table}:{Any}");
         }
         return new(result);
     }

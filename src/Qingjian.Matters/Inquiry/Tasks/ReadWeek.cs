@@ -47,7 +47,15 @@ internal static class ReadWeek
     );
 
     // A whole task is many times as much to read.
-    private sealed record Brief(string Id, string Target, TaskState State, TaskPriority Priority, DateOnly? VisitOn, DateTimeOffset? StepDue, List<CrewMember> Crew);
+    private sealed record Brief(
+        string Id,
+        string Target,
+        TaskState State,
+        TaskPriority Priority,
+        DateOnly? VisitOn,
+        DateTimeOffset? StepDue,
+        List<CrewMember> Crew
+    );
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases);
 
@@ -58,7 +66,11 @@ internal static class ReadWeek
         List<DateOnly> days = [.. Enumerable.Range(0, 7).Select(monday.AddDays)];
         var area = division is { Length: 6 } && division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? division : db.Caller.DivisionCode;
         var (tasks, sunday) = (db.Tasks.AsNoTracking().In(area), days[^1]);
-        var planned = await VisitBudget.Out(tasks).Where(task => task.VisitOn >= monday && task.VisitOn <= sunday).Select(task => new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew)).ToListAsync(stop);
+        var planned = await VisitBudget
+            .Out(tasks)
+            .Where(task => task.VisitOn >= monday && task.VisitOn <= sunday)
+            .Select(task => new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew))
+            .ToListAsync(stop);
         var (start, end) = (BeijingTime.StartOf(monday), BeijingTime.StartOf(sunday.AddDays(1)));
         var made = await (
             from task in VisitBudget.Out(tasks)
@@ -114,7 +126,8 @@ internal static class ReadWeek
         );
     }
 
-    private static Entry View(FieldTask task) => View(new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew));
+    private static Entry View(FieldTask task) =>
+        View(new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew));
 
     private static Entry View(Brief task) =>
         new(task.Id, task.Target, task.State, task.Priority, task.VisitOn, task.StepDue, [.. task.Crew.Select(member => member.PersonId)]);

@@ -17,7 +17,10 @@ internal sealed class SignedInPeople(SignInDb db, Sessions sessions, Policies po
             where sessionNames.Contains(session.Hash) && session.EndsAt > now
             select new { session, post.Role }
         ).ToListAsync(stop);
-        return found.Where(each => each.session.Kind != Sessions.Browser || !policy.HasEnded(each.session, each.Role, now)).Select(each => each.session.Hash).ToHashSet();
+        return found
+            .Where(each => each.session.Kind != Sessions.Browser || !policy.HasEnded(each.session, each.Role, now))
+            .Select(each => each.session.Hash)
+            .ToHashSet();
     }
 
     public async Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken stop)

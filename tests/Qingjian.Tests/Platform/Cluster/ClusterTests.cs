@@ -116,7 +116,16 @@ public sealed class ClusterTests : IAsyncLifetime
     {
         using var head = await one.As(Role.EnforcementLead);
         using var page = await Live.OpenPage.Of(Task.FromResult(At(two, head)));
-        var clue = new { sourceCode = "other", foundAt = one.Clock.GetUtcNow(), target = "砂场", division = "611002", place = "河边", element = "air", content = "料场未覆盖。" };
+        var clue = new
+        {
+            sourceCode = "other",
+            foundAt = one.Clock.GetUtcNow(),
+            target = "砂场",
+            division = "611002",
+            place = "河边",
+            element = "air",
+            content = "料场未覆盖。",
+        };
         var id = (await head.PostAsJsonAsync("/api/clues", clue).Done()).Id();
         (await page.Until("clues"))["clues"].ShouldBe([id]);
     }

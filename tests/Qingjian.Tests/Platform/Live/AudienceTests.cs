@@ -42,8 +42,16 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
             otherFirm = await OpenPage.Of(host.As(Role.Enterprise, Other, "another"));
         var clue = await Register(author, scene);
         // The firm cannot tell that it is meant.
-        (await Heard(clue, head, officer, handler, neighbour, deputy, police, firm, otherFirm)).ShouldBe(
-            ["clues+id inbox", "clues+id", "clues+id inbox", "", "clues inbox", "clues", "clues", "clues"]);
+        (await Heard(clue, head, officer, handler, neighbour, deputy, police, firm, otherFirm)).ShouldBe([
+            "clues+id inbox",
+            "clues+id",
+            "clues+id inbox",
+            "",
+            "clues inbox",
+            "clues",
+            "clues",
+            "clues",
+        ]);
 
         await Change(clue, (db, row) => db.Entry(row).Property(each => each.Division).CurrentValue = Other);
         (await Heard(clue, head, officer, neighbour)).ShouldBe(["clues+id inbox", "clues", "clues+id inbox"]);
@@ -108,7 +116,11 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
         var looks = await host.InScope(services => Qingjian.Platform.Audit.VisitLooks.LooksOf(services.GetRequiredService<PlatformDb>(), task, default));
         looks.ShouldContain(look => look.Name == "只看工作台");
         await Compare();
-        await host.InScope(services => services.GetRequiredService<PlatformDb>().Database.ExecuteSqlAsync($"UPDATE platform_turn SET division = {Other}, due_at = 1, shows_from = 1 WHERE object_id = {third}"));
+        await host.InScope(services =>
+            services
+                .GetRequiredService<PlatformDb>()
+                .Database.ExecuteSqlAsync($"UPDATE platform_turn SET division = {Other}, due_at = 1, shows_from = 1 WHERE object_id = {third}")
+        );
         await Compare();
         (await neighbour.Read("/api/inbox/open")).GetProperty("overdue").GetInt32().ShouldBe(1);
 
@@ -127,13 +139,26 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
         }
     }
 
-    private static CaseSeal Seal(string thing, string reader) => new() { CaseId = thing, ObjectId = thing, Readers = NameList.Of([reader]) };
+    private static CaseSeal Seal(string thing, string reader) =>
+        new()
+        {
+            CaseId = thing,
+            ObjectId = thing,
+            Readers = NameList.Of([reader]),
+        };
 
     private Task<OpenPage> Page(Role role, string area, string? person = null) => OpenPage.Of(host.As(role, area, personId: person));
 
     private async Task<string> Register(HttpClient who, MattersScene scene)
     {
-        var clue = new { sourceCode = "other", foundAt = host.Clock.GetUtcNow(), enterpriseId = scene.EnterpriseId, element = "air", content = "料场未覆盖。" };
+        var clue = new
+        {
+            sourceCode = "other",
+            foundAt = host.Clock.GetUtcNow(),
+            enterpriseId = scene.EnterpriseId,
+            element = "air",
+            content = "料场未覆盖。",
+        };
         return (await who.PostAsJsonAsync("/api/clues", clue).Done()).Id();
     }
 
@@ -155,7 +180,16 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
         return
         [
             .. from heard in await Task.WhenAll(pages.Select(page => page.Until("library")))
-            select string.Join(' ', topics.Where(heard.ContainsKey).Select(topic => heard[topic] is [] ? topic : heard[topic].Contains(thing) ? $"{topic}+id" : $"{topic}+other")),
+            select string.Join(
+                ' ',
+                topics
+                    .Where(heard.ContainsKey)
+                    .Select(topic =>
+                        heard[topic] is [] ? topic
+                        : heard[topic].Contains(thing) ? $"{topic}+id"
+                        : $"{topic}+other"
+                    )
+            ),
         ];
     }
 }
