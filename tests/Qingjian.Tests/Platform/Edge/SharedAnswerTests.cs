@@ -1,0 +1,183 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+using Qingjian.Tests.Cases.Ordinary;
+using Qingjian.Tests.Cases.Transfers;
+using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Matters;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Platform.Edge;
+
+/// <summary>A page, which shares answers, is told the same as a program, which never does.</summary>
+public abstract class SharedAnswerTests(HostFixture host)
+{
+    private static readonly string[] Asked =
+    [
+        "/api/clues",
+        "/api/clues?state=registered",
+        "/api/tasks",
+        "/api/tasks?mine=true",
+        "/api/tasks/stages",
+        "/api/cases",
+        "/api/sources",
+        "/api/orders",
+        "/api/overview/stages",
+        "/api/overview/today",
+        "/api/overview/areas",
+        "/api/readings/latest",
+    ];
+
+    [Fact]
+    public async Task Everybody_gets_his_own_figures_after_each_change()
+    {
+        var scene = await MattersScene.Set(host);
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        using HttpClient lead = await scene.Lead(),
+            wang = await scene.Officer(scene.Wang, "王"),
+            colleague = await host.As(Role.EnforcementOfficer),
+            stranger = await host.As(Role.BureauLeader),
+            guest = await host.As(Role.EnforcementOfficer, "611026", personId: "guest-of-task"),
+            neighbour = await host.As(Role.EnforcementOfficer, "611026");
+        await Compare();
+
+        var special = new
+        {
+            name = "专案",
+            aim = "查清废水去向",
+            @sealed = true,
+        };
+        await story.Begins("begin-special", special, story.Leader);
+        await Compare();
+        (await Total(story.Leader, "/api/cases") - await Total(stranger, "/api/cases")).ShouldBe(1);
+
+        var task = await scene.TaskFor(lead, await Register(lead, scene));
+        await scene.Accepted(lead, wang, task);
+        await Compare();
+        (await Total(wang, "/api/tasks") - await Total(colleague, "/api/tasks")).ShouldBe(1);
+
+        await host.InScope(all =>
+            all.GetRequiredService<MattersDb>()
+                .Tasks.Where(t => t.Id == task)
+                .ExecuteUpdateAsync(set =>
+                    set.SetProperty(t => t.State, TaskState.Closed)
+                        .SetProperty(t => t.StepDue, (DateTimeOffset?)null)
+                        .SetProperty(t => t.Guests, "|guest-of-task|")
+                )
+        );
+        await Compare();
+        (await Total(guest, "/api/tasks") - await Total(neighbour, "/api/tasks")).ShouldBe(1);
+
+        // Who knows more asks first, so that the next one would be given his answer.
+        async Task Compare()
+        {
+            await host.TellFacts();
+            foreach (var path in Asked)
+            foreach (var who in new[] { lead, story.Leader, stranger, wang, colleague, guest, neighbour })
+            {
+                var (shared, own) = (await AsPage(who, path), await who.GetFromJsonAsync<JsonNode>(path));
+                JsonNode.DeepEquals(shared, own).ShouldBeTrue($"{path}\n{shared}\n{own}");
+            }
+        }
+    }
+
+    [Fact]
+    public async Task A_count_is_kept_for_all_until_a_row_in_its_state_is_written_or_it_is_old()
+    {
+        var scene = await MattersScene.Set(host);
+        using HttpClient lead = await scene.Lead(),
+            other = await host.As(Role.EnforcementOfficer);
+        var dismissed = await Dismissed();
+        var before = await Total(lead, "/api/clues");
+
+        // Only a change that the program does not know of can show what is kept.
+        await Plainly($"UPDATE matters_clue SET division = '620102' WHERE id = '{dismissed}'");
+        (await Total(other, "/api/clues")).ShouldBe(before);
+        await Register(lead, scene);
+        (await Total(other, "/api/clues")).ShouldBe(before + 1);
+        await Dismissed();
+        (await Total(other, "/api/clues")).ShouldBe(before + 1);
+
+        await Plainly($"UPDATE matters_clue SET division = '611002' WHERE id = '{dismissed}'");
+        host.Clock.Advance(TimeSpan.FromMinutes(10));
+        (await Total(other, "/api/clues")).ShouldBe(before + 2);
+
+        async Task<string> Dismissed()
+        {
+            var id = await Register(lead, scene);
+            await lead.Take($"/api/clues/{id}", "dismiss", new { reason = "误发" }).Done();
+            await host.TellFacts();
+            return id;
+        }
+    }
+
+    [Fact]
+    public async Task Of_many_who_ask_at_once_one_works_and_a_write_meanwhile_ends_his_answer()
+    {
+        var (writes, slow, runs) = (new TableWrites(), new TaskCompletionSource(), 0);
+        using var kept = new KeptAnswers(writes, [new("view", "table")], host.Clock);
+        var early = Enumerable.Range(0, 20).Select(_ => Ask()).ToList();
+        writes.Note("table:Open");
+        var late = Ask();
+        slow.SetResult();
+
+        (await Task.WhenAll(early)).ShouldAllBe(run => run == 1);
+        (await late).ShouldBe(2);
+        writes.Note("another:Open");
+        (await Ask()).ShouldBe(2);
+        writes.Note(null);
+        (await Ask()).ShouldBe(3);
+
+        Task<int> Ask() => kept.Of<int>(new("question", new("somebody"), TimeSpan.FromHours(1), Work), default);
+
+        async Task<int> Work()
+        {
+            ModuleDb.ReadsPlainly("view");
+            await slow.Task;
+            return ++runs;
+        }
+    }
+
+    private static async Task<JsonNode> AsPage(HttpClient who, string path)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { Strictness.Header, "1" } } };
+        return JsonNode.Parse((await who.SendAsync(request).Done()).GetRawText())!;
+    }
+
+    private static async Task<int> Total(HttpClient who, string path) => (int)(await AsPage(who, path))["total"]!;
+
+    private async Task<string> Register(HttpClient lead, MattersScene scene)
+    {
+        var clue = new
+        {
+            sourceCode = "other",
+            foundAt = host.Clock.GetUtcNow(),
+            enterpriseId = scene.EnterpriseId,
+            element = "air",
+            content = "料场未覆盖。",
+            fileIds = Array.Empty<string>(),
+        };
+        return (await lead.PostAsJsonAsync("/api/clues", clue).Done()).Id();
+    }
+
+    private async Task Plainly(string sql)
+    {
+        await using var line = await host.Services.GetRequiredService<HouseStore>().Open(default);
+        await using var command = line.CreateCommand();
+        command.CommandText = sql;
+        (await command.ExecuteNonQueryAsync()).ShouldBe(1);
+    }
+}
+
+[Retold]
+public sealed class SharedAnswersOnPostgres(PostgresHost host) : SharedAnswerTests(host), IClassFixture<PostgresHost>;
+
+public sealed class SharedAnswersOnSqlite(SqliteHost host) : SharedAnswerTests(host), IClassFixture<SqliteHost>;
