@@ -67,16 +67,20 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         var found = await (
             from session in db.Sessions.AsNoTracking()
             join account in db.Accounts.AsNoTracking() on session.AccountId equals account.Id
-            join post in db.HeldOn(BeijingTime.DayOf(now)) on session.PostId equals post.Id
+            join post in db.RunningOn(BeijingTime.DayOf(now)) on session.PostId equals post.Id
             where session.Hash == hash
             select new
             {
                 session,
                 account,
                 post,
+                Leaves = db.Tenures.Any(person => person.Id == post.PersonId && person.LeftOn != null),
             }
         ).FirstOrDefaultAsync(stop);
         if (found is null || found.account.Disabled || found.session.EndsAt <= now || (found.session.Kind == ScreenKey.Kind) != ofScreen)
+            return null;
+        // Every request comes through here, so the longer question is asked only about those who have a last day.
+        if (found.Leaves && !await db.HeldOn(BeijingTime.DayOf(now)).AnyAsync(post => post.Id == found.post.Id, stop))
             return null;
         if (found.session.Kind == Browser && (await policies.InForce(stop)).HasEnded(found.session, found.post.Role, now))
             return null;

@@ -33,7 +33,7 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
     /// administrator keeps his post after that day while no other covers his area, because nobody else could correct the day.</summary>
     public IQueryable<Post> HeldOn(DateOnly day)
     {
-        var running = Posts.AsNoTracking().Where(post => post.Since <= day && (post.Until == null || post.Until >= day));
+        var running = RunningOn(day);
         var left = Tenures.Where(person => person.LeftOn < day);
         var successors = running.Where(other =>
             other.Role == Role.SecurityAdministrator
@@ -46,6 +46,9 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
             || (post.Role == Role.SecurityAdministrator && !successors.Any(other => post.Division.StartsWith(other.Division.TrimEnd('0'))))
         );
     }
+
+    /// <summary>The posts whose term includes a day, whether or not their holder has left.</summary>
+    public IQueryable<Post> RunningOn(DateOnly day) => Posts.AsNoTracking().Where(post => post.Since <= day && (post.Until == null || post.Until >= day));
 
     /// <summary>The posts that are held today by somebody who can sign in.</summary>
     public IQueryable<Post> Serving() => HeldOn(Today).Where(post => Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled));
