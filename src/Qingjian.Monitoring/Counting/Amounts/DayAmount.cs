@@ -71,17 +71,17 @@ internal sealed record HourItem(AmountState State, decimal? Amount = null, decim
             )
         );
 
-    public static IReadOnlyList<HourItem> Read(string hours) => [.. hours.Split(',').Select(One)];
+    public static IReadOnlyList<HourItem> Read(string hours) { var items = new List<HourItem>(24); foreach (var range in hours.AsSpan().Split(',')) items.Add(One(hours.AsSpan(range))); return items; }
 
-    private static HourItem One(string text)
+    private static HourItem One(ReadOnlySpan<char> text)
     {
         if (text is [var letter] && Letters.IndexOf(letter, StringComparison.Ordinal) is > 1 and var state)
             return new((AmountState)state);
-        var at = text.IndexOf('@', StringComparison.Ordinal);
+        var at = text.IndexOf('@');
         return new(AmountState.Valid, Number(at < 0 ? text : text[..at]), at < 0 ? null : Number(text[(at + 1)..]));
     }
 
-    private static decimal Number(string text) => decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture);
+    private static decimal Number(ReadOnlySpan<char> text) => decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture);
 }
 
 internal static class PlainDecimal

@@ -60,7 +60,8 @@ internal sealed class CountForReports(
         var silent = await silences.Of(query, stop);
         // Days that have not come are no days without exceedance.
         var today = db.Today;
-        var empty = await DaysWithoutData(area, from, to < today ? to : today, stop);
+        var received = await db.DayTransmissions.Where(day => day.SupersededAt == null && day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0).Select(day => day.Day).Distinct().ToListAsync(stop);
+var empty = await DaysWithoutData(area, received, from, to < today ? to : today, stop);
         var days = Enumerable
             .Range(0, Math.Max(0, (to < today ? to : today).DayNumber - from.DayNumber + 1))
             .Select(at => from.AddDays(at))
@@ -168,16 +169,16 @@ internal sealed class CountForReports(
     }
 
     // Halving the period finds a long gap with few questions.
-    private async Task<List<DateOnly>> DaysWithoutData(string area, DateOnly from, DateOnly to, CancellationToken stop)
+    private async Task<List<DateOnly>> DaysWithoutData(string area, List<DateOnly> received, DateOnly from, DateOnly to, CancellationToken stop)
     {
         var count = Math.Max(0, to.DayNumber - from.DayNumber + 1);
-        if (count == 0 || !await Arrived(area, from, to, stop))
+        if (count == 0 || !(received.Exists(day => day >= from && day <= to) || await Arrived(area, from, to, stop)))
             return [.. Enumerable.Range(0, count).Select(at => from.AddDays(at))];
         if (count == 1)
             return [];
         var middle = from.AddDays(count / 2);
-        var earlier = await DaysWithoutData(area, from, middle.AddDays(-1), stop);
-        earlier.AddRange(await DaysWithoutData(area, middle, to, stop));
+        var earlier = await DaysWithoutData(area, received, from, middle.AddDays(-1), stop);
+        earlier.AddRange(await DaysWithoutData(area, received, middle, to, stop));
         return earlier;
     }
 

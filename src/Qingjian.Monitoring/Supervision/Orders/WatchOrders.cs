@@ -16,16 +16,18 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<Supervisi
         if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule)
             return;
 
-        var unanswered = await Ids(db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt), stop);
+        var unanswered = await Climbing(db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt), order => EscalateOrder.Due(order, now, rule) is not null, stop);
         await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, order => EscalateOrder.Due(order, now, rule), stop);
 
-        var answered = await Ids(db.Orders.Where(o => o.State == OrderState.Answered && o.CheckDueAt < now).OrderBy(o => o.CheckDueAt), stop);
+        var highest = rule.Levels.Max(each => each.Level);
+var answered = await Climbing(db.Orders.Where(o => o.State == OrderState.Answered && o.CheckDueAt < now && o.Level < highest).OrderBy(o => o.CheckDueAt), order => UrgeCheck.Due(order, now, rule) is not null, stop);
         await desk.Each<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), stop);
 
         var until = now.AddHours(-rule.WarningClosesAfterHours);
-        var warnings = await Ids(db.Orders.Where(o => o.State == OrderState.Reminded && o.IssuedAt < until), stop);
+        var warnings = await db.Orders.Where(o => o.State == OrderState.Reminded && o.IssuedAt < until).Select(o => o.Id).ToListAsync(stop);
         await desk.Each<CloseOrder, CloseOrder.Result>(warnings, _ => new("预警期满", $"预警满{rule.WarningClosesAfterHours}小时，自动办结"), stop);
     }
 
-    private static Task<List<string>> Ids(IQueryable<SupervisionOrder> orders, CancellationToken stop) => orders.Select(order => order.Id).ToListAsync(stop);
+    // Most late orders stand between two levels, so they are read together instead of one by one.
+private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken stop) => late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(stop);
 }
