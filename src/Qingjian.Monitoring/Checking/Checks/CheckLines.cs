@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
@@ -38,7 +38,7 @@ internal sealed class CheckLines(
     MonitoringDb db,
     KeepFindings keep,
     ISources sources,
-    IReadings readings,
+    StoredReadings readings,
     IStations stations,
     LinkBoard links,
     LineCounts counts,
@@ -58,7 +58,9 @@ internal sealed class CheckLines(
             return;
         var silence = book.SupervisionOn(DateOnly.FromDateTime(hour));
         var ours = await OurFault.Read(db, stop);
-        foreach (var station in stations.All.Where(station => station.State == MonitorState.Active))
+        var active = stations.All.Where(station => station.State == MonitorState.Active).ToList();
+        var ahead = readings.Ahead(active.Select(station => Labelled(station, now)));
+        foreach (var station in active)
         {
             if (
                 links.Find(station.Mn) is not { } link
@@ -72,7 +74,10 @@ internal sealed class CheckLines(
             // Another worker had this job in between: these would be the sums of several hours.
             if (node.Clustered && BeijingTime.ClockOf(before.At) < hour)
                 continue;
-            var hits = LineFaults.In(Hour(station, view with { LastPacketAt = ours.Excused(view.LastPacketAt, now) }, sums, before, silence, hour, now), rule);
+            var hits = LineFaults.In(
+                Hour(station, ahead, view with { LastPacketAt = ours.Excused(view.LastPacketAt, now) }, sums, before, silence, hour, now),
+                rule
+            );
             if (
                 hits.Count == 0
                 || station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(BeijingTime.DayOf(now))) is not { } binding
@@ -83,12 +88,21 @@ internal sealed class CheckLines(
         }
     }
 
-    private LineHour Hour(Station station, LinkView view, LineCounts.Sums now, LineCounts.Sums before, SupervisionRule? rule, DateTime hour, DateTimeOffset at)
+    private static ReadingSpan Labelled(Station station, DateTimeOffset at) =>
+        new(station.Mn, PeriodKind.Hour, at.AddHours(-HoursOfLabels - 1), at.AddHours(1));
+
+    private static LineHour Hour(
+        Station station,
+        ReadAhead ahead,
+        LinkView view,
+        LineCounts.Sums now,
+        LineCounts.Sums before,
+        SupervisionRule? rule,
+        DateTime hour,
+        DateTimeOffset at
+    )
     {
-        var sent = readings
-            .Of(station.Mn, PeriodKind.Hour, at.AddHours(-HoursOfLabels - 1), at.AddHours(1))
-            .Where(reading => reading.Factors.Any(factor => !factor.Late))
-            .ToList();
+        var sent = ahead.Of(Labelled(station, at)).Where(reading => reading.Factors.Any(factor => !factor.Late)).ToList();
         return new LineHour(hour)
         {
             Packets = now.Packets - before.Packets + (now.Crc - before.Crc),

@@ -71,7 +71,7 @@ internal sealed class GatherSeries(IReadings readings, IStations stations, Ruleb
     public Dictionary<DateTime, decimal> Flow(SourceOutlet outlet, DateTime from, DateTime until)
     {
         var (code, flow) = (outlet.Medium == Medium.Water ? WaterFlow : "a00000", new Dictionary<DateTime, decimal>());
-        foreach (var (at, row) in Rows(stations.SpeakingFor(outlet.Id), outlet.Id, from, until))
+        foreach (var (at, row) in Rows(stations.SpeakingFor(outlet.Id), outlet.Id, from, until).OrderBy(row => row.Key))
             if (row.Cells.TryGetValue(code, out var cell) && cell.Reading is { Flag: 'N' or 'T' or 'F', Suspect: false, Value: { } value })
                 flow[at] = value;
         return flow;
@@ -82,7 +82,7 @@ internal sealed class GatherSeries(IReadings readings, IStations stations, Ruleb
         bool registered,
         SourceOutlet outlet,
         OutletLaw? law,
-        SortedDictionary<DateTime, Row> rows,
+        Dictionary<DateTime, Row> rows,
         Dictionary<(DateTime, string), Minutes> minutes,
         Dictionary<(DateOnly, string), FactorReading> days,
         IReadOnlyList<Mark> stops,
@@ -96,7 +96,7 @@ internal sealed class GatherSeries(IReadings readings, IStations stations, Ruleb
         decimal? Judged(FactorReading reading) => reference is not null ? reading.Converted ?? reading.Value : reading.Value;
         var (hours, scale) = (new List<SeriesHour>(), 0);
         var firstMinute = minutes.Count > 0 ? minutes.Keys.Min(key => key.Item1).AddHours(1) : DateTime.MaxValue;
-        var first = rows.First().Key;
+        var first = rows.Keys.Min();
         // Hours from before a logger first sent this factor are history that was loaded, and nobody was late with them.
         var firstHeard = rows
             .Values.Where(row => row.Cells.ContainsKey(code))
@@ -189,9 +189,9 @@ internal sealed class GatherSeries(IReadings readings, IStations stations, Ruleb
     /// <summary>Chinese name of a factor.</summary>
     public static string NameOf(string code) => code.Length == 0 ? "多个因子" : ReadSource.NameOf(code);
 
-    private SortedDictionary<DateTime, Row> Rows(IReadOnlyList<Station> mine, string outletId, DateTime from, DateTime until)
+    private Dictionary<DateTime, Row> Rows(IReadOnlyList<Station> mine, string outletId, DateTime from, DateTime until)
     {
-        var rows = new SortedDictionary<DateTime, Row>();
+        var rows = new Dictionary<DateTime, Row>();
         foreach (var (station, reading, binding) in ReadingsOf(mine, outletId, PeriodKind.Hour, from, until))
         {
             var clock = BeijingTime.ClockOf(reading.Time);

@@ -71,7 +71,13 @@ internal sealed record HourItem(AmountState State, decimal? Amount = null, decim
             )
         );
 
-    public static IReadOnlyList<HourItem> Read(string hours) { var items = new List<HourItem>(24); foreach (var range in hours.AsSpan().Split(',')) items.Add(One(hours.AsSpan(range))); return items; }
+    public static IReadOnlyList<HourItem> Read(string hours)
+    {
+        var items = new List<HourItem>(24);
+        foreach (var range in hours.AsSpan().Split(','))
+            items.Add(One(hours.AsSpan(range)));
+        return items;
+    }
 
     private static HourItem One(ReadOnlySpan<char> text)
     {

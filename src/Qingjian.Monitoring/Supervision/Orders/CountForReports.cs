@@ -60,8 +60,12 @@ internal sealed class CountForReports(
         var silent = await silences.Of(query, stop);
         // Days that have not come are no days without exceedance.
         var today = db.Today;
-        var received = await db.DayTransmissions.Where(day => day.SupersededAt == null && day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0).Select(day => day.Day).Distinct().ToListAsync(stop);
-var empty = await DaysWithoutData(area, received, from, to < today ? to : today, stop);
+        var received = await db
+            .DayTransmissions.Where(day => day.SupersededAt == null && day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0)
+            .Select(day => day.Day)
+            .Distinct()
+            .ToListAsync(stop);
+        var empty = await DaysWithoutData(area, received, from, to < today ? to : today, stop);
         var days = Enumerable
             .Range(0, Math.Max(0, (to < today ? to : today).DayNumber - from.DayNumber + 1))
             .Select(at => from.AddDays(at))

@@ -16,9 +16,10 @@ internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<Judgem
         if (book.SupervisionOn(db.Today)?.Answer(found.Trigger) is not var (trigger, _) || db.Now - found.To > options.Value.OrderWithin)
             return;
         // What was told already is nearly always in the newest order.
-var told = Orders(found.Trigger, found.OutletId, found.Factor).OrderByDescending(order => order.Day).Select(order => order.Occurrences);
-foreach (var some in new[] { told.Take(1), told })
-if ((await some.ToListAsync(stop)).Exists(occurrences => occurrences.Any(each => each.VerdictId == found.EventId))) return;
+        var told = Orders(found.Trigger, found.OutletId, found.Factor).OrderByDescending(order => order.Day).Select(order => order.Occurrences);
+        foreach (var some in new[] { told.Take(1), told })
+            if ((await some.ToListAsync(stop)).Exists(occurrences => occurrences.Any(each => each.VerdictId == found.EventId)))
+                return;
         await db.Commit(new Act("supervision.event", "outlet", found.OutletId, $"{trigger.Name}：{found.Sentence}").Tell(found), stop);
     }
 

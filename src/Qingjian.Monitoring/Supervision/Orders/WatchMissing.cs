@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -12,7 +13,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>数据缺失: a logger that speaks but left recent hours without a value. A silent one is the matter of <see cref="WatchLinks"/>.</summary>
 [Job("数据缺失监视")]
-internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations stations, IReadings readings, ListeningSince listening, TimeProvider clock)
+internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations stations, StoredReadings readings, ListeningSince listening, TimeProvider clock)
     : IRecurring
 {
     // An hour may come until the hour after it is over.
@@ -38,11 +39,13 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         var warned = known.Keys.Select(key => key.OutletId).ToHashSet();
         var ours = await OurFault.Read(db, stop);
         var due = Enumerable.Range(0, within).Select(at => from.AddHours(at)).Where(at => ours.OfHour(at) is null).ToList();
-        foreach (var station in stations.All.Where(station => station.State == MonitorState.Active && !silent.Contains(station.MonitorId)))
+        var speaking = stations.All.Where(station => station.State == MonitorState.Active && !silent.Contains(station.MonitorId)).ToList();
+        var ahead = readings.Ahead(speaking.Select(station => new ReadingSpan(station.Mn, PeriodKind.Hour, from, until)));
+        foreach (var station in speaking)
         {
             if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(today)) is not { } binding)
                 continue;
-            var hours = readings.Of(station.Mn, PeriodKind.Hour, from, until);
+            var hours = ahead.Of(new(station.Mn, PeriodKind.Hour, from, until));
             // Nothing at all in that time is a logger that is not connected yet.
             if (hours.Count == 0)
                 continue;

@@ -16,11 +16,19 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<Supervisi
         if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule)
             return;
 
-        var unanswered = await Climbing(db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt), order => EscalateOrder.Due(order, now, rule) is not null, stop);
+        var unanswered = await Climbing(
+            db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
+            order => EscalateOrder.Due(order, now, rule) is not null,
+            stop
+        );
         await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, order => EscalateOrder.Due(order, now, rule), stop);
 
         var highest = rule.Levels.Max(each => each.Level);
-var answered = await Climbing(db.Orders.Where(o => o.State == OrderState.Answered && o.CheckDueAt < now && o.Level < highest).OrderBy(o => o.CheckDueAt), order => UrgeCheck.Due(order, now, rule) is not null, stop);
+        var answered = await Climbing(
+            db.Orders.Where(o => o.State == OrderState.Answered && o.CheckDueAt < now && o.Level < highest).OrderBy(o => o.CheckDueAt),
+            order => UrgeCheck.Due(order, now, rule) is not null,
+            stop
+        );
         await desk.Each<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), stop);
 
         var until = now.AddHours(-rule.WarningClosesAfterHours);
@@ -29,5 +37,6 @@ var answered = await Climbing(db.Orders.Where(o => o.State == OrderState.Answere
     }
 
     // Most late orders stand between two levels, so they are read together instead of one by one.
-private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken stop) => late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(stop);
+    private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken stop) =>
+        late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(stop);
 }
