@@ -7,7 +7,7 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Exports;
 
-/// <summary>The request for an export, repeated within the program so that it can outlive the caller's connection. Its answer goes to a temporary file.</summary>
+/// <summary>The request for an export, repeated within the program so that it can outlive the connection. Its answer goes to a temporary file.</summary>
 internal sealed class ExportCall : IAsyncDisposable
 {
     private readonly FileStream file = TemporaryFile.Open();

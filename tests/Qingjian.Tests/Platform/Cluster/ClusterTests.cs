@@ -16,6 +16,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Exports;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Secrets;
@@ -268,6 +269,33 @@ public sealed class ClusterTests : IAsyncLifetime
         var made = one.Get<IKeyManager>().CreateNewKey(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(90)).KeyId;
         // A sealed text names its key behind four bytes.
         await Until(() => new Guid(System.Buffers.Text.Base64Url.DecodeFromChars(two.Get<SecretBox>().Seal("")).AsSpan(4, 16)) == made);
+    }
+
+    [Fact]
+    [Trait("run", "long")]
+    public async Task An_export_of_one_program_is_followed_and_fetched_at_another_and_is_in_no_dump()
+    {
+        database = Kept((await PreparedHouse.Copy(StorageKind.Postgres, folder))!);
+        var (one, two) = (await Start("one", "web"), await Start("two", "web"));
+        using var here = await one.As(Role.EnforcementLead);
+        using var there = At(two, here);
+        here.DefaultRequestHeaders.Add("Prefer", "respond-async, wait=0");
+        const string cases = "/api/cases/export?format=csv";
+        await using var session = await one.Services.GetRequiredService<HouseStore>().Postgres.OpenConnectionAsync(default);
+        await session.Sql("BEGIN; LOCK TABLE matters_case").Run(default);
+        var (cancelled, kept) = ((await here.Read(cases)).Id(), (await here.Read(cases)).Id());
+        (await there.Read(ExportsModule.Root)).EnumerateArray().Select(each => each.Text("state")).ShouldBe(["running", "running"]);
+        there.DefaultRequestHeaders.Add("Prefer", "respond-async, wait=0");
+        (await there.GetAsync(cases).Code()).ShouldBe("exports-running");
+        await there.DeleteAsync($"{ExportsModule.Root}/{cancelled}").Done();
+        await session.Sql("ROLLBACK").Run(default);
+        await one.Services.GetRequiredService<RunningExports>().Ended;
+
+        (await there.GetStringAsync($"{ExportsModule.Root}/{kept}/file")).ShouldStartWith("立案文号");
+        var stored = session.Sql("SELECT encode(bytes, 'hex') FROM platform_part").Rows(row => row.GetString(0)).ShouldHaveSingleItem();
+        var dump = "";
+        await PostgresDump.Pour(database, bytes => dump = new StreamReader(bytes).ReadToEnd(), default);
+        (dump.Contains(kept, StringComparison.Ordinal), dump.Contains(stored, StringComparison.Ordinal)).ShouldBe((true, false));
     }
 
     // As a cluster names its servers; here it is one, twice.
