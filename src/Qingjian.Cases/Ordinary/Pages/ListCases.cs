@@ -106,9 +106,9 @@ internal static class ListCases
     {
         var origins = law.Sources(db.Today).Sources.ToDictionary(each => each.Code, each => each.Name);
         var ids = files.Select(c => c.Id).ToList();
-        var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(d => ids.Contains(d.OwnerId) && d.DoneOn == null).ToListAsync(stop)).ToLookup(d =>
-            d.OwnerId
-        );
+        // The party's times for a remedy stay open in most closed cases, and the list never shows them.
+        var open = db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.DoneOn == null && !DeadlineInstance.Remedies.Contains(d.Key));
+        var clocks = (await open.Where(d => ids.Contains(d.OwnerId)).ToListAsync(stop)).ToLookup(d => d.OwnerId);
         var labels = (await db.Set<CaseLabelled>().AsNoTracking().Where(l => ids.Contains(l.CaseId)).ToListAsync(stop)).ToLookup(l => l.CaseId, l => l.Name);
         return
         [
