@@ -76,8 +76,10 @@ share_settings() {
 # What Patroni leaves to others: the primary makes base backups, and a standby that is behind gets the log that it has missed.
 look_after() {
   local state
+  # A receiver that is refused the log which it asks for calls itself streaming too, for a moment.
   state=$(ask "$me" "SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'primary'
-    ELSE coalesce((SELECT status FROM pg_stat_wal_receiver WHERE status = 'streaming'), pg_last_wal_replay_lsn()::text) END") || return 0
+    WHEN EXISTS (SELECT FROM pg_stat_wal_receiver JOIN pg_stat_activity USING (pid) WHERE status = 'streaming' AND backend_start < now() - interval '5 s')
+    THEN 'streaming' ELSE pg_last_wal_replay_lsn()::text END") || return 0
   if [[ $state == primary || $state == streaming ]]; then
     rm -f "$run/behind"
     stuck=0
