@@ -76,6 +76,7 @@ internal sealed class PastMatters(Copies copies, int count)
             await copies.Rows(table, $"case_id = '{id}'", series);
         foreach (var table in new[] { "matters_fine_stretch", "matters_fine_receipt" })
             await copies.Rows(table, $"account_id = '{id}'", series);
+        await Traces($"'{await Id("matters_case_volume", $"case_id = '{id}'")}'", series, ended: false);
         await copies.Rows("matters_case_volume", $"case_id = '{id}'", series, ("obstacle", "CASE WHEN n.days < 180 THEN one.obstacle END"));
         await copies.Rows("insight_public_decision", $"id = '{publication}'", series);
         await copies.Rows("matters_deadline_instance", $"owner_id = '{id}'", series, ("working", "'[]'"));

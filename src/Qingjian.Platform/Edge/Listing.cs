@@ -160,14 +160,15 @@ public static class Listing
         Expression<Func<T, TView>> view,
         IReadOnlyDictionary<string, int>? counts,
         CancellationToken stop
-    ) =>
-        new(
-            total == 0 ? [] : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop),
-            total,
-            Math.Max(1, query.Page),
-            query.Take,
-            counts
-        );
+    )
+    {
+        // A kept count may not know yet of what another process has just written.
+        var items =
+            total == 0 && SharedAnswers.Asker is null
+                ? []
+                : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop);
+        return new(items, Math.Max(total, items.Count), Math.Max(1, query.Page), query.Take, counts);
+    }
 
     /// <summary>The same with the rows themselves.</summary>
     public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken stop) =>

@@ -52,7 +52,7 @@ public static class SharedAnswers
         if (AnswerSharing.Current is not { Caller: var caller } request || db.Caller != caller)
             return await work();
         var reads = await Reads(request, false, stop);
-        var key = $"{caller.Role} {caller.Division} {reads.WithoutSeals} {BeijingTime.ClockOf(db.Now).Hour} {question}";
+        var key = $"{caller.Role} {caller.Division} {(reads.WithoutSeals ? "" : caller.PersonId)} {BeijingTime.ClockOf(db.Now).Hour} {question}";
         return await request.Kept.Of<T>(new(key, reads, WorkAge, work), stop);
     }
 

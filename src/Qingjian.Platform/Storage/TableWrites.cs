@@ -40,7 +40,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     {
         lock (turns)
         {
-            var now = Interlocked.Increment(ref moment);
+            var now = moment + 1;
             written[write?.Split(':')[0] ?? Any] = now;
             if (write?.StartsWith(TurnsOfThing, StringComparison.Ordinal) == true)
                 turns.Enqueue((now, write[TurnsOfThing.Length..]));
@@ -48,6 +48,8 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
                 written[write] = now;
             if (turns.Count > MostTurns)
                 written[$"{Turns}:{Any}"] = Math.Max(Last($"{Turns}:{Any}"), turns.Dequeue().Moment);
+            // Last, so that whoever sees this moment also sees what was written at it.
+            Interlocked.Exchange(ref moment, now);
         }
     }
 
