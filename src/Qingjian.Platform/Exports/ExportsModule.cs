@@ -19,6 +19,7 @@ internal static class ExportsModule
     public const string Root = "/api/my/exports";
 
     private const string Interrupted = "导出因服务器重启或故障而中断，请回到列表重新导出。",
+        RightsChanged = "导出以后数据的查看权限有过调整，请回到列表重新导出。",
         Gone = "文件已不在服务器上，请回到列表重新导出。";
 
     public static void AddExports(this IServiceCollection services)
@@ -43,6 +44,12 @@ internal static class ExportsModule
         return db.Set<KeptExport>().AsNoTracking().Where(each => each.PersonId == person && each.Post == post && each.BegunAt > since);
     }
 
+    /// <summary>Ids of the confidential cases that the caller may not see.</summary>
+    public static async Task<List<string>> SealedFromCaller(this PlatformDb db, CancellationToken stop) =>
+        db.ScopeReader is { } reader
+            ? await db.CaseSeals.Where(seal => !seal.Readers.Contains(reader)).Select(seal => seal.CaseId).Distinct().ToListAsync(stop)
+            : [];
+
     private static async Task<Ok<List<ExportView>>> List(PlatformDb db, Leases leases, ExportFiles files, CancellationToken stop)
     {
         var own = db.OwnExports().OrderByDescending(each => each.BegunAt).ThenBy(each => each.Id);
@@ -54,10 +61,12 @@ internal static class ExportsModule
         // One may have given back its lease because it ended just now.
         if (unheld.Count > 0)
             exports = await own.ToListAsync(stop);
+        var hidden = exports.Count == 0 ? [] : await db.SealedFromCaller(stop);
         return TypedResults.Ok(exports.ConvertAll(export => export.View(Lost(export))));
 
         string? Lost(KeptExport export) =>
             export.Size is null ? (unheld.Contains(export.Id) ? Interrupted : null)
+            : export.MayShow(hidden) ? RightsChanged
             : files.Has(export) ? null
             : Gone;
     }
@@ -74,6 +83,8 @@ internal static class ExportsModule
             return Problems.NotFound();
         if (!files.Has(export))
             return Problems.Make(422, "export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone));
+        if (export.MayShow(await db.SealedFromCaller(stop)))
+            return Problems.Make(422, "export-no-file", RightsChanged);
         await db.Commit(new Act("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), stop);
         response.ContentLength = export.Size;
         return TypedResults.File(files.Open(export), export.MediaType, export.FileName);

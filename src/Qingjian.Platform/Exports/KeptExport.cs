@@ -14,6 +14,9 @@ internal sealed class KeptExport
 
     /// <summary>See <see cref="PostOf"/>.</summary>
     public required string Post { get; init; }
+
+    /// <summary>Ids of the cases that were sealed from the person when it began, joined by commas.</summary>
+    public required string SealedCases { get; init; }
     public string? Title { get; init; }
     public string? Scope { get; init; }
     public DateTimeOffset BegunAt { get; init; }
@@ -32,6 +35,9 @@ internal sealed class KeptExport
         caller.Together.Count > 0
             ? string.Join('|', caller.Together.Select(PostOf).Order(StringComparer.Ordinal))
             : $"{caller.PostId} {caller.Role} {caller.OrganisationId} {caller.Division} {caller.EnterpriseId}";
+
+    /// <summary>Whether it may show one of the cases that are sealed from the person now.</summary>
+    public bool MayShow(IEnumerable<string> sealedCases) => sealedCases.Except(SealedCases.Split(',')).Any();
 
     /// <summary>The lease that the process holds which works on it.</summary>
     public static string LeaseOf(string id) => $"export {id}";

@@ -47,6 +47,7 @@ internal sealed class RunningExports(
                 Id = NewId.Make(),
                 PersonId = db.Caller.PersonId,
                 Post = call.Post,
+                SealedCases = string.Join(',', await db.SealedFromCaller(CancellationToken.None)),
                 Title = call.Progress.Title,
                 Scope = call.Progress.Scope,
                 Done = call.Progress.Done,
@@ -110,8 +111,15 @@ internal sealed class RunningExports(
             {
                 ended = await call.EndsWithin(ReportEvery, stop.Token);
                 // Whoever cancels it, in whatever process, deletes the row.
-                if (await Report(row, call, stop.Token) == 0)
-                    return;
+                try
+                {
+                    if (await Report(row, call, stop.Token) == 0)
+                        return;
+                }
+                catch (Exception fault) when (!ended && fault is not OperationCanceledException)
+                {
+                    log.LogWarning(fault, "The progress of export {Id} was not stored; it goes on.", export.Id);
+                }
             }
             if ((await call.Failure() ?? await Store(export, row, call.Response, stop.Token)) is { } failure)
                 await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Failure, failure), stop.Token);

@@ -36,7 +36,7 @@ async function useList(person, list) {
   await asks(page, list.path, asked => asked.get('q') === list.word && asked.get('sort') === list.sort && asked.get('size') === '50', () => page.reload())
   if (await search(page).inputValue() !== list.word) faults.push('the filter is forgotten after a reload')
 
-  await page.getByRole('button', { name: '导出' }).click()
+  await page.getByRole('button', { name: '导出', exact: true }).click()
   const [file] = await Promise.all([
     page.waitForEvent('download'), page.locator('.el-dropdown-menu__item:visible', { hasText: 'Excel' }).click(),
   ])

@@ -78,6 +78,33 @@ public abstract partial class ExportTests(HostFixture host)
     }
 
     [Fact]
+    public async Task A_file_is_refused_once_a_further_case_is_sealed_from_its_owner()
+    {
+        var member = NewId.Make();
+        using var onTeam = await host.As(Role.EnforcementLead, personId: member);
+        using var other = await host.As(Role.EnforcementLead);
+        var (kept, refused) = (await Finished(onTeam, Tasks), await Finished(other, Tasks));
+        await host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<PlatformDb>();
+            db.Add(
+                new CaseSeal
+                {
+                    CaseId = "secret",
+                    ObjectId = "secret",
+                    Readers = $"|{member}|",
+                }
+            );
+            await db.Commit(new Act("test.seal", "case", "secret", "测试"), default);
+            return 0;
+        });
+        (await other.GetAsync($"{Own}/{refused.Id()}/file").Code()).ShouldBe("export-no-file");
+        (await Shown(other, refused.Id())).Text("state").ShouldBe("failed");
+        (await Shown(onTeam, kept.Id())).Text("state").ShouldBe("ready");
+        (await Finished(other, Tasks)).Text("state").ShouldBe("ready");
+    }
+
+    [Fact]
     public async Task A_file_is_deleted_by_its_owner_or_after_its_time_and_a_missing_one_is_named()
     {
         using var lead = await host.As(Role.EnforcementLead);
