@@ -52,11 +52,11 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
     {
         var (rule, today) = (clues.Rule, db.Today);
         var since = today.AddDays(-rule.LearnDays);
-        var firms = (await sources.AllEnterprises(stop)).Where(firm => firm.Industry.Length > 1).ToDictionary(firm => firm.Id);
+        var industries = await sources.Industries(stop);
         var known = await clues.Of(new(From: since), stop);
         var experience = new Experience(
             rule,
-            await Visits(firms, BeijingTime.StartOf(since), stop),
+            await Visits(industries, BeijingTime.StartOf(since), stop),
             [.. known.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)), .. await Answers(BeijingTime.StartOf(since), stop)]
         );
         var standing = (await hits.Unvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, stop)).ToLookup(matter => matter.EnterpriseId);
@@ -77,7 +77,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
     }
 
     // Reasons are kept in lists that others read, so a sealed case teaches nobody.
-    private async Task<List<PastVisit>> Visits(Dictionary<string, SourceEnterprise> firms, DateTimeOffset since, CancellationToken stop) =>
+    private async Task<List<PastVisit>> Visits(IReadOnlyDictionary<string, string> industries, DateTimeOffset since, CancellationToken stop) =>
         [
             .. from task in await db.OnRecord<FieldTask>()
                 .Where(task => task.FeedbackAt >= since && task.InspectionId != null && task.MergedInto == null && task.Found != null)
@@ -91,9 +91,15 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
                     Cause = task.ClueId ?? task.ProblemId ?? task.CampaignId ?? task.CaseId,
                 })
                 .ToListAsync(stop)
-            let firm = firms.GetValueOrDefault(task.EnterpriseId!)
-            where firm is not null
-            select new PastVisit(firm.Id, firm.Industry[..2], task.FeedbackAt!.Value, task.Found!.Value, task is { Cause: null, Picked: not PickWay.Ranked }),
+            let industry = industries.GetValueOrDefault(task.EnterpriseId!, "")
+            where industry.Length > 1
+            select new PastVisit(
+                task.EnterpriseId!,
+                industry[..2],
+                task.FeedbackAt!.Value,
+                task.Found!.Value,
+                task is { Cause: null, Picked: not PickWay.Ranked }
+            ),
         ];
 
     // A visit of a list answers the hits that stood when it was made, as a clue's visit does.

@@ -41,7 +41,7 @@ public static class ListFilters
                 Expression.Lambda<Func<T, bool>>(Expression.AndAlso(says.Body, open.On(says.Parameters[0])), says.Parameters)
             );
         if (exactly is not null)
-            said = said.Append(exactly.Is(value => value!.ToLower() == text));
+            said = said.Append(text.Any(char.IsLower) ? exactly.Is(value => value!.ToLower() == text) : exactly.Is(value => value == text));
 #pragma warning restore CA1304, CA1311, CA1862
         if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
             rows = rows.BySearchIndex(text);

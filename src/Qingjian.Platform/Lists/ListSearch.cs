@@ -30,7 +30,8 @@ internal sealed class ListSearch<T>(IQueryable<T> rows, List<ListSearch<T>.Word>
         if (words.Exists(word => word.Ways.Length == 0))
             return new([], [], 0);
         var fitting = words.Select(word => word.Ways.Aggregate(Queryable.Concat)).Aggregate(Queryable.Intersect);
-        var some = await fitting.Take(sought.Many).ToListAsync(sought.Stop);
+        // The filter of planned visits takes longer to plan than this query to run. Its ids all pass through the filtered rows below.
+        var some = await fitting.EvenWithheld().Take(sought.Many).ToListAsync(sought.Stop);
         if (some.Count == 0)
             return new([], [], 0);
         if (some.Count < sought.Many)

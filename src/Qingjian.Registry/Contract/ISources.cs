@@ -37,6 +37,9 @@ public interface ISources
     /// <summary>Every enterprise the caller may see, by name: for counts over all of them.</summary>
     Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop);
 
+    /// <summary>Only the industry code of each of them, by its id.</summary>
+    Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop);
+
     /// <summary>Those of them in the square around a place that holds a circle of so many metres.</summary>
     Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop);
 

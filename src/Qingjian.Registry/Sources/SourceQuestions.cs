@@ -42,6 +42,9 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
     public async Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop) =>
         (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).ToListAsync(stop)).ConvertAll(Card);
 
+    public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop) =>
+        await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, stop);
+
     public async Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop)
     {
         var (bottom, top, left, right) = Square(place, metres);

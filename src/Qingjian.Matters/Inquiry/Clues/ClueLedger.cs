@@ -18,26 +18,15 @@ internal static class ClueLedger
     /// <param name="Visits">Visits made for them.</param>
     internal sealed record Row(string Code, string? Subcode, string Name, int Clues, int Found, int None, int Open, int Aside, int Visits);
 
-    private sealed record Counted(string SourceCode, string? SourceSubcode, ClueState State, bool Visited, int Count);
+    private sealed record Counted(string SourceCode, string? SourceSubcode, ClueState State, int Count);
 
     public static void Map(RouteGroupBuilder clues) => clues.MapGet("/ledger", Handle).Requires(Duty.ReadClues);
 
     private static async Task<Ok<List<Row>>> Handle([AsParameters] ListQuery query, MattersDb db, InquiryLaw law, CancellationToken stop)
     {
-        var visited = db.Tasks.Where(task => task.ArrivedAt != null);
-        var counts = await db
-            .Clues.AsNoTracking()
-            .In(query.Division)
-            .Between(query, clue => clue.RegisteredAt)
-            .GroupBy(clue => new
-            {
-                clue.SourceCode,
-                clue.SourceSubcode,
-                clue.State,
-                Visited = visited.Any(task => task.Id == clue.TaskId),
-            })
-            .Select(of => new Counted(of.Key.SourceCode, of.Key.SourceSubcode, of.Key.State, of.Key.Visited, of.Count()))
-            .ToListAsync(stop);
+        var clues = db.Clues.AsNoTracking().In(query.Division).Between(query, clue => clue.RegisteredAt);
+        var counts = await Count(clues);
+        var visited = await Count(clues.Where(clue => db.Tasks.Any(task => task.Id == clue.TaskId && task.ArrivedAt != null)));
         var names = law.Sources(db.Today);
         return TypedResults.Ok(
             counts
@@ -51,11 +40,21 @@ internal static class ClueLedger
                     Sum(of, ClueState.Unfounded, ClueState.NotFiled),
                     Sum(of, ClueState.Registered, ClueState.Verified, ClueState.Inspecting),
                     Sum(of, ClueState.Dismissed, ClueState.Transferred),
-                    of.Where(each => each.Visited).Sum(each => each.Count)
+                    visited.Where(each => (each.SourceCode, each.SourceSubcode) == of.Key).Sum(each => each.Count)
                 ))
                 .OrderByDescending(row => row.Clues)
                 .ToList()
         );
+
+        Task<List<Counted>> Count(IQueryable<Clue> some) =>
+            some.GroupBy(clue => new
+                {
+                    clue.SourceCode,
+                    clue.SourceSubcode,
+                    clue.State,
+                })
+                .Select(of => new Counted(of.Key.SourceCode, of.Key.SourceSubcode, of.Key.State, of.Count()))
+                .ToListAsync(stop);
 
         static int Sum(IEnumerable<Counted> of, params ClueState[] states) => of.Where(each => states.Contains(each.State)).Sum(each => each.Count);
     }

@@ -101,6 +101,25 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
         last = until < last ? until.Value : last;
         var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - Recent));
         var rows = Days(first, last, division).Being(row => row.Factor, factor).Being(row => row.EnterpriseId, enterpriseId);
+        // Apart from the sums of the year, so that the day of each row of the year need not be compared four times.
+        var since = month < recent ? month : recent;
+        var lately = await rows.Where(row => row.Day >= since)
+            .GroupBy(row => new
+            {
+                row.OutletId,
+                row.EnterpriseId,
+                row.Division,
+                row.Factor,
+            })
+            .Select(group => new
+            {
+                group.Key,
+                Day = group.Sum(row => row.Day == last ? row.Measured + row.Substituted : 0),
+                Month = group.Sum(row => row.Day >= month ? row.Measured + row.Substituted : 0),
+                Recent = group.Sum(row => row.Day >= recent ? row.Measured + row.Substituted : 0),
+                RecentDays = group.Sum(row => row.Day >= recent ? 1 : 0),
+            })
+            .ToDictionaryAsync(sum => sum.Key, sum => (sum.Day, sum.Month, sum.Recent, sum.RecentDays), stop);
         var sums = (
             await rows.GroupBy(row => new
                 {
@@ -119,10 +138,6 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                     Differing = group.Sum(row => row.Differing),
                     Days = group.Count(),
                     First = group.Min(row => row.Day),
-                    Day = group.Sum(row => row.Day == last ? row.Measured + row.Substituted : 0),
-                    Month = group.Sum(row => row.Day >= month ? row.Measured + row.Substituted : 0),
-                    Recent = group.Sum(row => row.Day >= recent ? row.Measured + row.Substituted : 0),
-                    RecentDays = group.Sum(row => row.Day >= recent ? 1 : 0),
                 })
                 .ToListAsync(stop)
         ).ConvertAll(row =>
@@ -138,10 +153,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                 row.Differing,
                 row.Days,
                 row.First,
-                row.Day,
-                row.Month,
-                row.Recent,
-                row.RecentDays
+                Lately: lately.GetValueOrDefault(row.Key)
             )
         );
 
@@ -169,7 +181,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                     var one = group.First();
                     var outlet = outlets.GetValueOrDefault(one.OutletId);
                     var (measured, substituted) = (Kilograms(group.Sum(sum => sum.Measured)), Kilograms(group.Sum(sum => sum.Substituted)));
-                    var pace = group.Sum(sum => sum.RecentDays == 0 ? 0m : Kilograms(sum.Recent) / sum.RecentDays);
+                    var pace = group.Sum(sum => sum.Lately.RecentDays == 0 ? 0m : Kilograms(sum.Lately.Recent) / sum.Lately.RecentDays);
                     var expected = measured + substituted + pace * rest;
                     // A permit counts only where every outlet of the sum has one.
                     var permit = group.All(sum => permits.ContainsKey((sum.OutletId, sum.Factor)))
@@ -193,8 +205,8 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                         divisions.NameOf(division),
                         group.Key.Factor,
                         book.FactorOn(group.Key.Factor, last)?.Name ?? group.Key.Factor,
-                        Kilograms(group.Sum(sum => sum.Day)),
-                        Kilograms(group.Sum(sum => sum.Month)),
+                        Kilograms(group.Sum(sum => sum.Lately.Day)),
+                        Kilograms(group.Sum(sum => sum.Lately.Month)),
                         measured,
                         substituted,
                         measured + substituted,

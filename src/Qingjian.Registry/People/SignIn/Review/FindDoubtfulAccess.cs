@@ -35,7 +35,10 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
             .Select(same => new { same.Key, At = same.Max(row => row.At) })
             .ToDictionaryAsync(same => same.Key, same => (DateTimeOffset?)same.At, stop);
         var closed = await registry.Enterprises.Where(firm => firm.State == EnterpriseState.Closed).ToDictionaryAsync(firm => firm.Id, firm => firm.Name, stop);
-        var contracts = (await registry.Entries.AsNoTracking().Where(entry => entry.Kind == "third-party").ToListAsync(stop)).ToLookup(e => e.EnterpriseId);
+        var served = posts.SelectMany(his => his).Where(post => post.Role == Role.EnterpriseClerk).Select(post => post.EnterpriseId).Distinct().ToList();
+        var contracts = (
+            await registry.Entries.AsNoTracking().Where(entry => entry.Kind == "third-party" && served.Contains(entry.EnterpriseId)).ToListAsync(stop)
+        ).ToLookup(e => e.EnterpriseId);
         var (joined, area) = (await db.Accounts.Select(account => account.PersonId).ToHashSetAsync(stop), db.Caller.Division);
         var leavers = people
             .Values.Where(each => each.LeftOn < today && !joined.Contains(each.Id) && each.Division.StartsWith(area, StringComparison.Ordinal))
