@@ -19,6 +19,14 @@ namespace Qingjian.Tests.Platform.Search;
 /// <summary>A search whose index does not fit it still answers rightly, and is very slow in a large installation.</summary>
 public sealed class SearchIndexTests(PostgresHost host) : IClassFixture<PostgresHost>
 {
+    // In an empty table any index that has the ordinal looks as good. The transaction is never committed.
+    private const string DropOtherIndexes = """
+        DO $$ BEGIN
+          ALTER TABLE platform_turn DROP CONSTRAINT platform_turn_pkey;
+          EXECUTE (SELECT 'DROP INDEX ' || string_agg(indexname, ',') FROM pg_indexes WHERE tablename = 'platform_turn' AND indexname !~ '_pairs');
+        END $$
+        """;
+
     [Fact]
     public async Task Each_declared_search_index_is_used()
     {
@@ -66,6 +74,8 @@ public sealed class SearchIndexTests(PostgresHost host) : IClassFixture<Postgres
         var rows = db.Set<T>().IgnoreQueryFilters().BySearchIndex("扬尘");
         await using var session = await db.Database.BeginTransactionAsync();
         await db.Database.ExecuteSqlAsync($"SET LOCAL enable_seqscan = off");
+        if (typeof(T) == typeof(TurnRow))
+            await db.Database.ExecuteSqlRawAsync(DropOtherIndexes);
         await using var command = rows is IQueryable<TurnRow> turns ? turns.Where(row => row.Ordinal == 0).CreateDbCommand() : rows.CreateDbCommand();
         command.CommandText = $"EXPLAIN {command.CommandText}";
         await using var steps = await command.ExecuteReaderAsync();
