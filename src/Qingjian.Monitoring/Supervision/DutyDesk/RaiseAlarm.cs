@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
@@ -16,12 +17,15 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Puts on the desk's board what the supervision rules answer, the moment it is known; history that is sent later stays off it.</summary>
 [StoredName("Qingjian.Monitoring.DutyDesk.RaiseAlarm", Title = "生成值守警情")]
-internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources sources, ICameras cameras, IOptions<JudgementOptions> options, LiveSignals live)
-    : IHear<VerdictReached>,
-        IHear<LinkSilent>,
-        IHear<SupervisionEvent>,
-        IHear<OrderUnanswered>,
-        IHearMany<AlarmConditionRaised>
+internal sealed class RaiseAlarm(
+    MonitoringDb db,
+    Rulebook book,
+    ISources sources,
+    ICameras cameras,
+    IOptions<JudgementOptions> options,
+    LiveSignals live,
+    ILogger<RaiseAlarm> log
+) : IHear<VerdictReached>, IHear<LinkSilent>, IHear<SupervisionEvent>, IHear<OrderUnanswered>, IHearMany<AlarmConditionRaised>
 {
     private const int MostSentences = 5;
     private static readonly string[] OfValues = ["verdict", "condition"];
@@ -144,9 +148,17 @@ internal sealed class RaiseAlarm(MonitoringDb db, Rulebook book, ISources source
                 await db.CommitAll([.. round.Select(cause => Put(kind, cause, outlets[cause.OutletId], open))], stop);
             await transaction.CommitAsync(stop);
         }
-        foreach (var alarm in open.Skip(before))
-            await cameras.Want(alarm.Id, alarm.OutletId, stop);
         live.Raise("duty");
+        foreach (var alarm in open.Skip(before))
+            try
+            {
+                await cameras.Want(alarm.Id, alarm.OutletId, stop);
+            }
+            // The receipts are stored, so the later alarms would get no second chance.
+            catch (Exception fault) when (!stop.IsCancellationRequested)
+            {
+                log.LogError(fault, "No pictures could be ordered for alarm {Alarm}.", alarm.Id);
+            }
     }
 
     // What values come to, by the law and by the bureau's own conditions, is one event of the outlet while nobody has answered it: warned, then exceeded.
