@@ -135,11 +135,11 @@ internal static class ListEntries
         if (query.Text is not { } text)
             return rows;
         var pattern = Listing.Contains(text.ToLowerInvariant());
+        var owners = db.Enterprises.BySearchIndex(text).Where(owner => EF.Functions.Like(owner.SearchText, pattern, "\\")).Select(owner => owner.Id);
+        if (pattern.Equals(pattern.ToUpperInvariant(), StringComparison.Ordinal))
+            return rows.Where(e => EF.Functions.Like(e.Name, pattern, "\\") || owners.Contains(e.EnterpriseId!));
 #pragma warning disable CA1304, CA1311 // The database does it, and knows no cultures.
-        return rows.Where(e =>
-            EF.Functions.Like(e.Name.ToLower(), pattern, "\\")
-            || db.Enterprises.Any(owner => owner.Id == e.EnterpriseId && EF.Functions.Like(owner.SearchText, pattern, "\\"))
-        );
+        return rows.Where(e => EF.Functions.Like(e.Name.ToLower(), pattern, "\\") || owners.Contains(e.EnterpriseId!));
 #pragma warning restore CA1304, CA1311
     }
 
