@@ -8,7 +8,10 @@ namespace Qingjian.Platform.Schedule;
 /// it has read, so a change that commits late, or during the work, stays for the next run. These are no business data and leave no audit record.</summary>
 internal sealed class JobQueue(string name, ModuleDb db)
 {
-    internal sealed record Item(long Position, string SubjectId);
+    internal sealed record Item(long Position, string SubjectId, long DueAt)
+    {
+        public bool HasFailed() => DueAt < -1;
+    }
 
     public async Task<bool> HasBegun(string pass, CancellationToken stop) =>
         (await db.Database.SqlQuery<string>($"""SELECT pass AS "Value" FROM platform_job_pass WHERE queue = {name}""").ToListAsync(stop)).Contains(pass);
@@ -47,15 +50,24 @@ internal sealed class JobQueue(string name, ModuleDb db)
         db
             .Database.SqlQuery<Item>(
                 $"""
-                SELECT position AS "Position", subject_id AS "SubjectId" FROM platform_job_item
+                SELECT position AS "Position", subject_id AS "SubjectId", due_at AS "DueAt" FROM platform_job_item
                 WHERE queue = {name} AND due_at <= {db.Now.ToUnixTimeMilliseconds()} ORDER BY due_at DESC, position DESC LIMIT {most}
                 """
             )
             .ToListAsync(stop);
 
-    public Task Remove(IEnumerable<long> positions, CancellationToken stop)
+    /// <summary>They stay due, but behind all others and behind earlier failures: their time is the present instant with a minus sign.</summary>
+    public Task Failed(IEnumerable<Item> items, CancellationToken stop)
     {
-        var delete = $"DELETE FROM platform_job_item WHERE position IN ({string.Join(',', positions)})";
+        var update = $"UPDATE platform_job_item SET due_at = -{db.Now.ToUnixTimeMilliseconds()} WHERE {These(items)}";
+        return db.Database.ExecuteSqlRawAsync(update, stop);
+    }
+
+    public Task Remove(IEnumerable<Item> items, CancellationToken stop)
+    {
+        var delete = $"DELETE FROM platform_job_item WHERE {These(items)}";
         return db.Database.ExecuteSqlRawAsync(delete, stop);
     }
+
+    private static string These(IEnumerable<Item> items) => $"position IN ({string.Join(',', items.Select(item => item.Position))})";
 }

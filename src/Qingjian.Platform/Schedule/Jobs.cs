@@ -147,20 +147,15 @@ public sealed class Jobs : BackgroundService
         await slot.Turn.WaitAsync(stop);
         using var trace = Traces.StartActivity(job.Name);
         var began = Stopwatch.GetTimestamp();
+        IRecurring? work = null;
         slot.Change(run => run with { Running = true, StartedAt = clock.GetUtcNow(), NextAt = next ?? run.NextAt });
         try
         {
             await using var scope = scopes.AsHouse();
-            var work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
+            work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
             slot.NextPortion?.Dispose();
             await work.Run(stop);
-            if (work is QueuedJob { HasBacklog: true })
-                slot.NextPortion = clock.CreateTimer(
-                    _ => asked.Writer.TryWrite(until => RunDue(job, null, until)),
-                    null,
-                    RestAfterPortion * Stopwatch.GetElapsedTime(began),
-                    Timeout.InfiniteTimeSpan
-                );
+
             slot.Change(run => run with { Failing = 0 });
         }
         catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
@@ -173,6 +168,13 @@ public sealed class Jobs : BackgroundService
         }
         finally
         {
+            if (work is QueuedJob { HasBacklog: true })
+                slot.NextPortion = clock.CreateTimer(
+                    _ => asked.Writer.TryWrite(until => RunDue(job, null, until)),
+                    null,
+                    RestAfterPortion * Stopwatch.GetElapsedTime(began),
+                    Timeout.InfiniteTimeSpan
+                );
             slot.Change(run => run with { Running = false, Runs = run.Runs + 1, Millis = (long)Stopwatch.GetElapsedTime(began).TotalMilliseconds });
             slot.Turn.Release();
         }

@@ -14,7 +14,7 @@ public abstract class QueuedJob(string queueName) : IRecurring
 
     private ExceptionDispatchInfo? firstFault;
 
-    /// <summary>The last run ended with work left over.</summary>
+    /// <summary>The last run ended with work left over that has not been tried yet.</summary>
     public bool HasBacklog { get; private set; }
 
     /// <summary>The context through which it writes. It is cleared after each batch.</summary>
@@ -36,18 +36,18 @@ public abstract class QueuedJob(string queueName) : IRecurring
         if (!await Queue.HasBegun(pass, stop))
             await Queue.Begin(pass, await Find(null, stop), stop);
         var due = await Queue.Due(MostRead, stop);
-        var (worked, more) = (0, due.Count == MostRead);
-        foreach (var batch in due.GroupBy(item => item.SubjectId, item => item.Position).Chunk(Math.Min(AtOnce, Portion)))
+        var (worked, more) = (0, due.Count == MostRead && !due[^1].HasFailed());
+        foreach (var batch in due.GroupBy(item => item.SubjectId).Chunk(Math.Min(AtOnce, Portion)))
         {
             if (worked >= Portion)
             {
-                more = true;
+                more = !batch[0].First().HasFailed();
                 break;
             }
             worked += await WorkOff(batch, stop);
         }
-        firstFault?.Throw();
         HasBacklog = more;
+        firstFault?.Throw();
     }
 
     /// <summary>The ids that need work.</summary>
@@ -65,8 +65,8 @@ public abstract class QueuedJob(string queueName) : IRecurring
     protected static Task<List<string>> Among(IQueryable<string> ids, string[]? changed, CancellationToken stop) =>
         (changed is null ? ids : ids.Where(id => changed.Contains(id))).ToListAsync(stop);
 
-    // A batch that fails is halved until the failing id stands alone. That one stays queued and holds up no other.
-    private async Task<int> WorkOff(IGrouping<string, long>[] batch, CancellationToken stop)
+    // A batch that fails is halved until the failing id stands alone. That one goes to the end of the queue.
+    private async Task<int> WorkOff(IGrouping<string, JobQueue.Item>[] batch, CancellationToken stop)
     {
         var ids = await Find([.. batch.Select(same => same.Key)], stop);
         try
@@ -82,10 +82,11 @@ public abstract class QueuedJob(string queueName) : IRecurring
             // Somebody else wrote the row meanwhile, which is no fault.
             if (fault is not DbUpdateConcurrencyException)
                 firstFault ??= ExceptionDispatchInfo.Capture(fault);
+            await Queue.Failed(batch[0], stop);
             return ids.Count;
         }
         await Db.Forget();
-        await Queue.Remove(batch.SelectMany(positions => positions), stop);
+        await Queue.Remove(batch.SelectMany(same => same), stop);
         return ids.Count;
     }
 }

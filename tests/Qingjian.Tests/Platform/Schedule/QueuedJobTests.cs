@@ -63,6 +63,22 @@ public abstract partial class QueuedJobTests(HostFixture host)
         (await Run()).ShouldBe("bad");
     }
 
+    [Fact]
+    public Task A_whole_portion_that_fails_does_not_stop_the_backlog() =>
+        host.InScope(async all =>
+        {
+            notes.All.AddRange(["x", "y", "z", "a", "b"]);
+            notes.During = ids => ids.Except(["a", "b"]).Any() ? throw new IOException("broken") : Task.CompletedTask;
+            var job = new Noting(all.GetRequiredService<PlatformDb>(), notes);
+            foreach (var goesOn in new[] { true, true, false })
+            {
+                await Should.ThrowAsync<IOException>(() => job.Run(default));
+                job.HasBacklog.ShouldBe(goesOn);
+            }
+            notes.Done.ShouldBe(["a", "b"]);
+            return 0;
+        });
+
     private Task<int> Changed(string id) => Sql($"INSERT INTO platform_job_item (queue, subject_id) VALUES ({notes.Queue}, {id})");
 
     private Task<int> Sql(FormattableString sql) => host.InScope(all => all.GetRequiredService<PlatformDb>().Database.ExecuteSqlAsync(sql));
