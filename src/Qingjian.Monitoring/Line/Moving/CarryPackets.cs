@@ -58,24 +58,24 @@ internal static class CarryPackets
                 carrier.Run(MovedTables.Packets(near));
     }
 
-    private static Cargo Chunks(SqliteFile file, List<string> names, List<int> stations) =>
-        new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () => file.Rows(SqliteRawBlocks.Rows, read =>
-            {
-                var row = SqliteRawBlocks.RowOf(read);
-                var stored = SqliteRawBlocks.BytesOf(file, row);
-                var chunk = RawChunk.Of(row, stored, names);
-                var bytes = chunk.IsDamaged ? stored : Renumbered(chunk.Bytes.Span, stations);
-                // Damaged bytes go along as they are. No length fits them there, for under other numbers of stations they might seem sound.
-                return new object?[]
-                {
-                    row.First,
-                    row.Last,
-                    row.ReceivedUntil + Month.BeijingOffset,
-                    chunk.IsDamaged ? 0L : bytes.Length,
-                    row.Packed ? 1L : 0L,
-                    bytes,
-                };
-            })) { Pack = row => row is [.., int and > 0, true, byte[] plain] ? [.. row[..^1], RawChunk.Compress(plain)] : row, Unpack = row => row is [.., int length and > 0, true, byte[] packed] ? [.. row[..^1], RawChunk.Decompress(packed, length)] : row };
+    private static Cargo Chunks(SqliteFile file, List<string> names, List<int> stations)
+    {
+        return new("monitoring.raw_chunk", ["first", "last", "received_until", "plain_length", "packed", "bytes"], () => file.Rows(SqliteRawBlocks.Rows, Read))
+        {
+            Pack = row => row is [.., int and > 0, true, byte[] plain] ? [.. row[..^1], RawChunk.Compress(plain)] : row,
+            Unpack = row => row is [.., int length and > 0, true, byte[] packed] ? [.. row[..^1], RawChunk.Decompress(packed, length)] : row,
+        };
+
+        object?[] Read(SqliteStatement read)
+        {
+            var row = SqliteRawBlocks.RowOf(read);
+            var stored = SqliteRawBlocks.BytesOf(file, row);
+            var chunk = RawChunk.Of(row, stored, names);
+            var bytes = chunk.IsDamaged ? stored : Renumbered(chunk.Bytes.Span, stations);
+            // Damaged bytes go along as they are, with the length 0: under other numbers of stations they might else seem sound.
+            return [row.First, row.Last, row.ReceivedUntil + Month.BeijingOffset, chunk.IsDamaged ? 0L : bytes.Length, row.Packed ? 1L : 0L, bytes];
+        }
+    }
 
     // As RawChunk writes them. Only the number of the station changes, and no seal covers that.
     private static byte[] Renumbered(ReadOnlySpan<byte> chunk, List<int> stations)
