@@ -8,7 +8,7 @@ internal sealed class EndDamage : ActOn<DamagedBlock, Plain>
 {
     public override Task<Refusal?> Do(DamagedBlock thing, Plain ask, Work work)
     {
-        work.Say("复查时已能完整读出");
+        work.Say("复查时已能完整读出；损坏期间跳过的解析、存证和转发不会自动补做");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -31,7 +31,8 @@ internal sealed class LookForDamage(MonitoringDb db, Desk<DamagedBlock> desk, IR
             hours.Met(new(mn, start!.Value));
         await db.MoveTo(HourCursor, start ?? 0, stop);
 
-        var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(stop);
+        // Readers do not go back for what they passed over, so no record ends before the administrator has seen it.
+        var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(stop);
         await desk.Each<EndDamage, Plain>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), stop);
     }
 

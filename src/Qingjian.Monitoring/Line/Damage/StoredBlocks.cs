@@ -68,6 +68,7 @@ internal sealed class StoredBlocks : IDisposable
         }
         catch (Exception fault) when (fault.IsDamage())
         {
+            connection.OpenAgain();
             return Read("''::bytea").ConvertAll(each => (each.Mn, HourBlock.IsSound(connection.BytesOrEmpty($"SELECT hours {from}", start, each.Mn))));
         }
 

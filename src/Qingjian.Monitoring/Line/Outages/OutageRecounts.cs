@@ -29,7 +29,7 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
     /// <summary>Asks for a recount now, and for another when it is known which loggers have come back.</summary>
     public void Ask(DateTimeOffset since, DateTimeOffset? endedAt)
     {
-        var (first, last) = (BeijingTime.DayOf(since - OurFault.SentWithin), BeijingTime.DayOf(endedAt ?? db.Now));
+        var (first, last) = DaysOf(since, endedAt);
         foreach (var subject in Enum.GetValues<RecountSubject>())
         foreach (var due in (DateTimeOffset[])[DateTimeOffset.UnixEpoch, db.Now + ExcusedHours.Margin(book, last)])
             db.Add(
@@ -54,9 +54,22 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
         var due = (await Waiting(subject, stop)).FindAll(row => row.DueAt <= db.Now);
         if (due.Count == 0)
             return;
-        var days = due.SelectMany(row => Enumerable.Range(0, Math.Max(0, row.LastDay.DayNumber - row.FirstDay.DayNumber) + 1).Select(row.FirstDay.AddDays));
+        var spans = due.ConvertAll(row => (First: row.FirstDay, Last: row.LastDay));
+        // An outage stretches the margins of its neighbours, and so may change who is excused in them.
+        var outages = await db.Set<Outage>().AsNoTracking().Where(outage => outage.Deducted && outage.State == OutageState.Ours).ToListAsync(stop);
+        var (ours, margin) = (new OurFault(outages, db.Now), ExcusedHours.Margin(book, db.Today));
+        foreach (var outage in outages)
+        {
+            var (from, until) = (BeijingTime.DayOf(ours.Before(outage.Since, margin)), BeijingTime.DayOf(ours.After(outage.Since, margin)));
+            if (due.Exists(row => row.FirstDay <= until && row.LastDay >= from))
+                spans.Add(DaysOf(outage.Since, outage.EndedAt));
+        }
+        var days = spans.SelectMany(span => Enumerable.Range(0, Math.Max(0, span.Last.DayNumber - span.First.DayNumber) + 1).Select(span.First.AddDays));
         await work([.. days.Distinct().Order()]);
         var ids = due.ConvertAll(row => row.Id);
         await db.Set<OutageRecount>().Where(row => ids.Contains(row.Id)).ExecuteDeleteAsync(stop);
     }
+
+    private (DateOnly First, DateOnly Last) DaysOf(DateTimeOffset since, DateTimeOffset? endedAt) =>
+        (BeijingTime.DayOf(since - OurFault.SentWithin), BeijingTime.DayOf(endedAt ?? db.Now));
 }

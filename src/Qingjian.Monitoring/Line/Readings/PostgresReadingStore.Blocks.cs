@@ -50,7 +50,7 @@ internal sealed partial class PostgresReadingStore
         {
             return Archive(start, some);
         }
-        catch (Exception fault) when (fault is DamagedBlockException || fault.IsDamage())
+        catch (DamagedBlockException)
         {
             return some.Length == 1 ? 0 : some.Sum(station => ArchiveSound(start, [station]));
         }

@@ -63,7 +63,15 @@ internal static class PostgresCommit
         }
         catch (PostgresException fault) when (fault.IsDamage())
         {
+            connection.OpenAgain();
             return [];
         }
+    }
+
+    /// <summary>Npgsql closes a connection on which the server has reported damage.</summary>
+    public static void OpenAgain(this NpgsqlConnection connection)
+    {
+        connection.Close();
+        connection.Open();
     }
 }

@@ -39,6 +39,7 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
         // Long bytes lie apart from their rows, so the rows can still be read, and then the bytes of each alone.
         catch (PostgresException fault) when (fault.IsDamage())
         {
+            connection.OpenAgain();
             return Rows(connection, $"SELECT {Columns}, ''::bytea FROM {from}", values).ConvertAll(each => Open(each.Row, BytesOf(each.Row), Stations));
         }
 
