@@ -8,8 +8,8 @@ namespace Qingjian.Platform.Inbox;
 /// <summary>The caller's part of the <see cref="OpenTurns"/>: the same rows that <see cref="TurnInbox"/> would find in the database.</summary>
 internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
 {
-    /// <summary>Whether the request shares answers. Only those of officials do, so no enterprise has to be looked at here.</summary>
-    public bool Serves => SharedAnswers.Asker == db.Caller;
+    /// <summary>Whether it can answer now; ask this first. It serves only officials who share answers, so no enterprise has to be looked at here.</summary>
+    public async Task<bool> Serves(CancellationToken stop) => SharedAnswers.Asker == db.Caller && await open.CatchUp(stop);
 
     /// <summary>His lines in a box of open turns, or in all of them.</summary>
     public Task<List<TurnRow>> Mine(InboxBox? box, CancellationToken stop)
@@ -33,7 +33,7 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
     public async Task<List<TurnRow>> Seen(Func<TurnRow, bool> addressed, Func<TurnRow, bool> shown, CancellationToken stop)
     {
         // The rows come first: what became secret while they were read is then hidden too.
-        var rows = await open.Where(addressed, shown, stop);
+        var rows = open.Where(addressed, shown);
         if (rows.Count == 0)
             return rows;
         var (mark, secrets) = (db.ScopePerson, open.Secrets);
@@ -51,5 +51,5 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
 
     /// <summary>Those of some things that wait for somebody, but not for him.</summary>
     public async Task<List<string>> WithOthers(IEnumerable<string> ids, CancellationToken stop) =>
-        [.. (await open.Waiting(ids, stop)).Except((await Mine(InboxBox.Todo, stop)).Select(row => row.ObjectId))];
+        [.. open.Waiting(ids).Except((await Mine(InboxBox.Todo, stop)).Select(row => row.ObjectId))];
 }

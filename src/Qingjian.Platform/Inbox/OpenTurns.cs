@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
@@ -8,14 +10,18 @@ namespace Qingjian.Platform.Inbox;
 
 /// <summary>The open turns of the whole installation in memory, for requests that share answers. Every act writes this table, so an answer about all of it
 /// would never last. Here only the turns of the things that were written are read again.</summary>
-internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, TimeProvider clock) : IDisposable
+internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenTurns> log)
 {
     // For what was written outside the program.
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(30);
 
-    private readonly SemaphoreSlim alone = new(1);
+    private readonly Lock gate = new();
     private readonly Dictionary<string, TurnRow[]> things = [];
     private readonly Dictionary<Address, Pile> piles = [];
+    private Task reading = Task.CompletedTask;
+    private long readingSince;
     private long moment;
     private DateTimeOffset readAt;
 
@@ -30,60 +36,74 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
     /// <summary>Of each thing the first turn in each box that meets two conditions. No filter of access applies, and nobody may change the rows.</summary>
     /// <param name="addressed">Looks only at the box, the area and whose turn it is.</param>
     /// <param name="shown">Looks at the rest.</param>
-    /// <param name="stop">Cancels the waiting.</param>
-    public async Task<List<TurnRow>> Where(Func<TurnRow, bool> addressed, Func<TurnRow, bool> shown, CancellationToken stop)
+    public List<TurnRow> Where(Func<TurnRow, bool> addressed, Func<TurnRow, bool> shown)
     {
-        await alone.WaitAsync(stop);
-        try
-        {
-            await CatchUp();
-            List<TurnRow> found = [];
-            Predicate<TurnRow> fits = row => addressed(row) && shown(row);
+        List<TurnRow> found = [];
+        Predicate<TurnRow> fits = row => addressed(row) && shown(row);
+        lock (gate)
             foreach (var pile in piles.Values.Where(pile => addressed(pile.Sample)))
             foreach (var (row, earlier) in pile.Turns)
                 if (shown(row) && !Array.Exists(earlier, fits))
                     found.Add(row);
-            return found;
-        }
-        finally
-        {
-            alone.Release();
-        }
+        return found;
     }
 
     /// <summary>Those of some things that wait for anybody.</summary>
-    public async Task<List<string>> Waiting(IEnumerable<string> ids, CancellationToken stop)
+    public List<string> Waiting(IEnumerable<string> ids)
     {
-        await alone.WaitAsync(stop);
-        try
-        {
-            await CatchUp();
+        lock (gate)
             return [.. ids.Where(id => things.TryGetValue(id, out var turns) && Array.Exists(turns, turn => turn.Box == InboxBox.Todo))];
-        }
-        finally
-        {
-            alone.Release();
-        }
     }
 
-    public void Dispose() => alone.Dispose();
+    /// <summary>Takes in what was written until now. False when that takes long or has failed: the database has to be asked then.</summary>
+    public async Task<bool> CatchUp(CancellationToken stop)
+    {
+        var arrived = house.Writes.Moment;
+        while (true)
+        {
+            Task awaited;
+            TimeSpan left;
+            lock (gate)
+            {
+                var fresh = (clock.GetUtcNow() - readAt).Duration() < Longest;
+                if (fresh && moment >= arrived)
+                    return true;
+                if (reading.IsCompleted)
+                {
+                    var (until, written) = house.Writes.TurnsSince(moment);
+                    if (fresh && written is [])
+                        return true;
+                    (readingSince, reading) = (Stopwatch.GetTimestamp(), Task.Run(() => Renew(fresh ? written : null, until), CancellationToken.None));
+                }
+                (awaited, left) = (reading, Patience - Stopwatch.GetElapsedTime(readingSince));
+            }
+            if (left <= TimeSpan.Zero || await Task.WhenAny(awaited, Task.Delay(left, stop)) != awaited)
+                return false;
+        }
+    }
 
     private static Address AddressOf(TurnRow row) => new(row.Box, row.Division, row.Duty, row.People, row.NotPeople, row.Roles, row.OrganisationId);
 
     // Others wait for it, so it goes on when its request is given up.
-    private async Task CatchUp()
+    private async Task Renew(List<string>? ids, long until)
     {
-        var (until, written) = house.Writes.TurnsSince(moment);
-        var ids = (clock.GetUtcNow() - readAt).Duration() < Longest ? written : null;
-        if (ids is not [])
+        try
         {
             var rows = await Read(ids);
-            foreach (var id in ids ?? [.. things.Keys])
-                Remove(id);
-            foreach (var turns in rows.GroupBy(row => row.ObjectId))
-                Add([.. turns]);
+            lock (gate)
+            {
+                foreach (var id in ids ?? [.. things.Keys])
+                    Remove(id);
+                foreach (var turns in rows.GroupBy(row => row.ObjectId))
+                    Add([.. turns]);
+                (moment, readAt) = (until, ids is null ? clock.GetUtcNow() : readAt);
+            }
         }
-        (moment, readAt) = (until, ids is null ? clock.GetUtcNow() : readAt);
+        catch (Exception fault)
+        {
+            log.LogWarning(fault, "The open turns could not be read; inboxes ask the database meanwhile.");
+            await Task.Delay(AfterFault);
+        }
     }
 
     private async Task<List<TurnRow>> Read(List<string>? ids)

@@ -52,7 +52,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     public async Task<InboxSlice> OfTeam(string? step, int most, CancellationToken stop)
     {
         var (area, now) = (db.Caller.Division, db.Now);
-        if (kept.Serves && string.IsNullOrEmpty(step))
+        if (string.IsNullOrEmpty(step) && await kept.Serves(stop))
         {
             var waiting = await kept.Seen(
                 row => row.Box == InboxBox.Todo && row.Division.StartsWith(area, StringComparison.Ordinal) && row.Duty != Duty.StateDefence,
@@ -77,7 +77,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     // Null where the database has to be asked.
     private async Task<List<TurnRow>?> Kept(InboxBox box, CancellationToken stop)
     {
-        if (!kept.Serves || LooksBack(box))
+        if (LooksBack(box) || !await kept.Serves(stop))
             return null;
         var now = db.Now;
         return box == InboxBox.Overdue ? (await kept.Mine(InboxBox.Todo, stop)).FindAll(row => row.DueAt < now) : await kept.Mine(box, stop);
@@ -121,7 +121,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 
     private async Task<IQueryable<TurnRow>> In(InboxBox box, CancellationToken stop)
     {
-        if (box != InboxBox.Waiting || !kept.Serves)
+        if (box != InboxBox.Waiting || !await kept.Serves(stop))
             return In(box);
         var ids = await kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(stop), stop);
         return Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => ids.Contains(row.ObjectId));
@@ -158,7 +158,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     /// <summary>Lines in each box of open turns; one without any may be left out.</summary>
     public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken stop)
     {
-        if (kept.Serves)
+        if (await kept.Serves(stop))
             return (await kept.Mine(null, stop)).CountBy(row => row.Box).ToDictionary();
         // Every open page asks this. Named box by box and as a range, his area is all that the store goes through.
         var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", Open().Where(row => Boxes.Contains(row.Box)));
