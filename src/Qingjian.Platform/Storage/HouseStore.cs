@@ -2,6 +2,7 @@ using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Query;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Options;
@@ -112,7 +113,8 @@ public sealed class HouseStore : IDisposable
                 .AddInterceptors(SqliteDurability.Instance, SqliteInterrupts.Instance);
         else
             builder.UseNpgsql(Postgres, postgres => postgres.ExecutionStrategy(strategy => new RetryReads(strategy, Postgres)));
-        builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Writes, Committed, TableReads.Collect.Instance, ModuleDb.NoteTasksRead.Instance);
+        builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Writes, Committed, TableReads.Collect.Instance);
+        builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>();
     }
 
     /// <summary>Looks whether the database can keep what the program promises, before anything is written. With SQLite it takes the writer's

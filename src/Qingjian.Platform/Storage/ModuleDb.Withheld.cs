@@ -1,7 +1,8 @@
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Query;
+using Microsoft.EntityFrameworkCore.Query.Internal;
+using Microsoft.EntityFrameworkCore.Storage;
 using Qingjian.Platform.Access;
 
 namespace Qingjian.Platform.Storage;
@@ -76,18 +77,32 @@ public abstract partial class ModuleDb
             new ReplacingExpressionVisitor(condition.Parameters, values).Visit(condition.Body);
     }
 
+#pragma warning disable EF1001 // The public way, IMaterializationInterceptor, makes a dictionary of all fields for each row of every table that is read.
     /// <summary>Notes each task that a query hands out, in whatever module.</summary>
-    internal sealed class NoteTasksRead : IMaterializationInterceptor
+    internal sealed class NoteTasksRead(StructuralTypeMaterializerSourceDependencies dependencies)
+        : RelationalStructuralTypeMaterializerSource(dependencies),
+            IStructuralTypeMaterializerSource
     {
-        public static NoteTasksRead Instance { get; } = new();
-
-        public object InitializedInstance(MaterializationInterceptionData materializationData, object entity)
+        Expression IStructuralTypeMaterializerSource.CreateMaterializeExpression(
+            StructuralTypeMaterializerSourceParameters parameters,
+            Expression materializationExpression
+        )
         {
-            if (entity is ITellsOfTask row && materializationData.Context is ModuleDb { caller.TasksRead: { } read } && row.TaskTold() is { } task)
+            var made = CreateMaterializeExpression(parameters, materializationExpression);
+            if (!typeof(ITellsOfTask).IsAssignableFrom(parameters.StructuralType.ClrType))
+                return made;
+            var row = Expression.Variable(made.Type, "row");
+            var context = Expression.Property(materializationExpression, nameof(MaterializationContext.Context));
+            return Expression.Block([row], Expression.Assign(row, made), Expression.Call(((Delegate)Note).Method, row, context), row);
+        }
+
+        private static void Note(ITellsOfTask row, DbContext context)
+        {
+            if (context is ModuleDb { caller.TasksRead: { } read } && row.TaskTold() is { } task)
                 read.Add(task);
-            return entity;
         }
     }
+#pragma warning restore EF1001
 }
 
 /// <summary>Queries that must count what the caller may not know of.</summary>
