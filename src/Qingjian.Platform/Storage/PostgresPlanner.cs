@@ -10,7 +10,8 @@ internal static class PostgresPlanner
     // With 4 MB of working memory a search forgets which rows its index has found, and checks whole pages again.
     private const string Unchosen = """
         SELECT string_agg(format('ALTER ROLE SESSION_USER IN DATABASE %I SET %s = %s', current_database(), name, wanted), ';')
-        FROM pg_settings JOIN (VALUES ('jit', 'off'), ('random_page_cost', '1.5'), ('work_mem', '32768')) own (name, wanted) USING (name) WHERE source = 'default'
+        FROM pg_settings JOIN (VALUES ('jit', 'off'), ('random_page_cost', '1.5'), ('work_mem', '32768')) own (name, wanted) USING (name)
+        WHERE source = 'default'
         """;
 
     /// <summary>Answers whether something was set. It holds for the sessions that begin afterwards.</summary>
