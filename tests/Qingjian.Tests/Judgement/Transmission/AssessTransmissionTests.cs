@@ -79,7 +79,7 @@ public class AssessTransmissionTests
     [Fact]
     public void Letters_are_stored_and_each_stands_for_one_thing()
     {
-        string.Concat(DueCell.All.Select(cell => cell.Letter).Order()).ShouldBe(".BCDEFGMOPQSUVhklnswx");
+        string.Concat(DueCell.All.Select(cell => cell.Letter).Order()).ShouldBe(".BCDEFGMOPQSUVbhklnoswx");
         DueCell.All.Select(cell => cell.Word).Distinct().Count().ShouldBe(DueCell.All.Count);
     }
 

@@ -32,8 +32,8 @@ public abstract class EnteredOutageTests(HostFixture host)
     public async Task An_entered_outage_clears_those_who_were_sending_and_its_days_follow_each_correction()
     {
         var (plant, dead, furnace) = (await SupervisionScene.Kiln(host), await SupervisionScene.Kiln(host), await SupervisionScene.Incinerator(host));
-        using var engineer = await host.Engineer();
         await TheLineIsCut(plant, dead, furnace);
+        using var engineer = await host.Engineer();
         (await Day(engineer, plant, 19)).ShouldBe(new string('x', 24));
         (await OpenOrders(plant)).ShouldBe(["silence", "unmarked_gap"]);
         (await Gaps(plant)).ShouldBeGreaterThan(0);
