@@ -13,6 +13,7 @@ namespace Qingjian.SystemTests;
 public sealed class AutomaticFailOverTests(ITestOutputHelper output)
 {
     private const string Metric = "qingjian_standbys_synchronous";
+    private const string Timeline = "CASE WHEN NOT pg_is_in_recovery() THEN left(pg_walfile_name(pg_current_wal_lsn()), 8) END";
 
     private sealed record Death(string Name, Func<int, Task> Strike, Func<int, Task>? Return = null);
 
@@ -28,12 +29,13 @@ public sealed class AutomaticFailOverTests(ITestOutputHelper output)
         for (var round = 0; round < Setting("QINGJIAN_KILLS", 10); round++)
         {
             var (primary, death) = (await three.Whole(), deaths[round % deaths.Length]);
+            var timeline = await three.Ask(primary, $"SELECT {Timeline}");
             await cluster.GoesOn($"before kill {round + 1}");
             await Task.Delay(new Random(round).Next(5000));
             await Measure(cluster, $"kill {round + 1}, {death.Name}", async () =>
             {
                 await death.Strike(primary);
-                await Patience.Until(() => Replaced(three, primary), "another primary", () => three.Logs);
+                await Patience.Until(() => Promoted(three, death.Return is null ? null : primary, timeline), "another primary", () => three.Logs);
             });
             await (death.Return?.Invoke(primary) ?? Task.CompletedTask);
         }
@@ -56,10 +58,14 @@ public sealed class AutomaticFailOverTests(ITestOutputHelper output)
         Task Boot(int machine) => Task.Run(() => three.Boot(machine));
     }
 
-    private static async Task<bool> Replaced(PatroniServers three, int primary)
+    // A server that has only crashed may be promoted again itself.
+    private static async Task<bool> Promoted(PatroniServers three, int? away, object? timeline)
     {
         await Task.Delay(500);
-        return await three.Holds((primary + 1) % 3, "NOT pg_is_in_recovery()") || await three.Holds((primary + 2) % 3, "NOT pg_is_in_recovery()");
+        for (var machine = 0; machine < 3; machine++)
+            if (machine != away && await three.Holds(machine, $"{Timeline} > '{timeline}'"))
+                return true;
+        return false;
     }
 
     private async Task Measure(BusyCluster cluster, string what, Func<Task> loss)
@@ -75,7 +81,7 @@ public sealed class AutomaticFailOverTests(ITestOutputHelper output)
     {
         var (primary, synchronous) = (await three.Whole(), await three.Synchronous());
         var last = 3 - primary - synchronous;
-        await Measure(cluster, "the synchronous standby freezes", () => three.SignalPostgres("STOP", synchronous));
+        await Measure(cluster, "a standby freezes", () => three.SignalPostgres("STOP", synchronous));
         await three.SignalPostgres("STOP", last);
         await Patience.Until(async () => await Banner(cluster.Web) == 503 && await Standbys(cluster.Web) == 0, "the warning", () => three.Logs);
         var answered = cluster.Answered;
@@ -83,7 +89,7 @@ public sealed class AutomaticFailOverTests(ITestOutputHelper output)
         await Task.Delay(TimeSpan.FromSeconds(12));
         cluster.Answered.ShouldBe(answered, "answered while no standby had it");
         await Task.WhenAll(three.SignalPostgres("CONT", synchronous), three.SignalPostgres("CONT", last));
-        await Patience.Until(async () => await Banner(cluster.Web) == 200 && await Standbys(cluster.Web) == 1, "the end of the warning", () => three.Logs);
+        await Patience.Until(async () => await Banner(cluster.Web) == 200 && await Standbys(cluster.Web) == 2, "the end of the warning", () => three.Logs);
         await three.Whole();
     }
 

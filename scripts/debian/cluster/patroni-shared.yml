@@ -7,13 +7,15 @@ retry_timeout: 6
 # A crashed primary is replaced at once, because its own recovery may take minutes.
 primary_start_timeout: 0
 primary_stop_timeout: 15
-# While all three servers see each other, a slow etcd does not stop the primary.
-failsafe_mode: true
+# With this on, a standby would follow a primary that etcd does not name.
+failsafe_mode: false
 
-# Every commit waits for one standby, also when there is none, and only that standby may be promoted.
+# Every commit waits for the standbys that are there, and for one when there is none. Only those may be promoted.
 synchronous_mode: true
 synchronous_mode_strict: true
-# What that standby lacks was never answered, however much it is, so no lag may keep it from being promoted.
+# Both, so that the one with more log is promoted. A standby that is ahead of the new primary would need a rewind before anything could commit.
+synchronous_node_count: 2
+# What such a standby lacks was never answered, however much it is, so no lag may keep it from being promoted.
 maximum_lag_on_failover: 1099511627776
 
 postgresql:

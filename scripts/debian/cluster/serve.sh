@@ -15,7 +15,9 @@ serve() {
     [[ ! -d $data || -e $data/global/pg_control ]] || { rm -rf "$data.incomplete"; mv "$data" "$data.incomplete"; }
     start_etcd
     if share_settings; then
-      patroni "$run/patroni.yml" 9>&- 2> >(exec grep --line-buffered -v 'INFO: no action' >&2 9>&-) &
+      # Under this name it shows in the list of processes.
+      ln -sf /usr/bin/python3 "$run/patroni"
+      "$run/patroni" "$run/start-patroni.py" "$run/patroni.yml" 9>&- 2> >(exec grep --line-buffered -v 'INFO: no action' >&2 9>&-) &
       patroni_pid=$! looked=$SECONDS
       while lives $etcd_pid && lives $patroni_pid; do
         pause 1

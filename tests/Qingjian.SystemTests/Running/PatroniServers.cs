@@ -40,7 +40,7 @@ internal sealed class PatroniServers : DatabaseMachines
         answer.Said.ShouldContain(words, customMessage: answer.Said);
     }
 
-    /// <returns>The machine of the standby for which commits wait.</returns>
+    /// <returns>The machine of a standby for which commits wait.</returns>
     public Task<int> Synchronous() => Whole("同步备库");
 
     /// <summary>Signals the processes of PostgreSQL, while Patroni and etcd run on.</summary>
