@@ -20,6 +20,10 @@ internal static class LongExports
             return;
         await using var house = await place.Open(scheduled: false);
         using var lead = await house.As(Role.EnforcementLead, "person1");
+        // The first requests of a process build its routes and compile their queries, which is no part of an export.
+        await lead.GetStringAsync(Own);
+        foreach (var route in routes)
+            await lead.GetByteArrayAsync($"{route}?only=none");
         lead.DefaultRequestHeaders.Add("Prefer", "respond-async, wait=0");
         foreach (var route in routes)
         {

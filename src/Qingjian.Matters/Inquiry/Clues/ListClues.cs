@@ -128,7 +128,14 @@ internal static class ListClues
         return filter.Overdue ? rows.Where(c => c.FilingDue < today) : rows;
     }
 
-    private static async Task<List<Row>> Views(IReadOnlyList<Clue> clues, MattersDb db, InquiryLaw law, IDivisions divisions, CancellationToken stop)
+    private static async Task<List<Row>> Views(
+        IReadOnlyList<Clue> clues,
+        ListQuery query,
+        MattersDb db,
+        InquiryLaw law,
+        IDivisions divisions,
+        CancellationToken stop
+    )
     {
         var rows = clues.Select(clue =>
             View(clue, law) with
@@ -139,6 +146,9 @@ internal static class ListClues
         );
         if (db.Caller.OnlyReports)
             return [.. rows.Select(row => row with { Content = AddToClue.Reported(row.Content), TaskId = null, CaseId = null })];
+        // Only the page links to the task.
+        if (query.Whole)
+            return [.. rows.Select(row => row with { TaskId = null })];
         var withheld = await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(stop);
         return [.. rows.Select(row => withheld.Contains(row.TaskId ?? "") ? row with { TaskId = null } : row)];
     }
