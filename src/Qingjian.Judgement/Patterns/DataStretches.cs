@@ -105,7 +105,8 @@ internal static class DataStretches
         {
             var due = day.Count(hour => !hour.MarkedStopped && hour.Flag != 'F');
             var valid = day.Count(hour => hour.Value is not null);
-            if (due < check["hours"] || valid == 0 || valid >= check["hours"])
+            var lost = day.Count(hour => hour is { Received: false, Excused: true, MarkedStopped: false });
+            if (due < check["hours"] || valid == 0 || valid + lost >= check["hours"])
                 continue;
             yield return FindPatterns.Hit(
                 check,

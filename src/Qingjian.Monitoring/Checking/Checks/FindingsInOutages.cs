@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts, LiveSignals live)
 {
     private const string SilentLine = "L05";
-    private static readonly string[] OfHours = ["D02", "D04", "D18", "P24"];
+    private static readonly string[] OfHours = ["D02", "D04", "D15", "D18", "P24"];
 
     /// <param name="check">Checks outlets again, each from its day.</param>
     public Task Follow(Func<Dictionary<string, DateOnly>, Task> check, CancellationToken stop) =>

@@ -53,7 +53,7 @@ public abstract class EnteredOutageTests(HostFixture host)
         (await engineer.PostAsJsonAsync("/api/outages", cut).Code()).ShouldBe("outage-twice");
         await Jobs(plant);
 
-        (await Day(engineer, plant, 18)).ShouldBe(new string('.', 20) + "oooo");
+        (await Day(engineer, plant, 18)).ShouldBe("M" + new string('.', 19) + "oooo");
         (await Rate(engineer, plant, 18)).ShouldBe("due 60, excused 12, then 60, met true");
         (await Rate(engineer, plant, 19)).ShouldBe("due 0, excused 72, then 0, met null");
         (await Rate(engineer, dead, 19)).ShouldBe("due 72, excused 0, then 72, met false");
@@ -71,7 +71,7 @@ public abstract class EnteredOutageTests(HostFixture host)
         plant.Dust(21, 20m, flag: 'D');
         await Jobs(plant);
         (await Day(engineer, plant, 18)).ShouldEndWith("bDoo");
-        (await Rate(engineer, plant, 18)).ShouldBe("due 66, excused 6, then 60, met true");
+        (await Rate(engineer, plant, 18)).ShouldBe("due 66, excused 6, then 60, met false");
 
         await engineer.Take(outage, "change", cut with { endedAt = At(19, 12, 30) }).Done();
         await Jobs(plant);
@@ -106,7 +106,7 @@ public abstract class EnteredOutageTests(HostFixture host)
         dead.Dust(3, 20m, day: 16);
         host.Clock.SetBeijing(2026, 11, 18, 20, 1);
         for (var hour = 0; hour < 20; hour++)
-            plant.Dust(hour, 10m + hour % 7);
+            plant.Dust(hour, 10m + hour % 7, flag: hour == 0 ? 'M' : 'N');
         furnace.Hour(19, "a34013:Avg=5,ZsAvg=5;a21026:Avg=5,ZsAvg=5;a21002:Avg=5,ZsAvg=5;a21005:Avg=5,ZsAvg=5;a21024:Avg=5,ZsAvg=5;a19001:Avg=11");
         await host.Restart();
         host.Clock.SetBeijing(2026, 11, 19, 8);
@@ -159,7 +159,8 @@ public abstract class EnteredOutageTests(HostFixture host)
                 .ToListAsync()
         );
 
-    private Task<int> Gaps(SupervisionScene of) => Ask(db => db.Findings.CountAsync(f => f.OutletId == of.OutletId && f.Code == "D04" && f.GoneAt == null));
+    private Task<int> Gaps(SupervisionScene of) =>
+        Ask(db => db.Findings.CountAsync(f => f.OutletId == of.OutletId && (f.Code == "D04" || f.Code == "D15") && f.GoneAt == null));
 
     private Task<bool> Upkeep(SupervisionScene of) =>
         Ask(db => db.Verdicts.AnyAsync(v => v.OutletId == of.OutletId && v.SupersededAt == null && v.Reason.StartsWith("upkeep")));
