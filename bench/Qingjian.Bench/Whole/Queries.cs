@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
@@ -64,12 +65,9 @@ internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValu
     {
         if (!written.TryAdd(Asking + command.CommandText, true))
             return;
-        var sql = command
-            .Parameters.Cast<DbParameter>()
-            .OrderByDescending(each => each.ParameterName.Length)
-            .Aggregate(command.CommandText, (text, each) =>
-                text.Replace($"@{each.ParameterName.TrimStart('@')}", Literal(each.Value), StringComparison.Ordinal)
-            );
+        // In one pass, because a large commit has ten thousand values.
+        var values = command.Parameters.Cast<DbParameter>().ToLookup(each => $"@{each.ParameterName.TrimStart('@')}", each => Literal(each.Value));
+        var sql = Regex.Replace(command.CommandText, @"@\w+", name => values[name.Value].FirstOrDefault(name.Value));
         slow.WriteLine($"-- {Asking}: {taken.TotalMilliseconds:0} ms, {rows} rows\n{sql};\n");
     }
 

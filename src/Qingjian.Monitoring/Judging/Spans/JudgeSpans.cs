@@ -51,7 +51,11 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         }
         // Rules that are new here may speak of any day.
         else if (await due.First(stop) is { } first)
-            await Judge(new(null, first, last, SpanKinds.All), stop);
+        {
+            await Judge(new(null, first, last, SpanKinds.Persistence | SpanKinds.Stops), stop);
+            for (var year = first.Year; year <= last.Year; year++)
+                await Judge(new(null, year == first.Year ? first : new(year, 1, 1), year == last.Year ? last : new(year, 12, 31), SpanKinds.Totals), stop);
+        }
         foreach (var (key, value) in new[] { (Followed, now.ToUnixTimeMilliseconds()), (Closed, closed), (Rules, rules) })
             await db.MoveTo(key, value, stop);
     }
