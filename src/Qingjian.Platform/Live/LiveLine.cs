@@ -35,8 +35,7 @@ internal sealed class LiveLine(Caller reader, string? session)
     /// <summary>Whether his session lasted at the latest check. Nobody else is told ids.</summary>
     public bool SignedIn { get; set; }
 
-    /// <summary>Proxies cut a line that is silent for a minute.</summary>
-    public TimeSpan HeartbeatEvery { get; init; } = TimeSpan.FromSeconds(25);
+    public TimeSpan HeartbeatEvery { get; init; } = Timeout.InfiniteTimeSpan;
 
     public void Tell(IEnumerable<string> topics, Audience? audience = null) =>
         Tell(

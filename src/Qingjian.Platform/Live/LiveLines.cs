@@ -26,6 +26,9 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         changed = new(),
         people = new();
 
+    /// <summary>For the lines that open from now on. Proxies cut a line that is silent for a minute.</summary>
+    public TimeSpan HeartbeatEvery { get; set; } = TimeSpan.FromSeconds(25);
+
     public void Add(LiveLine line) => lines[line] = true;
 
     public void Remove(LiveLine line) => lines.TryRemove(line, out _);

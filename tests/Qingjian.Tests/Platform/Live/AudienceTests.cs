@@ -147,7 +147,12 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
             Readers = NameList.Of([reader]),
         };
 
-    private Task<OpenPage> Page(Role role, string area, string? person = null) => OpenPage.Of(host.As(role, area, personId: person));
+    private Task<OpenPage> Page(Role role, string area, string? person = null)
+    {
+        // In a slow run a heartbeat would ring the inbox.
+        host.Services.GetRequiredService<LiveLines>().HeartbeatEvery = Timeout.InfiniteTimeSpan;
+        return OpenPage.Of(host.As(role, area, personId: person));
+    }
 
     private async Task<string> Register(HttpClient who, MattersScene scene)
     {
