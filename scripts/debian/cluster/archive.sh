@@ -68,7 +68,7 @@ restore() {
   sed -i -E '/^(recovery_target|restore_command)/d' "$new/postgresql.auto.conf"
   begin_generation $((16#${last:0:8})) "$new"
   say "已恢复。$(reached)现在在三台机器上执行 systemctl start qingjian-cluster。"
-  say "证据日志也回到了那个时间。请把各台 Evidence:SecondPlace（默认 /var/lib/qingjian/evidence-second）里的检查点移到别处保存，执行 qingjian check，最后启动 qingjian。"
+  say "存证日志也回到了那个时间。请把各台 Evidence:SecondPlace（默认 /var/lib/qingjian/evidence-second）里的检查点移到别处保存，执行 qingjian check，最后启动 qingjian。"
 }
 
 reached() { sed -nE 's/.*last completed transaction was at log time ([-0-9]+ [0-9:]+).*/最后一笔数据写于 \1。/p' "$FOLDER/restore.log" | tail -1; }
