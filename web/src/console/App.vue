@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
-import DatabaseBanner from '@/frame/DatabaseBanner.vue'
 
 const Frame = defineAsyncComponent(() => import('@/frame/Frame.vue'))
 </script>
@@ -8,5 +7,4 @@ const Frame = defineAsyncComponent(() => import('@/frame/Frame.vue'))
 <template>
   <RouterView v-if="$route.meta.bare" />
   <Frame v-else />
-  <DatabaseBanner />
 </template>

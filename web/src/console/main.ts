@@ -7,11 +7,13 @@ import { createApp } from 'vue'
 import { onConfirmWanted, onSignedOut } from '@/api/client'
 import { Problem } from '@/api/problem'
 import { useSession } from '@/frame/session'
+import { watchDatabase } from '@/frame/watchDatabase'
 import { guardMarkup } from '@/ui/guardMarkup'
 import App from './App.vue'
 import { makeRouter } from './router'
 
 guardMarkup()
+watchDatabase()
 
 const app = createApp(App)
 app.use(createPinia())

@@ -7,6 +7,7 @@ import { call, get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { roleWords } from '@/frame/roles'
+import { watchDatabase } from '@/frame/watchDatabase'
 
 const part = <T extends HTMLElement>(name: string) => document.querySelector<T>(name)!
 const account = part<HTMLInputElement>('#account')
@@ -121,6 +122,7 @@ part('form').onsubmit = event => {
 }
 // A browser may have filled the form by itself.
 ready()
+watchDatabase()
 const troubles: Record<string, string> = {
   away: '统一身份认证服务现在没有应答。请稍后再试，或者用账号和口令登录。',
   failed: '统一身份认证没有通过。请再试一次，或者用账号和口令登录；一直这样的请告诉系统管理员。',
