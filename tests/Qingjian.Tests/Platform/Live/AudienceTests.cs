@@ -171,8 +171,9 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
         host.InScope(async services =>
         {
             var db = services.GetRequiredService<MattersDb>();
-            change(db, await db.Clues.FirstAsync(row => row.Id == clue || row.TaskId == clue));
-            await db.Commit(new Act("clue.test", "clue", clue, "测试"), default);
+            var found = await db.Clues.FirstAsync(row => row.Id == clue || row.TaskId == clue);
+            change(db, found);
+            await db.Commit(new Act("clue.test", "clue", found.Id, "测试"), default);
             services.GetRequiredService<LiveSignals>().RaiseFor(db, topics ?? ["clues", "inbox"]);
             return true;
         });
