@@ -23,11 +23,12 @@ internal static class LaterMigrations
         return [.. files[false].SelectMany(file => Touched(file.Sql).Intersect(released.Empty).Select(table => $"{file.Name}: {table}"))];
     }
 
-    /// <summary>The names in a migration, but for those places where the rows of a table cannot matter: a reference to it, and an index that is not
-    /// unique.</summary>
+    /// <summary>The names in a migration, but for those places where the rows of a table cannot matter: a reference to it, an index that is not
+    /// unique, and the table on which a trigger is put.</summary>
     public static IEnumerable<string> Touched(string sql)
     {
         var bare = Regex.Replace(sql, @"--.*|/\*[\s\S]*?\*/|'[^']*'", " ").ToLowerInvariant();
-        return Regex.Matches(Regex.Replace(bare, @"\breferences\s+\w+|\bcreate\s+index\b[^;]*", " "), @"\w+").Select(name => name.Value);
+        const string harmless = @"\breferences\s+\w+|\bcreate\s+index\b[^;]*|\bcreate\s+trigger\b[^;]*?\bon\s+\w+";
+        return Regex.Matches(Regex.Replace(bare, harmless, " "), @"\w+").Select(name => name.Value);
     }
 }
