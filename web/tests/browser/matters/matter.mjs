@@ -14,6 +14,8 @@ async function openFromInbox(page, path, step, box) {
     ({ items } = await ask(page, `/api/inbox?box=${box}&size=200`))
     const at = items.findIndex(item => item.path === path && item.step?.includes(step))
     if (at < 0) return false
+    // On a busy machine a click can open the row and still run out of time.
+    if (new URL(page.url()).pathname === path) return true
     const number = page.locator('.inbox .el-pager').getByText(String(Math.floor(at / rowsOfPage) + 1), { exact: true })
     if (await number.count() > 0) await number.click()
     // Where the pointer rests, the whole title of a row opens over its neighbour.
