@@ -106,6 +106,7 @@ public abstract class AlarmConditionTests(HostFixture host)
         {
             host.Clock.SetBeijing(2026, 11, 18, hour + 1, 2);
             scene.Dust(hour, dust);
+            await scene.Judge();
             var watch = host.Services.GetRequiredService<WatchConditions>();
             while (await watch.Step(default)) { }
             await scene.Run<TickConditions>();
