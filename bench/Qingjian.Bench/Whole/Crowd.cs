@@ -17,6 +17,9 @@ internal sealed class Crowd
     private const string City = "611000";
     private static readonly string[] Counties = ["611002", "611021", "611022", "611023", "611024", "611025", "611026"];
 
+    // All arrive within a minute at a program that has just started. That minute and the next are reported apart.
+    private static readonly TimeSpan Arrival = TimeSpan.FromMinutes(2);
+
     private readonly Stopwatch clock = Stopwatch.StartNew();
     private readonly ConcurrentBag<(string What, double Milliseconds)> waits = [];
     private readonly ConcurrentBag<(string Route, double Milliseconds, string? Fault)> requests = [];
@@ -60,14 +63,18 @@ internal sealed class Crowd
             people.Add(new(client, heads, area));
         }
         await crowd.WarmUp(people);
-        using var stop = new CancellationTokenSource(length);
-        var (tally, spent, asked, end) = (new Tally(), Environment.CpuUsage.TotalTime, queries.Count, crowd.Now + length.TotalMilliseconds);
-        await Task.WhenAll([
+        using var stop = new CancellationTokenSource(Arrival + length);
+        var (tally, end) = (new Tally(), crowd.Now + (Arrival + length).TotalMilliseconds);
+        var working = Task.WhenAll([
             .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, TimeProvider.System, tally).Run(0, stop.Token)),
             .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), stop.Token))),
             Until(crowd.Act(people, stop.Token)),
         ]);
-        crowd.Report(end);
+        await Task.Delay(Arrival);
+        crowd.ReportArrival();
+        var (spent, asked) = (Environment.CpuUsage.TotalTime, queries.Count);
+        await working;
+        crowd.Report(end - length.TotalMilliseconds, end);
         Console.WriteLine(
             $"{crowd.requests.Count / length.TotalSeconds:0.0} requests, {crowd.signals / length.TotalSeconds:0} signals and "
                 + $"{(queries.Count - asked) / length.TotalSeconds:0} queries a second, {crowd.requests.Count(each => each.Fault is not null)} failed; "
@@ -249,7 +256,18 @@ internal sealed class Crowd
         }
     }
 
-    private void Report(double end)
+    private IEnumerable<double> PageWaits => waits.Where(wait => wait.What.StartsWith("page ", StringComparison.Ordinal)).Select(wait => wait.Milliseconds);
+
+    private void ReportArrival()
+    {
+        Say("while all arrive, the pages that were answered", PageWaits);
+        ReportFaults();
+        waits.Clear();
+        requests.Clear();
+        signals = 0;
+    }
+
+    private void Report(double begin, double end)
     {
         Console.WriteLine("requests, their summed time and their median, by route:");
         foreach (var route in requests.GroupBy(each => each.Route, each => each.Milliseconds).OrderByDescending(route => route.Sum()))
@@ -257,24 +275,24 @@ internal sealed class Crowd
         ReportFaults();
         foreach (var some in waits.GroupBy(wait => wait.What, wait => wait.Milliseconds).OrderBy(some => some.Key, StringComparer.Ordinal))
             Say(some.Key, some);
-        Say("all pages", waits.Where(wait => wait.What.StartsWith("page ", StringComparison.Ordinal)).Select(wait => wait.Milliseconds));
+        Say("all pages", PageWaits);
 
         // A list that shows a later clue has this one too, if only on its second page. What never showed counts until the list was left.
         var shown = (
             from list in clueLists
             let left = list.Until ?? end
             from act in acts
-            where act.At >= list.From && act.At < left && (list.Who.Area == City || list.Who.Area == act.County)
+            where act.At >= Math.Max(begin, list.From) && act.At < left && (list.Who.Area == City || list.Who.Area == act.County)
             let at = acts.Where(later => later.At >= act.At).Min(later => list.Seen.GetValueOrDefault(later.Id, double.MaxValue))
             select (Waited: Math.Max(0, Math.Min(at, left) - act.At), Never: at > left)
         ).ToList();
         Say($"a colleague's clue shows ({shown.Count(each => each.Never)} not before the list was left)", shown.Select(each => each.Waited));
+    }
 
-        static void Say(string what, IEnumerable<double> taken)
-        {
-            if (taken.Order().ToList() is { Count: > 0 } times)
-                Console.WriteLine($"{what}: {times.Count} times, p50 {Quantile.Of(times, 0.5):0} ms, p95 {Quantile.Of(times, 0.95):0} ms");
-        }
+    private static void Say(string what, IEnumerable<double> taken)
+    {
+        if (taken.Order().ToList() is { Count: > 0 } times)
+            Console.WriteLine($"{what}: {times.Count} times, p50 {Quantile.Of(times, 0.5):0} ms, p95 {Quantile.Of(times, 0.95):0} ms");
     }
 
     private void ReportFaults()

@@ -37,7 +37,8 @@ internal static class Growth
                 + "AND position NOT IN (SELECT row_position FROM platform_audit_batch)"
         );
         // Triggers saw the copies on SQLite only. On both engines the jobs now find them as after an upgrade.
-        await copies.Run("DELETE FROM platform_job_item; DELETE FROM platform_job_pass");
+        if (await store.HasTable("platform_job_item", default))
+            await copies.Run("DELETE FROM platform_job_item; DELETE FROM platform_job_pass");
         await copies.Run(copies.OnPostgres ? "VACUUM ANALYZE" : "PRAGMA journal_mode = WAL");
     }
 

@@ -27,7 +27,7 @@ internal sealed class PastMonitoring(Copies copies, DateOnly today, int weeks)
         await Both("monitoring_check_finding", Within("to_at"), ("gone_at", "0"));
         await Both("monitoring_mark", "TRUE", ("state", "'Standing'"), ("looked_at", "one.made_at"));
         await copies.Rows("monitoring_duty_alarm", "TRUE", before, ("source_id", "one.source_id || n.i"), ("acknowledged_at", "0"), ("told_at", "0"));
-        await Both("monitoring_supervision_order", days, ("state", "'Closed'"), ("ongoing", "FALSE"));
+        await Both("monitoring_supervision_order", days, ("state", "'Closed'"), ("ongoing", "FALSE"), ("closed_at", copies.Earlier("issued_at", false)!));
         var orders = $"SELECT id FROM monitoring_supervision_order WHERE {days}";
         await Both("monitoring_order_delivery", $"order_id IN ({orders})");
         var handled = $"(object_id IN ({orders}) OR object_type = 'mark')";

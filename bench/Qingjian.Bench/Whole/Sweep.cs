@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Registry;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Whole;
 
@@ -42,7 +43,11 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
     {
         await using var house = await place.Open(scheduled: false);
         using var queries = new Queries(place);
-        var known = await Known(house, Seed.Of(place));
+        var seed = Seed.Of(place);
+        // On a later day, the pages about today, this month or this year may have nothing to read.
+        if (DateTimeOffset.UtcNow - BeijingTime.EndOf(seed.Today).AddHours(-1) is { Ticks: > 0 } late)
+            house.Clock.Behind = late;
+        var known = await Known(house, seed);
         List<HttpClient> people = [];
         foreach (var role in Roles)
             people.Add(await house.As(role, "person1"));
@@ -161,11 +166,11 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
                 return status;
             times.Add(watch.Elapsed.TotalMilliseconds);
             cost = (queries.Count - asked, GC.GetTotalAllocatedBytes() - allocated);
-        } while (!exports && times.Count <= 10 && all.Elapsed < (times.Count == 1 ? Patience / 4 : EachRoute));
+        } while (!exports && times.Count <= 3 && all.Elapsed < (times.Count == 1 ? Patience : EachRoute));
         var counted = times.Skip(times.Count > 1 ? 1 : 0).Order().ToList();
         timed.Add(new(what, Quantile.Of(counted, 0.95), cost.Queries));
         Console.WriteLine(
-            $"{timed[^1].P95, 7:0} ms {cost.Queries, 4} queries {cost.Bytes >> 20, 5} MB allocated  {what}{(exports ? $"  {Place.Memory}" : "")}"
+            $"{timed[^1].P95, 7:0} ms {cost.Queries, 4} queries {cost.Bytes >> 20, 5} MB allocated  {what}  {(exports ? Place.Memory : $"(first {times[0]:0} ms)")}"
         );
         return HttpStatusCode.OK;
     }

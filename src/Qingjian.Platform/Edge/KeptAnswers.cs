@@ -7,7 +7,8 @@ namespace Qingjian.Platform.Edge;
 /// others wait for it.</summary>
 internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> views, TimeProvider clock) : IDisposable
 {
-    private const int Most = 5_000;
+    // Each person has one for every source of the inbox, and nearly all of those are empty.
+    private const int Most = 50_000;
 
     private readonly Dictionary<string, string[]> behind = views.ToDictionary(view => view.View, view => view.Tables);
     private readonly MemoryCache slots = new(new MemoryCacheOptions { SizeLimit = Most });

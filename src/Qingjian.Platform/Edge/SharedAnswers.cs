@@ -17,6 +17,7 @@ public static class SharedAnswers
 {
     private static readonly TimeSpan QueryAge = TimeSpan.FromMinutes(10),
         WorkAge = TimeSpan.FromMinutes(1);
+    private static readonly string Nobody = NewId.Make();
 
     /// <summary>Who asks, where the present request shares answers; else null.</summary>
     public static Caller? Asker => AnswerSharing.Current?.Caller;
@@ -56,11 +57,20 @@ public static class SharedAnswers
         return await request.Kept.Of<T>(new(key, reads, WorkAge, work), stop);
     }
 
-    /// <summary>The same for an answer that is the asker's own, and that he asks again and again.</summary>
-    internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken stop) =>
+    /// <summary>The same for an answer that is the asker's own, and that he asks again and again. One that is <paramref name="lasting"/> is kept as
+    /// long as that of a query.</summary>
+    internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken stop, bool lasting = false) =>
         AnswerSharing.Current is { Caller: var caller } request && db.Caller == caller
-            // Its queries may name him, so the reads look out for an id that nobody has.
-            ? request.Kept.Of<T>(new($"{caller.PersonId} {caller.PostId} {db.Today:O} {question}", new(NewId.Make()), WorkAge, work), stop)
+            ? request.Kept.Of<T>(
+                new(
+                    $"{caller.PersonId} {caller.PostId} {caller.Role} {caller.Division} {caller.OrganisationId} {db.Today:O} {question}",
+                    // Its queries may name him, so the reads look out for an id that nobody has.
+                    new(Nobody),
+                    lasting ? QueryAge : WorkAge,
+                    work
+                ),
+                stop
+            )
             : work();
 
     /// <summary>Rows in each state that occurs. The counts are kept: after a write only the states that it touched are counted again.</summary>

@@ -28,7 +28,7 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
 
     /// <summary>Rows in memory under each tab.</summary>
     internal virtual Dictionary<string, int> CountsOf(IReadOnlyList<T> rows) =>
-        this.ToDictionary(tab => tab.Key, tab => rows.Count(tab.Value.Compile(preferInterpretation: true)));
+        this.ToDictionary(tab => tab.Key, tab => rows.Count(tab.Value.CompileFor(rows.Count)));
 
     /// <summary>Rows under each tab.</summary>
     public virtual async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken stop)
@@ -67,7 +67,7 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
     internal override Dictionary<string, int> CountsOf(IReadOnlyList<T> rows)
     {
         var counts = base.CountsOf(rows);
-        foreach (var (each, count) in rows.CountBy(state.Compile(preferInterpretation: true)))
+        foreach (var (each, count) in rows.CountBy(state.CompileFor(rows.Count)))
             counts[Key(each)] = count;
         return counts;
     }
@@ -107,4 +107,7 @@ public static class TabbedRows
 {
     /// <summary>The rows under a tab; all of them without one.</summary>
     public static IQueryable<T> Under<T>(this IQueryable<T> rows, Tabs<T> tabs, string? name) => tabs.Of(name) is { } condition ? rows.Where(condition) : rows;
+
+    /// <summary>Machine code takes a millisecond to make, which pays only for many rows.</summary>
+    internal static Func<T, TValue> CompileFor<T, TValue>(this Expression<Func<T, TValue>> field, int rows) => field.Compile(preferInterpretation: rows < 2_000);
 }

@@ -41,7 +41,7 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
             .CaseSeals.Where(seal => !seal.Readers.Contains(mark))
             .Select(seal => seal.ObjectId)
             .Concat(db.WithheldVisits().Select(visit => visit.ObjectId));
-        var (knew, hidden) = await db.KeptForAsker("things that are hidden", async () => (secrets, await unseen.ToHashSetAsync(stop)), stop);
+        var (knew, hidden) = await db.KeptForAsker("things that are hidden", async () => (secrets, await unseen.ToHashSetAsync(stop)), stop, lasting: true);
         if (knew < secrets)
             hidden = await unseen.ToHashSetAsync(stop);
         if (hidden.Count > 0)

@@ -10,13 +10,15 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     /// <summary>No box is read deeper.</summary>
     public const int DeepestRow = 2000;
 
+    private const int KeptLines = 20;
     private static readonly InboxBox[] Open = [InboxBox.Todo, InboxBox.Urged, InboxBox.Returned, InboxBox.Forwarded, InboxBox.Extended, InboxBox.Copied];
+    private readonly Dictionary<IInboxSource, Dictionary<InboxBox, InboxSlice>> kept = [];
 
     /// <summary>The first lines of a box in their order, and how many there are.</summary>
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
     {
         var mine = await turns.Read(box, kind, most, stop);
-        var others = await db.KeptForAsker($"{most} lines of further sources in {box} {kind}", () => OfSources(box, kind, most, stop), stop);
+        var others = await OfSources(box, kind, most, stop);
         var items = mine.Items.Concat(others.Items);
         var sorted = TurnInbox.LooksBack(box)
             ? items.OrderByDescending(i => i.ArrivedAt)
@@ -28,15 +30,16 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     public async Task<List<InboxKind>> Kinds(InboxBox box, CancellationToken stop)
     {
         var kinds = await turns.Kinds(box, stop);
-        foreach (var (kind, count) in await db.KeptForAsker($"kinds of further sources in {box}", () => KindsOfSources(box, stop), stop))
-            kinds[kind] = kinds.GetValueOrDefault(kind) + count;
+        foreach (var source in sources)
+        foreach (var kind in source.Kinds)
+            kinds[kind] = kinds.GetValueOrDefault(kind) + (await Of(source, box, kind, 0, stop)).Total;
         return [.. kinds.Where(each => each.Value > 0).OrderByDescending(each => each.Value).Select(each => new InboxKind(each.Key, each.Value))];
     }
 
     /// <summary>How many lines each box has that holds open work.</summary>
     public async Task<Dictionary<InboxBox, int>> Counts(CancellationToken stop)
     {
-        var (mine, others) = (await turns.Counts(stop), await db.KeptForAsker("counts of further sources", () => CountsOfSources(stop), stop));
+        var (mine, others) = (await turns.Counts(stop), await CountsOfSources(stop));
         var counts = others.ToDictionary(each => each.Key, each => each.Value + mine.GetValueOrDefault(each.Key));
         if (mine.ContainsKey(InboxBox.Todo))
             counts[InboxBox.Overdue] += (await turns.Read(InboxBox.Overdue, null, 0, stop)).Total;
@@ -49,21 +52,12 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
         foreach (var source in sources)
         foreach (var box in Open)
         {
-            var lines = (await source.Read(box, 0, stop)).Total;
+            var lines = (await Lines(source, box, 0, stop)).Total;
             counts[box] += lines;
             if (box == InboxBox.Todo && lines > 0)
                 counts[InboxBox.Overdue] += (await Of(source, InboxBox.Overdue, null, 0, stop)).Total;
         }
         return counts;
-    }
-
-    private async Task<List<InboxKind>> KindsOfSources(InboxBox box, CancellationToken stop)
-    {
-        List<InboxKind> kinds = [];
-        foreach (var source in sources)
-        foreach (var kind in source.Kinds)
-            kinds.Add(new(kind, (await Of(source, box, kind, 0, stop)).Total));
-        return kinds;
     }
 
     private async Task<InboxSlice> OfSources(InboxBox box, string? kind, int most, CancellationToken stop)
@@ -83,10 +77,40 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     {
         var (late, anyKind) = (box == InboxBox.Overdue, string.IsNullOrEmpty(kind) || source.Kinds.Count == 1);
         if (!late && anyKind)
-            return await source.Read(box, most, stop);
-        var all = await source.Read(late ? InboxBox.Todo : box, DeepestRow, stop);
+            return await Lines(source, box, most, stop);
+        var all = await Lines(source, late ? InboxBox.Todo : box, DeepestRow, stop);
         var fitting = all.Items.Where(item => (!late || item.DueAt < db.Now) && (anyKind || item.Kind == kind)).ToList();
         return new([.. fitting.Take(most)], fitting.Count);
+    }
+
+    // Where answers are kept, one reading of a source serves the bell, the workbench and the inbox, until a table of that source is written.
+    private async Task<InboxSlice> Lines(IInboxSource source, InboxBox box, int most, CancellationToken stop)
+    {
+        if (SharedAnswers.Asker is null || !Open.Contains(box))
+            return await source.Read(box, most, stop);
+        if (!kept.TryGetValue(source, out var boxes))
+            boxes = kept[source] = await FirstLines(source, stop);
+        var first = boxes.GetValueOrDefault(box, InboxSlice.Empty);
+        return most <= KeptLines || first.Total <= KeptLines
+            ? new([.. first.Items.Take(most)], first.Total)
+            : await db.KeptForAsker($"{most} lines of {source.GetType()} in {box}", () => source.Read(box, most, stop), stop);
+    }
+
+    // Nearly all sources are empty, and that is believed for longer. A line whose cause was mended outside the tables has to go soon.
+    private async Task<Dictionary<InboxBox, InboxSlice>> FirstLines(IInboxSource source, CancellationToken stop)
+    {
+        return await db.KeptForAsker($"any of {source.GetType()}", async () => (await Recent()).Count > 0, stop, lasting: true) ? await Recent() : [];
+
+        Task<Dictionary<InboxBox, InboxSlice>> Recent() => db.KeptForAsker($"lines of {source.GetType()}", ReadOpen, stop);
+
+        async Task<Dictionary<InboxBox, InboxSlice>> ReadOpen()
+        {
+            Dictionary<InboxBox, InboxSlice> slices = [];
+            foreach (var box in Open)
+                if (await source.Read(box, KeptLines, stop) is { Total: > 0 } slice)
+                    slices[box] = slice;
+            return slices;
+        }
     }
 }
 

@@ -71,7 +71,7 @@ public sealed partial class Register<T, TRow>
 
     private List<T> Under(List<T> things, Tabs<T> tabs, ListQuery query)
     {
-        var under = tabs.Of(query.State) is { } condition ? things.FindAll(condition.Compile(preferInterpretation: true).Invoke) : things;
+        var under = tabs.Of(query.State) is { } condition ? things.FindAll(condition.CompileFor(things.Count).Invoke) : things;
         return OrdersOf(query) is { Count: > 0 } known ? [.. under.AsQueryable().Sorted(query, known)] : under;
     }
 

@@ -32,7 +32,7 @@ internal static class ReadHealth
         IReadOnlyList<string> Roles
     );
 
-    public static async Task<Ok<View>> Handle(Pulse pulse, Standbys standbys, TellAlarm tell, PlatformDb db, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(Pulse pulse, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken stop)
     {
         var own = await pulse.Look(stop);
         List<Process> programs =
@@ -45,14 +45,16 @@ internal static class ReadHealth
                     Short(report.Version),
                     report.StartedAt,
                     report.At,
-                    PartsOf(report, own),
+                    Shown(PartsOf(report, own)),
                     report.IsSilent(own.At),
                     report.Roles
                 )),
         ];
-        List<HealthPart> shared = [.. own.Parts.Where(part => part.OfHouse)];
+        var shared = Shown([.. own.Parts.Where(part => part.OfHouse)]);
         var worst = programs.SelectMany(each => each.Parts).Concat(shared).Max(part => part.State);
         return TypedResults.Ok(new View(worst, own.At, shared, programs, await standbys.Read(stop), (await tell.Hearers(stop)).Count > 0));
+
+        List<HealthPart> Shown(List<HealthPart> parts) => watch.CannotCommit ? Standbys.CauseFirst(parts) : parts;
     }
 
     // What a silent program last said of itself holds no more. One of a cluster is missed among the parts of the house.

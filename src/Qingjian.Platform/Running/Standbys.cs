@@ -36,6 +36,7 @@ internal sealed record Standby(string Name, StandbyState State, double? LagSecon
 internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb db) : IHealthSource
 {
     // What a cluster may lose with its primary.
+    private const string Name = "数据库备库";
     private const int LongestLagSeconds = 60;
 
     // A base backup and a receiver of the log are no standbys: they replay nothing. The lag in time is empty once nothing is written.
@@ -98,7 +99,7 @@ internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb d
         var none = !all.Any(one => one.State is StandbyState.Synchronous or StandbyState.Hidden);
         var missing = all.Count(one => one.State == StandbyState.Missing);
         var detail = all.Count == 0 ? "数据库没有备库。" : string.Join("，", all.Select(one => $"{one.Name} {one.State.InChinese()}")) + "。";
-        return new HealthPart("数据库备库", Soundness.Sound, none && needed ? "没有同步备库" : $"{all.Count - missing} / {all.Count} 台在线", detail)
+        return new HealthPart(Name, Soundness.Sound, none && needed ? "没有同步备库" : $"{all.Count - missing} / {all.Count} 台在线", detail)
         {
             OfHouse = true,
             Grave = none && needed,
@@ -113,6 +114,14 @@ internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb d
             .Unless(missing > 0, Soundness.Faulty, "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务。")
             .Unless(all.Any(one => one.LagSeconds > LongestLagSeconds), Soundness.Faulty, "有备库落后一分钟以上。请检查它的磁盘和网络。");
     }
+
+    /// <summary>Parts as they are shown while nothing can be written. Most of them fail then, and their own advice would mislead.</summary>
+    public static List<HealthPart> CauseFirst(IEnumerable<HealthPart> parts) =>
+        [
+            .. parts
+                .OrderBy(part => part.Name != Name)
+                .Select(part => part is { Name: not Name, Advice: { } own } ? part with { Advice = $"请先恢复数据库备库。恢复后如果仍有此项：{own}" } : part),
+        ];
 
     [GeneratedRegex("""^[\s"]+|[\s")]+$""")]
     private static partial Regex Around();

@@ -159,7 +159,10 @@ public sealed class PostgresServers : DbDataSource
         public Server(string address)
         {
             Address = address;
-            Pool = new NpgsqlDataSourceBuilder(address).UsePhysicalConnectionInitializer(Lines.Add, Add).Build();
+            // A reset would make the server plan its functions, triggers and checks of foreign keys again at each use of a connection.
+            // Whoever changes the settings of a pooled session, or takes a lock for it, undoes that himself.
+            var builder = new NpgsqlDataSourceBuilder(address) { ConnectionStringBuilder = { NoResetOnClose = true } };
+            Pool = builder.UsePhysicalConnectionInitializer(Lines.Add, Add).Build();
 
             Task Add(NpgsqlConnection connection)
             {

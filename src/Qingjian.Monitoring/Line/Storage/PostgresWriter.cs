@@ -250,11 +250,11 @@ internal sealed class PostgresWriter : IDisposable
 
     public void Dispose()
     {
-        // A connection that goes back to the pool must not take the lock along.
+        // A connection that goes back to the pool must not take the lock, settings or staging tables along.
         try
         {
             if (!shared)
-                Run("SELECT pg_advisory_unlock_all()");
+                Run("SELECT pg_advisory_unlock_all(); RESET ALL; DISCARD TEMP");
         }
         catch (NpgsqlException) { }
         catch (InvalidOperationException) { }

@@ -102,5 +102,13 @@ public sealed class HealthRuleTests
     }
 
     [Fact]
+    public void While_nothing_can_be_written_the_standby_comes_first_and_other_advice_points_to_it()
+    {
+        var (sound, cause) = (new HealthPart("磁盘", Soundness.Sound, "", ""), Standbys.Part([], needed: true));
+        var shown = Standbys.CauseFirst([sound, sound.Unless(true, Soundness.Faulty, "请重启程序。"), cause]);
+        shown.Select(part => part.Advice).ShouldBe([cause.Advice, null, "请先恢复数据库备库。恢复后如果仍有此项：请重启程序。"]);
+    }
+
+    [Fact]
     public void A_standby_is_faulty_a_minute_behind() => Standbys.Part([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(Soundness.Faulty);
 }
