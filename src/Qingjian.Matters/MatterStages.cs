@@ -24,7 +24,7 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
                 c.FoundAt,
                 c.RegisteredAt,
             })
-            .ToListAsync(stop);
+            .Shared(stop);
         var visits = await db
             .Inspections.AsNoTracking()
             .In(division)

@@ -75,7 +75,7 @@ internal static class CrowdPages
             "inbox",
             [
                 new(["/api/inbox?box=todo&page=1&size=20", "/api/inbox/kinds?box=todo"], ["inbox"]),
-                new(["/api/inbox/counts?whole=true"], ["inbox"], 5_000),
+                new(["/api/inbox/counts?whole=true"], ["inbox"], 60_000),
                 new(Bell.Paths, []),
             ]
         ),

@@ -34,6 +34,7 @@ internal static class ListVolumes
         Texts = [volume => volume.Title],
         Orders =
         {
+            // The index matters_case_volume_waiting repeats this expression.
             ["waiting"] = volume =>
                 volume.State == VolumeState.Failed || volume.State == VolumeState.Returned || volume.State == VolumeState.Outdated ? 0
                 : volume.State == VolumeState.Packing ? 1

@@ -84,9 +84,9 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
     {
         if ((fault ?? PermitTally.Fault(ids)) is { } why)
             return why.ToProblem();
-        var (firm, chosen) = (PermitItem.OnlyFirm(ids), ids.ToHashSet());
-        var notes = await PermitNotes.Read(db, firm, stop);
-        var dues = (await calendar.Dues(firm, stop)).FindAll(due => chosen.Contains(due.Id) && allows(due));
+        var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
+        var notes = await PermitNotes.Read(db, firms, stop);
+        var dues = (await calendar.Dues(firms, stop)).FindAll(due => chosen.Contains(due.Id) && allows(due));
         if (kind is PermitNoteKind.Done or PermitNoteKind.Claimed)
             dues.RemoveAll(due => due.IsTooEarly(db.Today));
         if (dues.Count == 0)

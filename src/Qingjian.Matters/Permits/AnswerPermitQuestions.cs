@@ -134,9 +134,9 @@ internal sealed class AnswerPermitQuestions(
     {
         if ((fault ?? PermitTally.Fault(ids)) is { } why)
             return why.ToProblem();
-        var (firm, chosen) = (PermitItem.OnlyFirm(ids), ids.ToHashSet());
-        var notes = await PermitNotes.Read(db, firm, stop);
-        List<PermitQuestion> all = [.. await reports.Gaps(firm, stop), .. await unpermitted.Of(firm, stop)];
+        var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
+        var notes = await PermitNotes.Read(db, firms, stop);
+        List<PermitQuestion> all = [.. await reports.Gaps(firms, stop), .. await unpermitted.Of(firms, stop)];
         var open = all.FindAll(question =>
             chosen.Contains(question.Id)
             && notes.Of(question).State switch

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Permits;
@@ -12,12 +11,12 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
     private static readonly string[] PartsOfPlant = ["全厂直接排放合计", "全厂间接排放合计", "全厂直接排放", "全厂间接排放"];
 
     /// <summary>The reports of this year and the two before that understate something, the largest gap first.</summary>
-    public async Task<List<ReportGap>> Gaps(string? enterpriseId, CancellationToken stop)
+    public async Task<List<ReportGap>> Gaps(SomeSources which, CancellationToken stop)
     {
         var since = db.Today.Year - 2;
         var reported = await db.Set<ReportedAmount>()
             .AsNoTracking()
-            .Being(line => line.EnterpriseId, enterpriseId)
+            .About(line => line.EnterpriseId, which)
             .Where(line => line.Year >= since)
             .ToListAsync(stop);
         var firms = await sources.Enterprises([.. reported.Select(line => line.EnterpriseId).Distinct()], stop);

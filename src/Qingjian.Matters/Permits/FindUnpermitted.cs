@@ -29,12 +29,12 @@ internal sealed record Unpermitted(PermitFile File, PermitLack Lack, string Why)
 /// <summary>Holds the industries of sources against the 分类管理名录.</summary>
 internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources sources, PermitLaw law)
 {
-    public async Task<List<Unpermitted>> Of(string? enterpriseId, CancellationToken stop)
+    public async Task<List<Unpermitted>> Of(SomeSources which, CancellationToken stop)
     {
         var (today, classes, key) = (db.Today, law.Classes.On(db.Today).Body, await sources.KeyUnits(stop));
         return
         [
-            .. (await files.Of(enterpriseId, stop))
+            .. (await files.Of(which, stop))
                 .Where(file => file.Firm.State != EnterpriseState.Closed)
                 .Select(Judge)
                 .OfType<Unpermitted>()

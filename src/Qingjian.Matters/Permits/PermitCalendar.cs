@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -68,28 +67,28 @@ internal sealed record PermitDue(SourceEnterprise Firm, PermitDuty Duty, PermitP
 /// <summary>Works out where each due day stands, from reports, results and notes.</summary>
 internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSamples samples, ReportLines names, PermitLaw law)
 {
-    public async Task<List<PermitDue>> Dues(string? enterpriseId, CancellationToken stop) => [.. (await Of(enterpriseId, stop)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> Dues(SomeSources which, CancellationToken stop) => [.. (await Of(which, stop)).SelectMany(each => each.Dues)];
 
     /// <summary>Only those that are <see cref="PermitDue.Current"/>, which spares judging most of the others.</summary>
-    public async Task<List<PermitDue>> CurrentDues(string? enterpriseId, CancellationToken stop) =>
-        [.. (await Judged(enterpriseId, onlyCurrent: true, stop)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> CurrentDues(SomeSources which, CancellationToken stop) =>
+        [.. (await Judged(which, onlyCurrent: true, stop)).SelectMany(each => each.Dues)];
 
-    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(string? enterpriseId, CancellationToken stop) =>
-        [.. await Judged(enterpriseId, onlyCurrent: false, stop)];
+    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(SomeSources which, CancellationToken stop) =>
+        [.. await Judged(which, onlyCurrent: false, stop)];
 
-    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> Judged(string? enterpriseId, bool onlyCurrent, CancellationToken stop)
+    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> Judged(SomeSources which, bool onlyCurrent, CancellationToken stop)
     {
-        var holders = (await files.Of(enterpriseId, stop)).FindAll(file => file.HasDuties);
+        var holders = (await files.Of(which, stop)).FindAll(file => file.HasDuties);
         if (holders.Count == 0)
             return [];
-        var (stated, plans) = (await files.Entries("permit-duty", enterpriseId, stop), await files.Entries("self-monitoring", enterpriseId, stop));
-        var notes = await PermitNotes.Read(db, enterpriseId, stop);
+        var (stated, plans) = (await files.Entries("permit-duty", which, stop), await files.Entries("self-monitoring", which, stop));
+        var notes = await PermitNotes.Read(db, which, stop);
         var today = db.Today;
         var (since, rules) = (holders.Min(FirstYear), law.Duties.On(today).Body);
-        var sampled = (await samples.Since(new(since, 1, 1), enterpriseId, stop)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
+        var sampled = (await samples.Since(new(since, 1, 1), which, stop)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
         var reports = (
             await db.Set<ReportedAmount>()
-                .Being(line => line.EnterpriseId, enterpriseId)
+                .About(line => line.EnterpriseId, which)
                 .Where(line => line.Year >= since)
                 .Select(line => new
                 {

@@ -22,13 +22,13 @@ internal sealed record PermitFile(SourceEnterprise Firm, HeldEntry? Entry, bool 
         DateOnly.TryParse(entry?.Answers.GetValueOrDefault(field), CultureInfo.InvariantCulture, out var day) ? day : null;
 }
 
-/// <summary>Reads permits from the files of one source or of all.</summary>
+/// <summary>Reads permits from the files of some sources.</summary>
 internal sealed class PermitFiles(MattersDb db, ISources sources, IEntries entries)
 {
-    public async Task<List<PermitFile>> Of(string? enterpriseId, CancellationToken stop)
+    public async Task<List<PermitFile>> Of(SomeSources which, CancellationToken stop)
     {
-        var firms = string.IsNullOrEmpty(enterpriseId) ? await sources.AllEnterprises(stop) : (await sources.Enterprises([enterpriseId], stop)).Values;
-        var permits = await Entries("permit", enterpriseId, stop);
+        var firms = which.Ids is { } ids ? (await sources.Enterprises(ids, stop)).Values : await sources.AllEnterprises(stop);
+        var permits = await Entries("permit", which, stop);
         return
         [
             .. firms.Select(firm => new PermitFile(
@@ -40,6 +40,6 @@ internal sealed class PermitFiles(MattersDb db, ISources sources, IEntries entri
     }
 
     /// <summary>Today's entries of a kind, by source.</summary>
-    public async Task<ILookup<string, HeldEntry>> Entries(string kind, string? enterpriseId, CancellationToken stop) =>
-        (await entries.Of(kind, null, enterpriseId, db.Today, stop)).OrderBy(entry => entry.Id, StringComparer.Ordinal).ToLookup(entry => entry.EnterpriseId);
+    public async Task<ILookup<string, HeldEntry>> Entries(string kind, SomeSources which, CancellationToken stop) =>
+        (await entries.Of(kind, null, which, db.Today, stop)).OrderBy(entry => entry.Id, StringComparer.Ordinal).ToLookup(entry => entry.EnterpriseId);
 }

@@ -12,8 +12,8 @@ internal abstract record PermitItem(SourceEnterprise Firm, string Subject)
     /// <summary>The facts on which an answer rests. When they change, the item is open again.</summary>
     public virtual string Basis => "";
 
-    /// <summary>The source of some items, where all are of one; otherwise null.</summary>
-    public static string? OnlyFirm(IEnumerable<string?> ids) => ids.Select(id => id?.Split('~')[0]).Distinct().ToList() is [var one] ? one : null;
+    /// <summary>The sources of some items.</summary>
+    public static SomeSources FirmsOf(IEnumerable<string?> ids) => new([.. ids.OfType<string>().Select(id => id.Split('~')[0]).Distinct()]);
 }
 
 /// <summary>A doubt that an officer settles, puts to the enterprise, or makes a clue.</summary>

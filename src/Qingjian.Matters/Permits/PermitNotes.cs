@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.OffSite;
-using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Permits;
@@ -26,7 +26,7 @@ internal enum PermitQuestionState
     Settled,
 }
 
-/// <summary>The notes of one source or of all, as one request reads and adds them.</summary>
+/// <summary>The notes of some sources, as one request reads and adds them.</summary>
 internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> notes, Dictionary<string, MaterialRequest> requests, HashSet<string> withdrawn)
 {
     private HashSet<string> Noted => field ??= [.. notes.Select(same => same.First().EnterpriseId)];
@@ -41,9 +41,9 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
             .Where(note => note is { TakenBackAt: null, Kind: PermitNoteKind.Done or PermitNoteKind.Missed })
             .ToLookup(note => note.EnterpriseId, note => BeijingTime.DayOf(note.NotedAt));
 
-    public static async Task<PermitNotes> Read(MattersDb db, string? enterpriseId, CancellationToken stop)
+    public static async Task<PermitNotes> Read(MattersDb db, SomeSources which, CancellationToken stop)
     {
-        var notes = await db.Set<PermitNote>().AsNoTracking().Being(note => note.EnterpriseId, enterpriseId).ToListAsync(stop);
+        var notes = await db.Set<PermitNote>().AsNoTracking().About(note => note.EnterpriseId, which).ToListAsync(stop);
         var linked = notes.Select(note => note.RequestId ?? note.ClueId).OfType<string>().ToList();
         return new(
             db,

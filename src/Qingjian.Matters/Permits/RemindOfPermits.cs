@@ -19,10 +19,6 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
 {
     public const string Kind = "permit.due";
 
-    // For more enterprises than these it is quicker to work out the calendar of all.
-    private const int OneByOne = 200;
-
-    private ILookup<string, PermitDue>? ofAll;
     private List<PermitDue> untold = [];
 
     protected override ModuleDb Db => db;
@@ -44,7 +40,7 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
 
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
     {
-        var soon = await Soon(changed, stop);
+        var soon = (await calendar.CurrentDues(new(changed), stop)).FindAll(due => due.State == PermitDueState.Soon);
         var (today, keys) = (db.Today, changed is null ? null : soon.Select(KeyOf).ToArray());
         var told = (await Among(db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id), keys, stop)).ToHashSet();
         untold = soon.FindAll(due => !told.Contains(KeyOf(due)));
@@ -53,33 +49,14 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
 
     protected override async Task WorkOn(List<string> ids, CancellationToken stop)
     {
+        List<Act> acts = [];
         foreach (var same in untold.GroupBy(due => due.Firm.Id))
         {
-            db.AddRange(
-                same.Select(due => new PermitReminder
-                {
-                    Id = KeyOf(due),
-                    Division = due.Firm.Division,
-                    DueOn = due.DueOn,
-                })
-            );
-            await db.Commit(new Act("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}").Tell(Notice([.. same])), stop);
-            db.ChangeTracker.Clear();
+            var told = same.Select(due => new PermitReminder { Id = KeyOf(due), Division = due.Firm.Division, DueOn = due.DueOn }).ToList();
+            db.AddRange(told);
+            acts.Add(new Act("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Tell(Notice([.. same])));
         }
-    }
-
-    private async Task<List<PermitDue>> Soon(string[]? firms, CancellationToken stop)
-    {
-        if (firms is null)
-            return await Of(null);
-        if (firms.Length > OneByOne)
-            ofAll ??= (await Of(null)).ToLookup(due => due.Firm.Id);
-        List<PermitDue> soon = [];
-        foreach (var firm in firms)
-            soon.AddRange(ofAll?[firm] ?? await Of(firm));
-        return soon;
-
-        async Task<List<PermitDue>> Of(string? firm) => (await calendar.Dues(firm, stop)).FindAll(due => due.State == PermitDueState.Soon);
+        await db.CommitAll(acts, stop);
     }
 
     private static string KeyOf(PermitDue due) => PermitKey.Of(due.Id, $"{due.DueOn:O}");

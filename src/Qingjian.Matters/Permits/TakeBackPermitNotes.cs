@@ -15,7 +15,7 @@ internal static class TakeBackPermitNotes
     {
         if ((AskedFields.Fault(request) ?? PermitTally.Fault(request.Ids)) is { } fault)
             return fault.ToProblem();
-        var notes = await PermitNotes.Read(db, PermitItem.OnlyFirm(request.Ids), stop);
+        var notes = await PermitNotes.Read(db, PermitItem.FirmsOf(request.Ids), stop);
         var ids = request.Ids.Distinct().ToList();
         var last = ids.Select(id =>
                 notes.Last(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived, PermitNoteKind.Claimed, PermitNoteKind.Settled)

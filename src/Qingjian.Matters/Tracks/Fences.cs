@@ -20,7 +20,7 @@ internal sealed class Fences(MattersDb db, ISources sources, IEntries entries, T
     {
         var rules = law.Rules;
         var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], stop);
-        var sites = firms.Count == 0 ? [] : await entries.Of("site", null, firms.Count == 1 ? firms.Keys.First() : null, db.Today, stop);
+        var sites = firms.Count == 0 ? [] : await entries.Of("site", null, new([.. firms.Keys]), db.Today, stop);
         var areas = sites.ToLookup(site => site.EnterpriseId, SquareMetres);
         var clueIds = tasks.Select(task => task.ClueId).OfType<string>().ToList();
         var clues = await db

@@ -1,10 +1,12 @@
+using Qingjian.Registry.Contract;
+
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>The results of manual self-monitoring that are stored, within what the caller may see.</summary>
 public interface IOwnSamples
 {
-    /// <summary>Those sampled on or after a Beijing day, of one enterprise or of all.</summary>
-    Task<IReadOnlyList<OwnSample>> Since(DateOnly day, string? enterpriseId, CancellationToken stop);
+    /// <summary>Those sampled on or after a Beijing day, of some enterprises.</summary>
+    Task<IReadOnlyList<OwnSample>> Since(DateOnly day, SomeSources which, CancellationToken stop);
 }
 
 /// <summary>One factor that was sampled at an outlet.</summary>

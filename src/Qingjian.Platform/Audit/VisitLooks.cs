@@ -64,10 +64,14 @@ public static class VisitLooks
     internal static async Task Note(PlatformDb db, IQueryable<ComingVisit> visits)
     {
         var (person, since) = (db.Caller.PersonId, BeijingTime.StartOf(db.Today));
-        var first = await visits
-            .Where(visit => !db.Audit.Any(row => row.ObjectId == visit.ObjectId && row.Kind == Kind && row.PersonId == person && row.At >= since))
-            .Select(visit => new { visit.ObjectId, visit.Number })
-            .ToListAsync();
+        var first = await visits.Select(visit => new { visit.ObjectId, visit.Number }).ToListAsync();
+        if (first.Count == 0)
+            return;
+        // Asked by the ids alone: given the day, PostgreSQL may read all of today's audit trail.
+        var ids = first.ConvertAll(visit => visit.ObjectId);
+        var looks = db.Audit.Where(row => ids.Contains(row.ObjectId) && row.Kind == Kind && row.PersonId == person).GroupBy(row => row.ObjectId);
+        var today = await looks.Where(same => same.Max(row => row.At) >= since).Select(same => same.Key).ToHashSetAsync();
+        first.RemoveAll(visit => today.Contains(visit.ObjectId));
         if (first.Count > 0)
             await db.CommitAll(first.ConvertAll(visit => new Act(Kind, "task", visit.ObjectId, $"查看尚未实施的任务 {visit.Number}")), CancellationToken.None);
     }

@@ -138,7 +138,7 @@ public static class ListFilters
         return Expression.Lambda<Func<T, bool>>(Expression.Equal(field.Body, wanted.Body), field.Parameters);
     }
 
-    internal static Expression<Func<T, bool>> Is<T, TValue>(this Expression<Func<T, TValue>> field, Expression<Func<TValue, bool>> condition) =>
+    public static Expression<Func<T, bool>> Is<T, TValue>(this Expression<Func<T, TValue>> field, Expression<Func<TValue, bool>> condition) =>
         Expression.Lambda<Func<T, bool>>(condition.On(field.Body), field.Parameters);
 
     private static Expression On<TIn, TOut>(this Expression<Func<TIn, TOut>> condition, Expression value) =>

@@ -12,8 +12,8 @@ internal sealed class ReadingTurns : IDisposable
 
     public ReadingTurns(int cores)
     {
-        // With a single turn, one slow question would keep a colleague's change from every page.
-        (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(2, cores)));
+        // After an act dozens of pages ask at once. Half of the cores stay free for people.
+        (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(1, cores / 2)));
         // A query of SQLite holds its thread, and the pool adds but two threads a second to its least number.
         ThreadPool.GetMinThreads(out var workers, out var ports);
         ThreadPool.SetMinThreads(Math.Max(workers, 4 * cores + 12), ports);
@@ -23,6 +23,9 @@ internal sealed class ReadingTurns : IDisposable
 
     /// <summary>A turn ends after so long, and its question goes on beside the next: nobody waits for an export.</summary>
     internal TimeSpan Longest { get; init; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>The same of what pages ask by themselves, so that one slow question does not keep a colleague's change from every page.</summary>
+    internal TimeSpan LongestUnasked { get; init; } = TimeSpan.FromMilliseconds(100);
 
     public async Task Take(HttpContext http, RequestDelegate next)
     {
@@ -35,9 +38,12 @@ internal sealed class ReadingTurns : IDisposable
             await next(http);
             return;
         }
-        var turns = http.Request.Headers.ContainsKey(Unasked.Header) ? unasked : asked;
+        var (turns, longest) = http.Request.Headers.ContainsKey(Unasked.Header) ? (unasked, LongestUnasked) : (asked, Longest);
         using var turn = await turns.AcquireAsync(1, http.RequestAborted);
-        await using var over = new Timer(_ => turn.Dispose(), null, Longest, Timeout.InfiniteTimeSpan);
+        // It goes behind the people who are waiting, but keeps none of their turns.
+        if (turns == unasked)
+            (await asked.AcquireAsync(1, http.RequestAborted)).Dispose();
+        await using var over = new Timer(_ => turn.Dispose(), null, longest, Timeout.InfiniteTimeSpan);
         await next(http);
     }
 

@@ -106,11 +106,11 @@ internal sealed class Dispatcher(
         {
             var run = heard.Skip(at).TakeWhile(GoesWithOthers).DefaultIfEmpty(heard[at]).ToList();
             foreach (var alike in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
-                if (alike.Count > 1 && await TellTogether(alike, stop))
+                if (alike.Count > 1 && await TellTogether(db, alike, stop))
                     await MarkTold(db, alike, stop);
                 else
                     foreach (var row in alike)
-                        await Tell(row, stop);
+                        await Tell(db, row, stop);
             at += run.Count;
         }
         return pending.Count;
@@ -127,12 +127,12 @@ internal sealed class Dispatcher(
     }
 
     // False after a fault: told singly, only the fact that caused it stays behind.
-    private async Task<bool> TellTogether(List<OutboxRow> rows, CancellationToken stop)
+    private async Task<bool> TellTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken stop)
     {
         try
         {
-            foreach (var listener in subscribed[rows[0].Type])
-                await Tell(rows, listener, stop);
+            foreach (var (listener, open) in await NotHeard(db, rows, stop))
+                await Tell(open, listener, stop);
             return true;
         }
         catch (Exception fault) when (!stop.IsCancellationRequested)
@@ -142,16 +142,16 @@ internal sealed class Dispatcher(
         }
     }
 
-    private async Task Tell(OutboxRow row, CancellationToken stop)
+    private async Task Tell(PlatformDb db, OutboxRow row, CancellationToken stop)
     {
         var known = subscribed.Contains(row.Type) || declared.Value.Contains(row.Type);
         List<string> failed = [],
             faults = known ? [] : ["本程序不认识这种事项，可能由其他版本写入。它会一直保留，等认识它的版本来处理。"];
-        foreach (var listener in subscribed[row.Type])
+        foreach (var (listener, open) in await NotHeard(db, [row], stop))
         {
             try
             {
-                await Tell([row], listener, stop);
+                await Tell(open, listener, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
@@ -164,8 +164,6 @@ internal sealed class Dispatcher(
                 faults.Add($"{e.GetType().Name}: {e.Message}");
             }
         }
-        await using var scope = scopes.CreateAsyncScope();
-        var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
         var told = faults.Count == 0 ? now : (DateTimeOffset?)null;
         var (listeners, fault) = (failed.Count == 0 ? null : string.Join(' ', failed), faults.Count == 0 ? null : string.Join('\n', faults));
@@ -185,21 +183,25 @@ internal sealed class Dispatcher(
             live.Raise("facts");
     }
 
-    private async Task Tell(List<OutboxRow> rows, Subscription listener, CancellationToken stop)
+    // Of facts of one type, those for which each listener has no receipt.
+    private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken stop)
+    {
+        var listeners = subscribed[rows[0].Type].ToList();
+        var (names, positions) = (listeners.ConvertAll(each => StoredNameAttribute.Of(each.Listener)), rows.ConvertAll(row => row.Position));
+        var receipts = await db.Inbox.AsNoTracking().Where(r => names.Contains(r.Listener) && positions.Contains(r.FactId)).ToListAsync(stop);
+        var done = receipts.Select(r => (r.Listener, r.FactId)).ToHashSet();
+        var all = listeners.Zip(names, (listener, name) => (listener, Open: rows.FindAll(row => !done.Contains((name, row.Position)))));
+        return [.. all.Where(each => each.Open.Count > 0)];
+    }
+
+    private async Task Tell(List<OutboxRow> open, Subscription listener, CancellationToken stop)
     {
         await using var scope = scopes.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
         caller.Current = Caller.System;
-        var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
-        var name = StoredNameAttribute.Of(listener.Listener);
-        var positions = rows.ConvertAll(row => row.Position);
-        var done = await db.Inbox.Where(r => r.Listener == name && positions.Contains(r.FactId)).Select(r => r.FactId).ToHashSetAsync(stop);
-        var open = rows.FindAll(row => !done.Contains(row.Position));
-        if (open.Count == 0)
-            return;
         foreach (var preparation in preparations.Where(each => each.Fact == listener.Fact))
             await preparation.Run(scope.ServiceProvider, stop);
-        caller.Receipt = new Receipt(name, open.ConvertAll(row => row.Position));
+        caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.Listener), open.ConvertAll(row => row.Position));
         await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!), stop);
         caller.Receipt = null;
     }

@@ -10,6 +10,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 {
     private static readonly InboxBox[] Boxes = Enum.GetValues<InboxBox>();
     private static readonly string[] Teamwork = ["complaint", "clue", "task", "problem", "case"];
+    private HashSet<string>? handled;
 
     // What his account did before it was joined to him is his too.
     private string Former => db.Caller.FormerPersonId ?? db.Caller.PersonId;
@@ -21,15 +22,13 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     /// <param name="stop">Cancels.</param>
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
     {
-        if (await Kept(box, stop) is { } mine)
-            return First(string.IsNullOrEmpty(kind) ? mine : mine.FindAll(row => row.Kind == kind), row => row.Since.UtcTicks, most);
+        if (await Kept(box, kind, most, stop) is { } mine)
+            return First(mine, most);
         var rows = (await In(box, stop)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
         var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, stop) : rows.CountAsync(stop));
         if (total == 0 || most == 0)
             return new([], total);
-        var sorted = LooksBack(box)
-            ? rows.OrderByDescending(row => row.Since)
-            : rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.Since);
+        var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows);
         var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
         // What the bureau does next, and by when, is not told to enterprises and grid workers here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
@@ -39,7 +38,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 
     /// <summary>How many lines of each kind a box has.</summary>
     public async Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken stop) =>
-        (await Kept(box, stop))?.CountBy(row => row.Kind).ToDictionary()
+        (await Kept(box, null, 0, stop))?.AggregateBy(some => some.Kind, 0, (sum, some) => sum + some.Count).ToDictionary()
         ?? await (await In(box, stop))
             .GroupBy(row => row.Kind)
             .Select(group => new { group.Key, Count = group.Count() })
@@ -53,14 +52,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     {
         var (area, now) = (db.Caller.Division, db.Now);
         if (string.IsNullOrEmpty(step) && await kept.Serves(stop))
-        {
-            var waiting = await kept.Seen(
-                row => row.Box == InboxBox.Todo && row.Division.StartsWith(area, StringComparison.Ordinal) && row.Duty != Duty.StateDefence,
-                row => Teamwork.Contains(row.ObjectType) && !(row.ShowsFrom > now),
-                stop
-            );
-            return First(waiting, _ => 0, most);
-        }
+            return First(await kept.Seen(new(Waits, now, most) { EvenLapsed = true }, stop), most);
         var open = db.Set<TurnRow>()
             .AsNoTracking()
             .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && Teamwork.Contains(row.ObjectType) && row.Duty != Duty.StateDefence);
@@ -70,28 +62,27 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
                 : open.Where(row => row.Step.Contains(step) || row.Tag == step),
             first: 1
         );
-        var some = await rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
+        var some = await DueFirst(rows).ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
         return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(stop));
+
+        bool Waits(TurnRow row) =>
+            row is { Box: InboxBox.Todo, Duty: not Duty.StateDefence }
+            && row.Division.StartsWith(area, StringComparison.Ordinal)
+            && Teamwork.Contains(row.ObjectType);
     }
+
+    private static IOrderedQueryable<TurnRow> DueFirst(IQueryable<TurnRow> rows) =>
+        rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.Since);
 
     // Null where the database has to be asked.
-    private async Task<List<TurnRow>?> Kept(InboxBox box, CancellationToken stop)
-    {
-        if (LooksBack(box) || !await kept.Serves(stop))
-            return null;
-        var now = db.Now;
-        return box == InboxBox.Overdue ? (await kept.Mine(InboxBox.Todo, stop)).FindAll(row => row.DueAt < now) : await kept.Mine(box, stop);
-    }
+    private async Task<List<FoundTurns>?> Kept(InboxBox box, string? kind, int most, CancellationToken stop) =>
+        LooksBack(box) || !await kept.Serves(stop) ? null : await kept.Mine(box, kind, most, stop);
 
-    private InboxSlice First(List<TurnRow> rows, Func<TurnRow, long> then, int most)
+    private InboxSlice First(List<FoundTurns> found, int most)
     {
-        var some = rows.OrderBy(row => row.DueAt?.UtcTicks ?? long.MaxValue)
-            .ThenBy(then)
-            .ThenBy(row => row.ObjectId, StringComparer.Ordinal)
-            .Take(most)
-            .ToList();
+        var some = TurnPiles.Sorted(found.SelectMany(each => each.First)).Take(most).ToList();
         db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
-        return new(some.ConvertAll(row => ItemOf(row, row.Box)), rows.Count);
+        return new(some.ConvertAll(row => ItemOf(row, row.Box)), found.Sum(each => each.Count));
     }
 
     private InboxItem ItemOf(TurnRow row, InboxBox box) =>
@@ -123,7 +114,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     {
         if (box != InboxBox.Waiting || !await kept.Serves(stop))
             return In(box);
-        var ids = await kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(stop), stop);
+        var ids = kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(stop));
         return Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => ids.Contains(row.ObjectId));
     }
 
@@ -159,7 +150,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken stop)
     {
         if (await kept.Serves(stop))
-            return (await kept.Mine(null, stop)).CountBy(row => row.Box).ToDictionary();
+            return (await kept.Mine(null, null, 0, stop)).AggregateBy(some => some.Box, 0, (sum, some) => sum + some.Count).ToDictionary();
         // Every open page asks this. Named box by box and as a range, his area is all that the store goes through.
         var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", Open().Where(row => Boxes.Contains(row.Box)));
         return await open.Where(row => row.Division.CompareTo(area) >= 0 && row.Division.CompareTo(last) <= 0)
@@ -179,10 +170,12 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             )
         );
 
-    private Task<int> CountHandled(InboxBox box, CancellationToken stop)
+    // What he has begun is part of what he has handled, and the tabs ask for both.
+    private async Task<int> CountHandled(InboxBox box, CancellationToken stop)
     {
-        var his = Handled(box);
-        return Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).Distinct().CountAsync(stop);
+        var his = Handled(InboxBox.Done);
+        handled ??= await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(stop);
+        return box == InboxBox.Done ? handled.Count : (await Handled(box).ToHashSetAsync(stop)).Count(handled.Contains);
     }
 
     private IQueryable<string> Handled(InboxBox box) =>

@@ -13,8 +13,6 @@ namespace Qingjian.Platform.Lists;
 /// <param name="sought">The request.</param>
 internal sealed class ListSearch<T>(IQueryable<T> rows, List<ListSearch<T>.Word> words, Func<IQueryable<T>, IQueryable<T>> sorted, Sought sought)
 {
-    private const int MostCounted = 200;
-
     /// <param name="Said">Rows that have the word in their own fields.</param>
     /// <param name="Named">Ids that it finds in another way. The list may not show them all.</param>
     internal sealed record Word(IQueryable<T>? Said, IQueryable<string>? Named)
@@ -39,13 +37,15 @@ internal sealed class ListSearch<T>(IQueryable<T> rows, List<ListSearch<T>.Word>
 
         // Not by Id, whose parameter is that of the inner query.
         var all = rows.Where(thing => fitting.Contains(EF.Property<string>(thing!, nameof(Id))));
-        var top = sorted(rows).Take(sought.Many);
+        var top = sorted(rows).Take(sought.Top);
         var ids = await First(top, all);
         var byNumber = endsAsTyped is null ? [] : await First(top.Where(endsAsTyped), (words[0].Said ?? all).Where(endsAsTyped));
-        // That there are more is said only of rows that the caller may see.
-        var counted = Math.Min(MostCounted, sought.Many / 2 - 1);
-        var more = await WithIds([.. some.Distinct().Take(counted + 1)]).CountAsync(sought.Stop) > counted;
-        return new(ids, byNumber, more ? counted : await all.CountAsync(sought.Stop), more);
+        // That there are more is said only of rows that the caller may see. A row may have matched in two ways.
+        var counted = sought.Many / 2 - 1;
+        var total = await WithIds([.. some.Distinct()]).CountAsync(sought.Stop);
+        if (total <= counted)
+            total = await all.Take(counted + 1).CountAsync(sought.Stop);
+        return new(ids, byNumber, Math.Min(total, counted), total > counted);
     }
 
     private IQueryable<T> WithIds(List<string> ids) => rows.Where(Id.Is(id => ids.Contains(id)));

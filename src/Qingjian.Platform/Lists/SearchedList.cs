@@ -23,7 +23,10 @@ internal sealed record SearchedList(
 internal sealed record Sought(IReadOnlyList<string> Words, Func<string, IQueryable<string>>? Named, int Most, IServiceProvider Services, CancellationToken Stop)
 {
     /// <summary>From so many matches in one list on, they are no longer all read and counted.</summary>
-    public int Many { get; init; } = 3_000;
+    public int Many { get; init; } = 402;
+
+    /// <summary>The first of many matches are looked for among so many rows at the top of the list.</summary>
+    public int Top { get; init; } = 3_000;
 
     /// <summary>The end of a number, where that is what was typed.</summary>
     public string? Ending => Words is [var one] && one.Any(char.IsAsciiDigit) ? one.TrimEnd('号').ToLowerInvariant() : null;

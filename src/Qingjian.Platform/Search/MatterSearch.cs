@@ -90,7 +90,7 @@ internal sealed class MatterSearch(
             return [];
         var papers = asked.Words.Aggregate(NumberedPapers(), (rows, word) => rows.Saying(new(word), paper => paper.Number));
         // A case has about ten papers.
-        var many = asked.Many * 5;
+        var many = asked.Top * 5;
         var common = db.Database.IsNpgsql() && await papers.Take(many).CountAsync(asked.Stop) == many;
         return await PaperHits(common ? papers.WithoutSearchIndex() : papers, asked.Most, asked.Stop);
     }
@@ -111,6 +111,9 @@ internal sealed class MatterSearch(
         if (kind.Life is not { Type: var type } life || !Official)
             return null;
         var rows = life.Db(services).Set<TurnRow>().Where(row => row.ObjectType == type && row.Ordinal == 0).Where(row => SearchIndex.Is(row.ObjectType, type));
+        // Else the matches of other counties would make a few of his own look like many.
+        if (!kind.List.Thing.IsAssignableTo(typeof(IShared)) && !kind.List.Thing.IsAssignableTo(typeof(IOfHouse)) && db.Caller.Division is var area)
+            rows = rows.Where(row => row.Division.StartsWith(area));
         Expression<Func<TurnRow, string?>>[] about = [row => row.Title, row => row.Matter],
             origin = [row => row.FromWhom, row => row.Tag, row => row.Kind];
         return word => rows.Saying(new(word), several ? [.. about, .. origin] : about).Select(row => row.ObjectId);

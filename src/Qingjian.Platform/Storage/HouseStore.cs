@@ -112,7 +112,9 @@ public sealed class HouseStore : IDisposable
                 .ReplaceService<IExceptionDetector, SqliteInterrupts.Detector>()
                 .AddInterceptors(SqliteDurability.Instance, SqliteInterrupts.Instance);
         else
-            builder.UseNpgsql(Postgres, postgres => postgres.ExecutionStrategy(strategy => new RetryReads(strategy, Postgres)));
+            builder
+                .UseNpgsql(Postgres, postgres => postgres.ExecutionStrategy(strategy => new RetryReads(strategy, Postgres)))
+                .AddInterceptors(PreparedQueries.Prepare.Instance);
         builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Writes, Committed, TableReads.Collect.Instance);
         builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>();
     }

@@ -45,7 +45,7 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
                 .ToListAsync(stop)
         ).ToLookup(o => o.EnterpriseId);
         var facilities = cameras.Any(camera => camera.Entry.Answers.ContainsKey("treatment"))
-            ? await entries.Of("treatment", null, firms is [var only] ? only : null, db.Today, stop)
+            ? await entries.Of("treatment", null, new([.. firms.OfType<string>()]), db.Today, stop)
             : [];
         var leadsTo = facilities.ToLookup(each => (each.EnterpriseId, each.Answers["code"]), each => each.Answers.GetValueOrDefault("outlet"));
         return

@@ -6,10 +6,10 @@ public interface IEntries
     /// <summary>Entries of a kind that hold on a Beijing day; of several origins that speak of one thing, the one that counts.</summary>
     /// <param name="kind">Code as in <c>law/source-entries</c>, e.g. <c>self-monitoring</c>.</param>
     /// <param name="division">Area; null or empty for all.</param>
-    /// <param name="enterpriseId">One source; null for all.</param>
+    /// <param name="which">Whose entries.</param>
     /// <param name="day">The day.</param>
     /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, string? enterpriseId, DateOnly day, CancellationToken stop);
+    Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken stop);
 }
 
 /// <param name="Answers">By code of the field.</param>

@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 
@@ -8,14 +10,14 @@ namespace Qingjian.Registry.Entries;
 /// <summary>Answers other rooms about entries.</summary>
 internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
 {
-    public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, string? enterpriseId, DateOnly day, CancellationToken stop)
+    public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken stop)
     {
         var known = law.Now.Find(kind)!;
         var rows = await db
             .Entries.AsNoTracking()
             .Where(e => e.Kind == kind)
             .In(division)
-            .Being(e => e.EnterpriseId, enterpriseId)
+            .About(e => e.EnterpriseId, which)
             .Where(e => (e.From == null || e.From <= day) && (e.Until == null || day <= e.Until))
             .Select(e => new
             {
@@ -24,7 +26,8 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
                 e.Division,
                 e.Name,
                 e.Origin,
-                e.Answers,
+                // As text, because only those of the origin that counts are needed.
+                Answers = (string)(object)e.Answers,
                 e.From,
                 e.RenewBy,
             })
@@ -33,11 +36,13 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
         [
             .. rows.GroupBy(row => (row.EnterpriseId, row.Name))
                 .Select(same => same.MinBy(row => known.RankOf(row.Origin))!)
-                .Select(row => new HeldEntry(row.Id, row.EnterpriseId!, row.Division, row.Answers, row.From)
+                .Select(row => new HeldEntry(row.Id, row.EnterpriseId!, row.Division, Parsed(row.Answers), row.From)
                 {
                     SelfReported = row.Origin == "enterprise",
                     RenewBy = row.RenewBy,
                 }),
         ];
     }
+
+    private static Dictionary<string, string> Parsed(string answers) => JsonSerializer.Deserialize<Dictionary<string, string>>(answers, HouseJson.Options)!;
 }

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
 
 namespace Qingjian.Registry.Labels;
 
@@ -9,11 +10,12 @@ internal static class ListTags
 {
     public static async Task<Ok<List<string>>> Handle(RegistryDb db, CancellationToken stop)
     {
-        var tags = (await db.Enterprises.Where(e => e.MergedInto == null).Select(e => e.Tags).ToListAsync(stop))
-            .SelectMany(each => each)
-            .Append(Listings.KeyUnits.Tag)
-            .CountBy(tag => tag)
-            .OrderByDescending(tag => tag.Value)
+        var alike = db.Enterprises.Where(e => e.MergedInto == null).GroupBy(e => e.Tags).Select(same => new { Tags = same.Key, Count = same.Count() });
+        var tags = (await alike.Shared(stop))
+            .SelectMany(same => same.Tags.Select(tag => (Tag: tag, same.Count)))
+            .Append((Listings.KeyUnits.Tag, Count: 1))
+            .GroupBy(each => each.Tag, each => each.Count)
+            .OrderByDescending(tag => tag.Sum())
             .Select(tag => tag.Key);
         var labels = db.Caller.EnterpriseId is null ? await db.Labels.OrderBy(l => l.Name).Select(l => l.Name).ToListAsync(stop) : [];
         return TypedResults.Ok(tags.Concat(labels).Distinct().ToList());

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Deadlines;
+using Qingjian.Platform.Edge;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
@@ -22,7 +23,9 @@ internal static class UsualDays
     ];
 
     /// <summary>Days by the name of the stage; a stage that too few cases went through is left out.</summary>
-    public static async Task<IReadOnlyDictionary<string, int>> Of(MattersDb db, CancellationToken stop)
+    public static Task<IReadOnlyDictionary<string, int>> Of(MattersDb db, CancellationToken stop) => db.Shared("usual days", () => Read(db, stop), stop);
+
+    private static async Task<IReadOnlyDictionary<string, int>> Read(MattersDb db, CancellationToken stop)
     {
         var since = db.Now.AddYears(-1);
         var files = await db.Set<Case>()

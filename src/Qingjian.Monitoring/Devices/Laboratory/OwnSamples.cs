@@ -1,6 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Devices.Laboratory;
@@ -8,11 +8,11 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 /// <summary>Tells other projects when enterprises took their own samples.</summary>
 internal sealed class OwnSamples(MonitoringDb db) : IOwnSamples
 {
-    public async Task<IReadOnlyList<OwnSample>> Since(DateOnly day, string? enterpriseId, CancellationToken stop)
+    public async Task<IReadOnlyList<OwnSample>> Since(DateOnly day, SomeSources which, CancellationToken stop)
     {
         var from = BeijingTime.StartOf(day);
         return await db.Set<ManualResult>()
-            .Being(result => result.EnterpriseId, enterpriseId)
+            .About(result => result.EnterpriseId, which)
             .Where(result => result.Purpose == ManualPurpose.Own && result.SampledAt >= from)
             .Select(result => new OwnSample(result.EnterpriseId!, result.OutletName, result.Factor, result.SampledAt))
             .ToListAsync(stop);

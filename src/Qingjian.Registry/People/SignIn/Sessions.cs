@@ -65,7 +65,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         var hash = HashOf(secret);
         var now = clock.GetUtcNow();
         var found = await (
-            from session in db.Sessions.AsNoTracking()
+            from session in db.Sessions.AsNoTracking().Prepared()
             join account in db.Accounts.AsNoTracking() on session.AccountId equals account.Id
             join post in db.RunningOn(BeijingTime.DayOf(now)) on session.PostId equals post.Id
             where session.Hash == hash
@@ -86,15 +86,16 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             return null;
         // A commit that waits for a standby would hold up a request that only reads.
         if (asked && !database.CannotCommit && now - found.session.SeenAt > TimeSpan.FromMinutes(1))
-            await KeepAlive(hash, now, stop);
+            await KeepAlive(hash, found.session.SeenAt, now, stop);
         return (found.session, found.account, found.session.Together ? await PostsOf(found.account.PersonId, stop) : [found.post]);
     }
 
-    private async Task KeepAlive(string hash, DateTimeOffset now, CancellationToken stop)
+    private async Task KeepAlive(string hash, DateTimeOffset seen, DateTimeOffset now, CancellationToken stop)
     {
         try
         {
-            await db.Sessions.Where(s => s.Hash == hash).ExecuteUpdateAsync(set => set.SetProperty(s => s.SeenAt, now), stop);
+            // Of the requests that a page sends together, only the first writes.
+            await db.Sessions.Where(s => s.Hash == hash && s.SeenAt == seen).ExecuteUpdateAsync(set => set.SetProperty(s => s.SeenAt, now), stop);
         }
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())
         {

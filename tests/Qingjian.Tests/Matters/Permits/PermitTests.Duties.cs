@@ -90,6 +90,29 @@ public abstract partial class PermitTests
     }
 
     [Fact]
+    public async Task Firms_that_are_reminded_together_get_a_message_each()
+    {
+        host.Clock.SetBeijing(2027, 1, 4);
+        using var desk = await host.Engineer();
+        string[] firms = [await Holder(desk, "同批一厂"), await Holder(desk, "同批二厂"), await Holder(desk, "同批三厂")];
+        await host.InScope(async services =>
+        {
+            await ActivatorUtilities.CreateInstance<RemindOfPermits>(services).Run(default);
+            return 0;
+        });
+        (await Messages()).ShouldBe([1, 1, 1]);
+        string[] ids = [.. firms[..2].Select(firm => $"{firm}~report12-2026年")];
+        (await Post(desk, "dues/remind", new { ids }).Done()).GetProperty("done").GetInt32().ShouldBe(2);
+        (await Messages()).ShouldBe([2, 2, 1]);
+
+        async Task<int[]> Messages()
+        {
+            var sent = await host.InScope(services => services.GetRequiredService<PlatformDb>().Outbox.Select(row => row.Content).ToListAsync());
+            return Array.ConvertAll(firms, firm => sent.Count(each => each.Contains($"/permits/{firm}", StringComparison.Ordinal)));
+        }
+    }
+
+    [Fact]
     public async Task A_renewal_that_was_applied_for_leaves_the_inboxes_until_that_is_taken_back()
     {
         host.Clock.SetBeijing(2026, 11, 18);

@@ -7,7 +7,7 @@ namespace Qingjian.Tests.Platform.Edge;
 
 public sealed class ReadingTurnsTests : IDisposable
 {
-    private readonly ReadingTurns turns = new(cores: 2) { Longest = Timeout.InfiniteTimeSpan };
+    private readonly ReadingTurns turns = new(cores: 2) { Longest = Timeout.InfiniteTimeSpan, LongestUnasked = Timeout.InfiniteTimeSpan };
     private readonly TaskCompletionSource answered = new();
     private int begun;
 
@@ -42,9 +42,22 @@ public sealed class ReadingTurnsTests : IDisposable
             again.Request.Headers[Unasked.Header] = "1";
             _ = Ask(turns, again);
         }
-        begun.ShouldBe(2);
+        begun.ShouldBe(1);
         _ = Ask(turns, Request());
-        begun.ShouldBe(3);
+        begun.ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task A_page_looks_again_only_after_the_people_who_wait()
+    {
+        var people = Enumerable.Range(0, 5).Select(_ => Ask(turns, Request())).ToList();
+        var again = Request();
+        again.Request.Headers[Unasked.Header] = "1";
+        var page = Ask(turns, again);
+        begun.ShouldBe(4);
+        answered.SetResult();
+        await Task.WhenAll([.. people, page]);
+        begun.ShouldBe(6);
     }
 
     [Fact]

@@ -28,6 +28,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         "/api/tasks/stages",
         "/api/cases",
         "/api/sources",
+        "/api/sources/tags",
         "/api/orders",
         "/api/overview/stages",
         "/api/overview/today",

@@ -103,7 +103,7 @@ public abstract class SearchTests(HostFixture host)
         }
 
         Task<FoundIds> Ask(string text, int many) =>
-            host.InScope(all => kind.List.Find(new Sought(text.Split(' '), _ => Named(all, kind, () => { }), 2, all, default) { Many = many }));
+            host.InScope(all => kind.List.Find(new Sought(text.Split(' '), _ => Named(all, kind, () => { }), 2, all, default) { Many = many, Top = many }));
     }
 
     [Fact]

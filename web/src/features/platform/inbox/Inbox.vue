@@ -23,7 +23,6 @@ const router = useRouter()
 const inbox = useInbox()
 const whole = useLoad(() => get('/api/inbox/counts', { whole: true }))
 void inbox.ask()
-const counts = computed(() => ({ ...whole.data.value, ...inbox.counts }))
 const session = useSession()
 
 const chosen = (value: unknown): BoxKey => boxes.find(one => one.key === value)?.key ?? 'todo'
@@ -35,7 +34,7 @@ const SIZE = 20
 const load = useLoad(() => get('/api/inbox', { box: box.value, kind: kind.value || undefined, page: page.value, size: SIZE }))
 
 const kinds = useLoad(() => get('/api/inbox/kinds', { box: box.value }))
-const many = useMany({ done: () => void load.reload() })
+const many = useMany({ done: () => { void load.reload(); void whole.reload() } })
 watch(box, () => { many.clear(); void kinds.reload() })
 const ticks = computed(() => words.value.calls && load.data.value?.items.some(item => item.type))
 const tick = (items: InboxItem[], on: unknown) =>
@@ -45,8 +44,10 @@ watch(() => route.query.box, now => { if (now !== undefined) pick(chosen(now)) }
 watch([box, kind], () => { page.value = 1; load.data.value = undefined; void load.reload() })
 watch(page, () => load.reload())
 useLive('inbox', () => { void load.reload(); void kinds.reload() })
-// What he has handled in all his years is dear to count. The bell brings the other numbers.
-useLive('inbox', () => void whole.reload(), 5_000)
+// What he has handled in all his years is dear to count. The bell brings the other numbers, and the open box its own.
+useLive('inbox', () => void whole.reload(), 60_000)
+const ofOpenBox = computed(() => load.data.value && !kind.value ? { [box.value]: load.data.value.total } : {})
+const counts = computed(() => ({ ...whole.data.value, ...ofOpenBox.value, ...inbox.counts }))
 
 const words = computed(() => boxes.find(one => one.key === box.value)!)
 const otherPosts = computed(() => session.posts.some(post => post.id !== session.post?.id && !post.enterpriseId))

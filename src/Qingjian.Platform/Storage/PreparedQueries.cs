@@ -1,0 +1,31 @@
+using System.Data.Common;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Queries that PostgreSQL plans once for each connection.</summary>
+public static class PreparedQueries
+{
+    private const string Tag = "prepared";
+
+    /// <summary>Only for a very frequent query whose best plan is the same for all values, such as a look-up by key. That of an access filter is not.</summary>
+    public static IQueryable<T> Prepared<T>(this IQueryable<T> query) => query.TagWith(Tag);
+
+    internal sealed class Prepare : DbCommandInterceptor
+    {
+        public static Prepare Instance { get; } = new();
+
+        public override async ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
+            DbCommand command,
+            CommandEventData eventData,
+            InterceptionResult<DbDataReader> result,
+            CancellationToken cancellationToken = default
+        )
+        {
+            if (command.CommandText.StartsWith($"-- {Tag}", StringComparison.Ordinal))
+                await command.PrepareAsync(cancellationToken);
+            return result;
+        }
+    }
+}
