@@ -20,7 +20,10 @@ row(['seconds', 'goal', ...logs.map(log => log.name)])
 row(Array(logs.length + 2).fill('---'))
 for (const [what, goal, stage, pattern] of figures) {
   row([what, goal, ...logs.map(log => {
-    const found = [...(log.stages.findLast(text => text.startsWith(stage)) ?? '').matchAll(pattern)]
-    return found.length === 0 ? 'not measured' : Math.max(...found.map(([, value, unit]) => Number(value) / (unit === 'ms' ? 1000 : 1))).toFixed(2)
+    const text = log.stages.findLast(each => each.startsWith(stage)) ?? ''
+    const found = [...text.matchAll(pattern)].map(([, value, unit]) => Number(value) / (unit === 'ms' ? 1000 : 1))
+    const ended = !text.includes('not finished')
+    if (found.length === 0) return ended ? 'not measured' : 'not finished'
+    return (ended ? '' : 'at least ') + Math.max(...found).toFixed(2)
   })])
 }

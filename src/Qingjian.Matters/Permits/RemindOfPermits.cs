@@ -52,7 +52,13 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
         List<Act> acts = [];
         foreach (var same in untold.GroupBy(due => due.Firm.Id))
         {
-            var told = same.Select(due => new PermitReminder { Id = KeyOf(due), Division = due.Firm.Division, DueOn = due.DueOn }).ToList();
+            var told = same.Select(due => new PermitReminder
+                {
+                    Id = KeyOf(due),
+                    Division = due.Firm.Division,
+                    DueOn = due.DueOn,
+                })
+                .ToList();
             db.AddRange(told);
             acts.Add(new Act("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Tell(Notice([.. same])));
         }

@@ -109,5 +109,6 @@ public static class TabbedRows
     public static IQueryable<T> Under<T>(this IQueryable<T> rows, Tabs<T> tabs, string? name) => tabs.Of(name) is { } condition ? rows.Where(condition) : rows;
 
     /// <summary>Machine code takes a millisecond to make, which pays only for many rows.</summary>
-    internal static Func<T, TValue> CompileFor<T, TValue>(this Expression<Func<T, TValue>> field, int rows) => field.Compile(preferInterpretation: rows < 2_000);
+    internal static Func<T, TValue> CompileFor<T, TValue>(this Expression<Func<T, TValue>> field, int rows) =>
+        field.Compile(preferInterpretation: rows < 2_000);
 }

@@ -35,8 +35,9 @@ internal sealed record Standby(string Name, StandbyState State, double? LagSecon
 /// such part.</summary>
 internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb db) : IHealthSource
 {
-    // What a cluster may lose with its primary.
     private const string Name = "数据库备库";
+
+    // What a cluster may lose with its primary.
     private const int LongestLagSeconds = 60;
 
     // A base backup and a receiver of the log are no standbys: they replay nothing. The lag in time is empty once nothing is written.

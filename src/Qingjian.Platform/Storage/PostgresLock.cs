@@ -10,7 +10,7 @@ public static class PostgresLock
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(80);
 
     // Without these the server keeps the session of a machine that lost power for two hours. Keepalives end a quiet line after a minute, the
-    // last setting one that went silent while the server was sending.
+    // last setting one that went silent while the server was sending. They may stay with a pooled session, which they cannot harm.
     private const string WatchTheLine = """
         SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 60000;
         """;

@@ -16,6 +16,7 @@ internal static class ListTags
             .Append((Listings.KeyUnits.Tag, Count: 1))
             .GroupBy(each => each.Tag, each => each.Count)
             .OrderByDescending(tag => tag.Sum())
+            .ThenBy(tag => tag.Key, StringComparer.Ordinal)
             .Select(tag => tag.Key);
         var labels = db.Caller.EnterpriseId is null ? await db.Labels.OrderBy(l => l.Name).Select(l => l.Name).ToListAsync(stop) : [];
         return TypedResults.Ok(tags.Concat(labels).Distinct().ToList());

@@ -1,7 +1,6 @@
 using Npgsql;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Readings;
 
