@@ -173,8 +173,12 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     // What he has begun is part of what he has handled, and the tabs ask for both.
     private async Task<int> CountHandled(InboxBox box, CancellationToken stop)
     {
-        var his = Handled(InboxBox.Done);
-        handled ??= await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(stop);
+        if (handled is null)
+        {
+            // Given his steps as a subquery, PostgreSQL reads all turns for somebody who has done much.
+            var his = await Handled(InboxBox.Done).Distinct().ToListAsync(stop);
+            handled = await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(stop);
+        }
         return box == InboxBox.Done ? handled.Count : (await Handled(box).ToHashSetAsync(stop)).Count(handled.Contains);
     }
 
