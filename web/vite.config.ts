@@ -44,7 +44,6 @@ export default defineConfig({
   },
   test: {
     environment: 'happy-dom',
-    setupFiles: ['./scripts/empty-page.ts'],
     projects: [
       { extends: true, test: { name: 'together', include: specs.filter(path => !apart.includes(path)), isolate: false, unstubGlobals: true } },
       { extends: true, test: { name: 'apart', include: apart } },
