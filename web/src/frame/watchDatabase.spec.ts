@@ -8,9 +8,6 @@ function shown(checks: { standby?: string }) {
   return ask
 }
 
-// Other files of tests share the page, and may have left their own text on it.
-const warns = () => document.body.innerHTML.includes('没有同步备库')
-
 afterEach(() => {
   vi.useRealTimers().unstubAllGlobals()
 })
@@ -19,14 +16,16 @@ it('stands for as long as the database cannot commit', async () => {
   const checks = { standby: 'unhealthy' }
   shown(checks)
   await vi.advanceTimersByTimeAsync(1)
-  expect(warns()).toBe(true)
+  expect(document.body.textContent).toContain('没有同步备库')
   checks.standby = 'healthy'
   await vi.advanceTimersByTimeAsync(15_000)
-  expect(warns()).toBe(false)
+  // Other files of tests share the page, and may have left their own text on it.
+  expect(document.body.textContent).not.toContain('没有同步备库')
 })
 
 it('asks a server that works alone once, and says nothing', async () => {
   const ask = shown({})
   await vi.advanceTimersByTimeAsync(60_000)
-  expect([warns(), ask.mock.calls.length]).toEqual([false, 1])
+  expect(document.body.textContent).not.toContain('没有同步备库')
+  expect(ask).toHaveBeenCalledOnce()
 })
