@@ -10,7 +10,7 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     /// <summary>No box is read deeper.</summary>
     public const int DeepestRow = 2000;
 
-    private const int KeptLines = 20;
+    private const int MostKept = 20;
     private static readonly InboxBox[] Open = [InboxBox.Todo, InboxBox.Urged, InboxBox.Returned, InboxBox.Forwarded, InboxBox.Extended, InboxBox.Copied];
     private readonly Dictionary<IInboxSource, Dictionary<InboxBox, InboxSlice>> kept = [];
 
@@ -91,7 +91,7 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
         if (!kept.TryGetValue(source, out var boxes))
             boxes = kept[source] = await FirstLines(source, stop);
         var first = boxes.GetValueOrDefault(box, InboxSlice.Empty);
-        return most <= KeptLines || first.Total <= KeptLines
+        return most <= MostKept || first.Total <= MostKept
             ? new([.. first.Items.Take(most)], first.Total)
             : await db.KeptForAsker($"{most} lines of {source.GetType()} in {box}", () => source.Read(box, most, stop), stop);
     }
@@ -107,7 +107,7 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
         {
             Dictionary<InboxBox, InboxSlice> slices = [];
             foreach (var box in Open)
-                if (await source.Read(box, KeptLines, stop) is { Total: > 0 } slice)
+                if (await source.Read(box, MostKept, stop) is { Total: > 0 } slice)
                     slices[box] = slice;
             return slices;
         }

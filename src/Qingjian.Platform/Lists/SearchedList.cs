@@ -22,7 +22,7 @@ internal sealed record SearchedList(
 /// <param name="Stop">Cancels.</param>
 internal sealed record Sought(IReadOnlyList<string> Words, Func<string, IQueryable<string>>? Named, int Most, IServiceProvider Services, CancellationToken Stop)
 {
-    /// <summary>From so many matches in one list on, they are no longer all read and counted.</summary>
+    /// <summary>From so many matches in one list on, they are no longer all read and counted. A row can match twice, so these are over 200 rows.</summary>
     public int Many { get; init; } = 402;
 
     /// <summary>The first of many matches are looked for among so many rows at the top of the list.</summary>
