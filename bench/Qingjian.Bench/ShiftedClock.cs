@@ -1,7 +1,8 @@
 namespace Qingjian.Bench;
 
 /// <summary>Goes as fast as the real clock, some hours behind it: so that hours of a load end one after the other while minutes pass.</summary>
-internal sealed class ShiftedClock : TimeProvider
+/// <param name="earlier">The time from which <see cref="Behind"/> counts is so much before the real one.</param>
+internal sealed class ShiftedClock(TimeSpan earlier = default) : TimeProvider
 {
     private long behind,
         standing;
@@ -16,5 +17,6 @@ internal sealed class ShiftedClock : TimeProvider
     /// <summary>Stops it at a moment, until it is given the next.</summary>
     public void StandAt(DateTimeOffset moment) => Interlocked.Exchange(ref standing, moment.UtcTicks);
 
-    public override DateTimeOffset GetUtcNow() => Interlocked.Read(ref standing) is > 0 and var ticks ? new(ticks, TimeSpan.Zero) : base.GetUtcNow() - Behind;
+    public override DateTimeOffset GetUtcNow() =>
+        Interlocked.Read(ref standing) is > 0 and var ticks ? new(ticks, TimeSpan.Zero) : base.GetUtcNow() - earlier - Behind;
 }

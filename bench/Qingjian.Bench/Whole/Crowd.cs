@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Simulator.Loggers;
+using Qingjian.Vocabulary;
 using static Qingjian.Bench.Whole.CrowdPages;
 
 namespace Qingjian.Bench.Whole;
@@ -66,7 +67,7 @@ internal sealed class Crowd
         using var stop = new CancellationTokenSource(Arrival + length);
         var (tally, end) = (new Tally(), crowd.Now + (Arrival + length).TotalMilliseconds);
         var working = Task.WhenAll([
-            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, TimeProvider.System, tally).Run(0, stop.Token)),
+            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, house.Clock, tally).Run(0, stop.Token)),
             .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), stop.Token))),
             Until(crowd.Act(people, stop.Token)),
         ]);
@@ -195,7 +196,7 @@ internal sealed class Crowd
         var clue = new
         {
             sourceCode = "other",
-            foundAt = DateTimeOffset.UtcNow,
+            foundAt = BeijingTime.StartOf(Place.Today),
             enterpriseId = firms[random.Next(firms.Length)],
             element = "air",
             content = "料场未覆盖。",

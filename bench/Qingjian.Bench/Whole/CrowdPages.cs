@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Bench.Whole;
 
 /// <summary>What the pages of <c>web/src</c> ask when they open, and upon which signals they ask again. Keep it like them.</summary>
@@ -14,7 +12,7 @@ internal static class CrowdPages
     /// <param name="From">The list from which the page of one thing is opened.</param>
     internal sealed record Page(string Name, Part[] Parts, string? From = null);
 
-    private static readonly DateOnly Today = BeijingTime.DayOf(DateTimeOffset.UtcNow);
+    private static readonly DateOnly Today = Place.Today;
     private static readonly string Quarter = $"from={new DateOnly(Today.Year, (Today.Month - 1) / 3 * 3 + 1, 1):O}&to={Today:O}&size=1";
     private static readonly Part Corrections = new(["/api/corrections/of/{id}"], ["corrections"]);
 

@@ -11,7 +11,7 @@ using Link = Qingjian.Simulator.Loggers.Link;
 namespace Qingjian.Bench.Whole;
 
 /// <summary>A day without a restart, on a clock that leaps an hour at a time: each logger sends the hour's packets, each recurring work runs, and some pages
-/// are asked. Afterwards the house is ahead of the real clock.</summary>
+/// are asked. Afterwards the house is ahead of its clock.</summary>
 internal static class Day
 {
     private static readonly string[] Asked = ["/api/inbox", "/api/overview/today", "/api/readings/latest", "/api/orders", "/api/cases", "/api/sources"];

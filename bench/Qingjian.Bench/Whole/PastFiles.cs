@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Whole;
 
@@ -9,7 +10,7 @@ internal static class PastFiles
 {
     public static async Task Grow(Copies copies, string folder, int count)
     {
-        var (watch, now) = (Stopwatch.StartNew(), DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
+        var (watch, now) = (Stopwatch.StartNew(), BeijingTime.StartOf(Place.Today).ToUnixTimeMilliseconds());
         for (var shelf = 0; shelf < 256; shelf++)
             Directory.CreateDirectory(Path.Combine(folder, "files", $"{shelf:x2}"));
         await copies.Run("BEGIN");

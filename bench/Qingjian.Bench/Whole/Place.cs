@@ -1,5 +1,9 @@
 using System.Diagnostics;
+using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Storage;
 using Qingjian.Simulator.Plants;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Whole;
 
@@ -13,6 +17,9 @@ internal sealed record Place(string Folder, string? Postgres)
 
     /// <summary>The matters were handled by so many people, <c>person0</c> and on.</summary>
     public const int People = 300;
+
+    /// <summary>Every house is sown on the morning of this working day, so that runs compare and the pages about this year have much to read.</summary>
+    public static DateOnly Today => new(2026, 12, 22);
 
     public static List<Plant> DemoPlants => CityPlants.Read(Path.Combine(AppContext.BaseDirectory, "demo", "city.json"));
 
@@ -33,6 +40,15 @@ internal sealed record Place(string Folder, string? Postgres)
         }
     }
 
+    /// <summary>The time of the house, which goes on between the stages.</summary>
+    public ShiftedClock Clock()
+    {
+        var kept = Path.Combine(Directory.CreateDirectory(Folder).FullName, "clock.json");
+        if (!File.Exists(kept))
+            File.WriteAllText(kept, JsonSerializer.Serialize(DateTimeOffset.UtcNow - BeijingTime.StartOf(Today).AddHours(9)));
+        return new(JsonSerializer.Deserialize<TimeSpan>(File.ReadAllText(kept)));
+    }
+
     /// <param name="scheduled">Whether recurring work runs by itself.</param>
     public async Task<CrowdHouse> Open(bool scheduled)
     {
@@ -46,9 +62,20 @@ internal sealed record Place(string Folder, string? Postgres)
                 ["Storage:ConnectionString"] = Postgres,
                 ["Demo:Enabled"] = "true",
                 ["Schedule:Enabled"] = $"{scheduled}",
-            }
+            },
+            Clock()
         );
         Console.WriteLine($"started in {watch.Elapsed.TotalSeconds:0.0} s: {Memory}");
+        if (Seed.IsIn(this))
+            await DropWaitingEvents(house);
         return house;
+    }
+
+    // The jobs find ten years of copies at once. What they announce about them would be delivered during the next stage.
+    private static async Task DropWaitingEvents(CrowdHouse house)
+    {
+        await using var db = await house.Services.GetRequiredService<HouseStore>().Open(default);
+        if (await new Copies(db).Run("UPDATE platform_outbox SET told_at = at WHERE told_at IS NULL") is > 0 and var dropped)
+            Console.WriteLine($"{dropped} waiting events dropped");
     }
 }

@@ -20,6 +20,8 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
 {
     public static Seed Of(Place place) => JsonSerializer.Deserialize<Seed>(File.ReadAllText(PathIn(place)))!;
 
+    public static bool IsIn(Place place) => File.Exists(PathIn(place));
+
     public static async Task Sow(Place place)
     {
         await using var house = await place.Open(scheduled: true);
@@ -55,7 +57,7 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
         var tally = new Tally();
         var loggers = Place
             .DemoPlants.Where(plant => plant.Habit is null)
-            .Select((plant, place) => new Logger(plant, place, "127.0.0.1", house.Gateway.Port, TimeProvider.System, tally))
+            .Select((plant, place) => new Logger(plant, place, "127.0.0.1", house.Gateway.Port, house.Clock, tally))
             .ToList();
         var running = loggers.ConvertAll(logger => logger.Run(8, stop.Token));
         await Task.WhenAll(loggers.Select(logger => logger.History));
@@ -64,7 +66,7 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
         var phones = new Phones(house.Gateway.Port + 1, tally);
         running.Add(phones.Run(stop.Token));
         running.Add(
-            new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), TimeProvider.System).Run(
+            new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock).Run(
                 Task.CompletedTask,
                 stop.Token
             )

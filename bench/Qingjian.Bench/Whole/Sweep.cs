@@ -45,7 +45,7 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
         using var queries = new Queries(place);
         var seed = Seed.Of(place);
         // On a later day, the pages about today, this month or this year may have nothing to read.
-        if (DateTimeOffset.UtcNow - BeijingTime.EndOf(seed.Today).AddHours(-1) is { Ticks: > 0 } late)
+        if (house.Clock.GetUtcNow() - BeijingTime.EndOf(seed.Today).AddHours(-1) is { Ticks: > 0 } late)
             house.Clock.Behind = late;
         var known = await Known(house, seed);
         List<HttpClient> people = [];
