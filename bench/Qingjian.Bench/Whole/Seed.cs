@@ -66,10 +66,7 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
         var phones = new Phones(house.Gateway.Port + 1, tally);
         running.Add(phones.Run(stop.Token));
         running.Add(
-            new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock).Run(
-                Task.CompletedTask,
-                stop.Token
-            )
+            new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock).Run(Task.CompletedTask, stop.Token)
         );
         stop.CancelAfter(TimeSpan.FromSeconds(20));
         await Task.WhenAll(running);

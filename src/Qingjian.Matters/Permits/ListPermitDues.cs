@@ -1,4 +1,5 @@
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lists;
 
 namespace Qingjian.Matters.Permits;
@@ -72,9 +73,12 @@ internal static class ListPermitDues
             due.CanRemind(today)
         );
 
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, PermitCalendar calendar, CancellationToken stop)
+    // Each tab, page and search of the list needs the same rows.
+    private static async Task<List<Row>> Read(Filter filter, MattersDb db, PermitCalendar calendar, CancellationToken stop) =>
+        [.. await db.Shared($"permit dues {filter}", () => WorkOut(filter, db.Today, calendar, stop), stop)];
+
+    private static async Task<List<Row>> WorkOut(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken stop)
     {
-        var today = db.Today;
         var dues = filter.Earlier ? await calendar.Dues(filter.EnterpriseId, stop) : await calendar.CurrentDues(filter.EnterpriseId, stop);
         return
         [

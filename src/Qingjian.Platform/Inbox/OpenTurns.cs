@@ -14,14 +14,21 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
 {
     // For what was written outside the program.
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
+
+    // From this age on all are read again in the background, so that nobody waits for it.
+    private static readonly TimeSpan Ageing = TimeSpan.FromMinutes(45);
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(30);
 
     private readonly Lock gate = new();
     private readonly TurnPiles piles = new();
     private Task reading = Task.CompletedTask;
+    private Task<Whole>? next;
     private long? failedAt;
     private long moment;
     private DateTimeOffset readAt;
+
+    /// <summary>All open turns, with the moment of the writes and the time before they were read.</summary>
+    private sealed record Whole(List<TurnRow> Rows, long Moment, DateTimeOffset At);
 
     /// <summary>Grows whenever turns of something secret may have been read. They can come before the news of the write that hides them.</summary>
     public int Secrets { get; private set; }
@@ -50,17 +57,20 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
             Task awaited;
             lock (gate)
             {
-                var fresh = (clock.GetUtcNow() - readAt).Duration() < Longest;
-                if (fresh && moment >= arrived)
-                    return true;
+                var age = (clock.GetUtcNow() - readAt).Duration();
                 if (failedAt is { } at && Stopwatch.GetElapsedTime(at) < AfterFault)
                     return false;
+                if (age >= Ageing)
+                    next ??= Task.Run(ReadWhole, CancellationToken.None);
+                var fresh = age < Longest && next is not { IsCompleted: true };
+                if (fresh && moment >= arrived)
+                    return true;
                 if (reading.IsCompleted)
                 {
-                    var (until, written) = house.Writes.TurnsSince(moment);
-                    if (fresh && written is [])
+                    if (fresh && house.Writes.TurnsSince(moment).Ids is [])
                         return true;
-                    reading = Task.Run(() => Renew(fresh ? written : null, until), CancellationToken.None);
+                    var whole = fresh ? null : next;
+                    reading = Task.Run(() => Renew(whole), CancellationToken.None);
                 }
                 awaited = reading;
             }
@@ -69,26 +79,48 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
     }
 
     // Others wait for it, so it goes on when its request is given up.
-    private async Task Renew(List<string>? ids, long until)
+    private async Task Renew(Task<Whole>? begun)
     {
         try
         {
-            var rows = await Read(ids);
+            var whole = begun is null ? null : await begun;
+            var (until, ids) = house.Writes.TurnsSince(whole?.Moment ?? moment);
+            if (ids is null)
+            {
+                whole = await ReadWhole();
+                (until, ids) = (whole.Moment, []);
+            }
+            var written = ids is [] ? [] : await Read(ids);
             lock (gate)
             {
-                foreach (var id in ids ?? [.. piles.Ids])
-                    piles.Remove(id);
-                foreach (var turns in rows.GroupBy(row => row.ObjectId))
-                    piles.Add([.. turns]);
-                (moment, readAt) = (until, ids is null ? clock.GetUtcNow() : readAt);
+                if (whole is not null)
+                {
+                    Replace([.. piles.Ids], whole.Rows);
+                    (readAt, next) = (whole.At, null);
+                }
+                Replace(ids, written);
+                moment = until;
             }
         }
         catch (Exception fault)
         {
             log.LogWarning(fault, "The open turns could not be read; inboxes ask the database meanwhile.");
             lock (gate)
-                failedAt = Stopwatch.GetTimestamp();
+                (failedAt, next) = (Stopwatch.GetTimestamp(), null);
         }
+    }
+
+    private void Replace(List<string> ids, List<TurnRow> rows)
+    {
+        ids.ForEach(piles.Remove);
+        foreach (var turns in rows.GroupBy(row => row.ObjectId))
+            piles.Add([.. turns]);
+    }
+
+    private async Task<Whole> ReadWhole()
+    {
+        var (before, at) = (house.Writes.Moment, clock.GetUtcNow());
+        return new(await Read(null), before, at);
     }
 
     private async Task<List<TurnRow>> Read(List<string>? ids)
@@ -98,7 +130,8 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
         var open = db.Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
         var rows = await (ids is null ? open : open.Where(row => ids.Contains(row.ObjectId))).ToListAsync();
         if (ids is null || await ChangedThing.Secret(db, ids).AnyAsync())
-            Secrets++;
+            lock (gate)
+                Secrets++;
         // The turns of one thing, and the things of one kind, have most of their texts in common.
         Dictionary<string, string> texts = [];
         foreach (var row in rows)

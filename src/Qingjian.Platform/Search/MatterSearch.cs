@@ -112,12 +112,26 @@ internal sealed class MatterSearch(
             return null;
         var rows = life.Db(services).Set<TurnRow>().Where(row => row.ObjectType == type && row.Ordinal == 0).Where(row => SearchIndex.Is(row.ObjectType, type));
         // Else the matches of other counties would make a few of his own look like many.
-        if (!kind.List.Thing.IsAssignableTo(typeof(IShared)) && !kind.List.Thing.IsAssignableTo(typeof(IOfHouse)) && db.Caller.Division is var area)
-            rows = rows.Where(row => row.Division.StartsWith(area));
+        if (!life.Thing.IsAssignableTo(typeof(IOfHouse)))
+            rows = InReach(rows, life);
         Expression<Func<TurnRow, string?>>[] about = [row => row.Title, row => row.Matter],
             origin = [row => row.FromWhom, row => row.Tag, row => row.Kind];
         return word => rows.Saying(new(word), several ? [.. about, .. origin] : about).Select(row => row.ObjectId);
     }
+
+    // Beyond his area he sees only things to which he is invited.
+    private IQueryable<TurnRow> InReach(IQueryable<TurnRow> rows, LifeStore life)
+    {
+        var area = db.Caller.Division;
+        if (!life.Thing.IsAssignableTo(typeof(IShared)))
+            return rows.Where(row => row.Division.StartsWith(area));
+        var ask = ((Delegate)WithGuests<IShared>).Method.GetGenericMethodDefinition().MakeGenericMethod(life.Thing);
+        var shared = (IQueryable<string>)ask.Invoke(null, [life.Db(services)])!;
+        return rows.Where(row => row.Division.StartsWith(area) || shared.Contains(row.ObjectId));
+    }
+
+    private static IQueryable<string> WithGuests<T>(DbContext db)
+        where T : class, IShared => db.Set<T>().Where(thing => thing.Guests != "").Select(thing => EF.Property<string>(thing, nameof(ILiving.Id)));
 
     // 2: one of its numbers ends in just this number, 1: in these digits, as 1412 in 412.
     private static int Fit(MatterHit hit, string? end) =>

@@ -49,6 +49,9 @@ public interface ISources
     /// <summary>Ids of those that are 重点排污单位 today: on the yearly list, or tagged.</summary>
     Task<IReadOnlySet<string>> KeyUnits(CancellationToken stop);
 
+    /// <summary>Those of them that work, by name; within an area where one is named.</summary>
+    Task<List<WorkingKeyUnit>> WorkingKeyUnits(string? division, CancellationToken stop);
+
     /// <summary>The same of one, without reading all.</summary>
     Task<bool> IsKeyUnit(string enterpriseId, CancellationToken stop);
 
@@ -195,6 +198,9 @@ public sealed record OutletFactor(string Code, string Unit, int Decimals)
 /// <param name="From">First day.</param>
 /// <param name="Until">Last day, or null.</param>
 public sealed record AppliedStandard(string StandardNo, string Category, UnitAge Units, DateOnly From, DateOnly? Until);
+
+/// <summary>What the rates over key units need of one.</summary>
+public sealed record WorkingKeyUnit(string Id, string Name, string Division);
 
 /// <summary>A limit of one outlet alone.</summary>
 /// <param name="Code">HJ 212 code.</param>

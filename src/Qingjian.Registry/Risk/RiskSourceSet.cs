@@ -1,13 +1,13 @@
+using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Risk;
 
 /// <summary>Sources whose file has a grade of environmental risk today, and whether their plan is filed.</summary>
-internal sealed class RiskSourceSet(IEntries entries, ISources sources, TimeProvider clock) : IDataset
+internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, string? Grade, bool Filed) : CountedRow(Title, Path, Division, null);
 
@@ -26,15 +26,22 @@ internal sealed class RiskSourceSet(IEntries entries, ISources sources, TimeProv
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var today = BeijingTime.DayOf(clock.GetUtcNow());
+        var today = db.Today;
         var graded = (await entries.Of("risk", slice.Division, null, today, stop)).DistinctBy(entry => entry.EnterpriseId).ToList();
         var filed = (await entries.Of("emergency-plan", slice.Division, null, today, stop)).Select(entry => entry.EnterpriseId).ToHashSet();
-        var firms = await sources.Enterprises(graded.ConvertAll(entry => entry.EnterpriseId), stop);
+        var firms = await db
+            .Enterprises.Where(e => e.State != EnterpriseState.Closed)
+            .Select(e => new
+            {
+                e.Id,
+                e.Name,
+                e.Division,
+            })
+            .ToListAsync(stop);
         return
         [
             .. from entry in graded
-            let firm = firms.GetValueOrDefault(entry.EnterpriseId)
-            where firm is { State: not EnterpriseState.Closed }
+            join firm in firms on entry.EnterpriseId equals firm.Id
             select new Row(firm.Name, $"/sources/{firm.Id}", firm.Division, entry.Answers.GetValueOrDefault("level"), filed.Contains(firm.Id))
             {
                 EnterpriseId = firm.Id,

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Vocabulary;
@@ -40,7 +41,12 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
             .ToListAsync(stop);
 
     public async Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop) =>
-        (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).ToListAsync(stop)).ConvertAll(Card);
+        await db.Shared(
+            "all sources",
+            async () =>
+                await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).AsAsyncEnumerable().Select(Card).ToListAsync(stop),
+            stop
+        );
 
     public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop) =>
         await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, stop);
@@ -77,6 +83,13 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
     }
 
     public async Task<IReadOnlySet<string>> KeyUnits(CancellationToken stop) => await Listings.KeyUnits.Of(db).Select(e => e.Id).ToHashSetAsync(stop);
+
+    public async Task<List<WorkingKeyUnit>> WorkingKeyUnits(string? division, CancellationToken stop)
+    {
+        var working = Listings.KeyUnits.Of(db).Where(e => e.State == EnterpriseState.Operating).In(division);
+        var found = await working.Select(e => new WorkingKeyUnit(e.Id, e.Name, e.Division)).ToListAsync(stop);
+        return [.. found.OrderBy(unit => unit.Name, StringComparer.Ordinal)];
+    }
 
     public Task<bool> IsKeyUnit(string enterpriseId, CancellationToken stop) => Listings.KeyUnits.Of(db).AnyAsync(e => e.Id == enterpriseId, stop);
 

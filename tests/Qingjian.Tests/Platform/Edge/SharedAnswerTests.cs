@@ -6,6 +6,7 @@ using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Transfers;
@@ -29,6 +30,8 @@ public abstract class SharedAnswerTests(HostFixture host)
         "/api/cases",
         "/api/sources",
         "/api/sources/tags",
+        "/api/permit-dues",
+        "/api/permit-missing",
         "/api/orders",
         "/api/overview/stages",
         "/api/overview/today",
@@ -76,6 +79,9 @@ public abstract class SharedAnswerTests(HostFixture host)
         );
         await Compare();
         (await Total(guest, "/api/tasks") - await Total(neighbour, "/api/tasks")).ShouldBe(1);
+        await Plainly($"UPDATE platform_turn SET matter = '只在待办里的话' WHERE object_id = '{task}' AND ordinal = 0");
+        (await guest.Read("/api/search/matters?q=只在待办里")).Each("hits", "id").ShouldBe([task]);
+        (await neighbour.Read("/api/search/matters?q=只在待办里")).Each("hits", "id").ShouldBeEmpty();
 
         // Who knows more asks first, so that the next one would be given his answer.
         async Task Compare()
@@ -118,6 +124,30 @@ public abstract class SharedAnswerTests(HostFixture host)
             await host.TellFacts();
             return id;
         }
+    }
+
+    [Fact]
+    public async Task Open_turns_are_read_again_before_their_hour_is_over_and_keep_what_is_written_meanwhile()
+    {
+        var scene = await MattersScene.Set(host);
+        using var lead = await scene.Lead();
+        var open = ActivatorUtilities.CreateInstance<OpenTurns>(host.Services);
+        var first = await Register(lead, scene);
+        await host.TellFacts();
+        (await open.CatchUp(default)).ShouldBeTrue();
+        await Plainly($"UPDATE platform_turn SET tag = '外部修改' WHERE object_id = '{first}' AND ordinal = 1");
+        (await IsSeen()).ShouldBeFalse();
+
+        host.Clock.Advance(TimeSpan.FromMinutes(50));
+        await open.CatchUp(default);
+        using var again = await scene.Lead();
+        var second = await Register(again, scene);
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (!await IsSeen())
+            await Task.Delay(20, patience.Token);
+        open.Among([first, second], turns => turns.Length > 0).ShouldBe([first, second]);
+
+        async Task<bool> IsSeen() => await open.CatchUp(default) && open.Among([first], turns => turns.Any(turn => turn.Tag == "外部修改")) is [_];
     }
 
     [Fact]
