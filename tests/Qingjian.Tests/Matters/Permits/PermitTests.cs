@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Matters.Permits;
+using Qingjian.Platform.Edge;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Entries;
@@ -14,8 +15,12 @@ public abstract partial class PermitTests(HostFixture host)
 {
     private static Task<HttpResponseMessage> Post(HttpClient who, string path, object body) => who.PostAsJsonAsync($"/api/permit-{path}", body);
 
-    private static async Task<List<JsonElement>> Rows(HttpClient who, string list) =>
-        [.. (await who.Read($"/api/permit-{list}")).GetProperty("items").EnumerateArray()];
+    // As a page asks, which may be given a kept answer.
+    private static async Task<List<JsonElement>> Rows(HttpClient who, string list)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/permit-{list}") { Headers = { { Strictness.Header, "1" } } };
+        return [.. (await who.SendAsync(request).Done()).GetProperty("items").EnumerateArray()];
+    }
 
     private static Task<string> Permit(HttpClient desk, string id, string issued = "2023-07-01", string until = "2028-06-30") =>
         desk.Enter(

@@ -30,8 +30,6 @@ public abstract class SharedAnswerTests(HostFixture host)
         "/api/cases",
         "/api/sources",
         "/api/sources/tags",
-        "/api/permit-dues",
-        "/api/permit-missing",
         "/api/orders",
         "/api/overview/stages",
         "/api/overview/today",
