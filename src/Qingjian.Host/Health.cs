@@ -15,12 +15,12 @@ internal static class Health
 
     public static void MapHealth(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/health/live", () => TypedResults.Ok(new View(Word(HealthStatus.Healthy), new Dictionary<string, string>())))
-            .ExcludeFromDescription()
-            .Open();
-        app.MapGet("/health/ready", Ready).ExcludeFromDescription().Open();
-        app.MapGet("/health/standby", Standby).ExcludeFromDescription().Open();
-        app.MapGet("/health", Ready).ExcludeFromDescription().Open();
+        // Pages send their cookie along, and must be answered while its session cannot be looked up.
+        var health = app.MapGroup("").ExcludeFromDescription().WithMetadata(new SameForAll());
+        health.MapGet("/health/live", () => TypedResults.Ok(new View(Word(HealthStatus.Healthy), new Dictionary<string, string>()))).Open();
+        health.MapGet("/health/ready", Ready).Open();
+        health.MapGet("/health/standby", Standby).Open();
+        health.MapGet("/health", Ready).Open();
         app.MapFallback("/health/{**path}", () => Problems.NotFound()).Open();
     }
 

@@ -64,7 +64,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             _ when exception.IsStoreAway() => Problems.Make(
                 503,
                 "store-away",
-                HttpMethods.IsGet(httpContext.Request.Method)
+                HttpMethods.IsGet(httpContext.Request.Method) || httpContext.Request.Path == "/api/session"
                     ? $"数据库暂时不能使用，系统正在自动重连。请稍后刷新；几分钟后仍不恢复，请告诉系统管理员（编号 {httpContext.TraceIdentifier}）。"
                     : "数据库暂时不能使用，还不能确定这一步是否办成。请稍后先刷新核对，再决定是否重试。"
             ),

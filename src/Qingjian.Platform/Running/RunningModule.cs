@@ -19,7 +19,7 @@ internal static class RunningModule
         services.AddSingleton<Pulse>().AddRecurring<TellPulse>(TimeSpan.FromMinutes(1));
         services.AddScoped<IHealthSource, BacklogHealth>().AddScoped<IHealthSource, MachineHealth>();
         services.AddScoped<IHealthSource, ClockHealth>().AddScoped<IHealthSource, MissedPrograms>();
-        services.AddScoped<IHealthSource, KeyHealth>();
+        services.AddScoped<IHealthSource, KeyHealth>().AddScoped<IHealthSource, DatabaseStopHealth>();
         services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>().AddSingleton<StandbyWatch>();
         services.AddLife<PlatformDb, SystemAlarm>(SystemAlarmLife.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
         services.AddSingleton(TellAlarm.Message);

@@ -29,12 +29,21 @@ public sealed class StandbyWatch(HouseStore house, Node node, TimeProvider clock
     /// <summary>At two looks in a row there was no primary, or it waited for a standby and had none.</summary>
     public bool CannotCommit => looksWithout > 1;
 
+    /// <summary>The latest that this program has seen, which may still go on.</summary>
+    public DatabaseStop? LastStop { get; private set; }
+
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        var committedAt = clock.GetUtcNow();
         while (node.Clustered && !stoppingToken.IsCancellationRequested)
         {
             var commits = await Commits(stoppingToken);
+            var now = clock.GetUtcNow();
+            if (CannotCommit && now - committedAt >= DatabaseStop.Shortest)
+                LastStop = new(committedAt, now);
+            if (commits)
+                committedAt = now;
             if (commits && CannotCommit)
                 log.LogWarning("数据库又可以写入了。");
             if (Synchronous is not > 0 && (!commits || house.Postgres.Several))

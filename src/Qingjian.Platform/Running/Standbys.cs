@@ -112,7 +112,7 @@ internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb d
             )
             .Unless(none && needed, Soundness.Faulty, "没有同步备库，数据库不能安全写入。请立即恢复备库所在的服务器。")
             .Unless(all.Any(one => one.State == StandbyState.CatchingUp), Soundness.Doubtful, "有备库正在追赶，追上之前不能接替主库。")
-            .Unless(missing > 0, Soundness.Faulty, "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务。")
+            .Unless(missing > 0, Soundness.Faulty, "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务，办法见手册《三台服务器》。")
             .Unless(all.Any(one => one.LagSeconds > LongestLagSeconds), Soundness.Faulty, "有备库落后一分钟以上。请检查它的磁盘和网络。");
     }
 

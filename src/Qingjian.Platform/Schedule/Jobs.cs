@@ -8,6 +8,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Schedule;
 
@@ -54,6 +55,9 @@ public sealed class Jobs : BackgroundService
     private const string News = "job.";
     private static readonly ActivitySource Traces = new("Qingjian.Jobs");
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+
+    // A job that found the database away does not wait for its next interval, which may be a day.
+    private static readonly TimeSpan UntilRetry = TimeSpan.FromSeconds(30);
     private readonly Dictionary<Type, Slot> slots;
     private readonly Channel<Func<CancellationToken, Task>> asked = Channel.CreateUnbounded<Func<CancellationToken, Task>>();
     private readonly IServiceProvider services;
@@ -148,19 +152,23 @@ public sealed class Jobs : BackgroundService
         using var trace = Traces.StartActivity(job.Name);
         var began = Stopwatch.GetTimestamp();
         IRecurring? work = null;
+        var retry = false;
         slot.Change(run => run with { Running = true, StartedAt = clock.GetUtcNow(), NextAt = next ?? run.NextAt });
         try
         {
             await using var scope = scopes.AsHouse();
+            slot.EarlyRun?.Dispose();
             work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
-            slot.NextPortion?.Dispose();
             await work.Run(stop);
 
             slot.Change(run => run with { Failing = 0 });
         }
         catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
         {
-            log.LogError(fault, "{Job} failed; it runs again.", job.Name);
+            var away = fault.IsStoreAway();
+            retry = away && slot.Kind.Every > UntilRetry;
+            // All jobs fail in this way again and again, which would fill the log.
+            log.LogError(away && slot.Last.Failing > 0 ? null : fault, "{Job} failed; it runs again.", job.Name);
             trace?.SetStatus(ActivityStatusCode.Error).SetTag("error.type", fault.GetType().FullName);
             var said = fault.GetBaseException().Message;
             said = said[..Math.Min(said.Length, LongestFault)];
@@ -168,11 +176,11 @@ public sealed class Jobs : BackgroundService
         }
         finally
         {
-            if (work is QueuedJob { HasBacklog: true })
-                slot.NextPortion = clock.CreateTimer(
+            if (retry || work is QueuedJob { HasBacklog: true })
+                slot.EarlyRun = clock.CreateTimer(
                     _ => asked.Writer.TryWrite(until => RunDue(job, null, until)),
                     null,
-                    RestAfterPortion * Stopwatch.GetElapsedTime(began),
+                    RestAfterPortion * Stopwatch.GetElapsedTime(began) + (retry ? UntilRetry : TimeSpan.Zero),
                     Timeout.InfiniteTimeSpan
                 );
             slot.Change(run => run with { Running = false, Runs = run.Runs + 1, Millis = (long)Stopwatch.GetElapsedTime(began).TotalMilliseconds });
@@ -232,7 +240,7 @@ public sealed class Jobs : BackgroundService
     {
         private readonly Lock gate = new();
 
-        public ITimer? NextPortion { get; set; }
+        public ITimer? EarlyRun { get; set; }
 
         public JobRun Last { get; private set; } = new(Kind.Key);
 

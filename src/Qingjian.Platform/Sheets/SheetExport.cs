@@ -10,6 +10,9 @@ namespace Qingjian.Platform.Sheets;
 /// <summary>Hands a list to a person as xlsx or csv: title row, scope, maker and date, then headings and rows.</summary>
 public static class SheetExport
 {
+    // Characters. A wider sheet would be printed at less than half its size.
+    private const int WidestOnOnePage = 260;
+
     /// <summary>Writes the rows into a temporary file and answers with it.</summary>
     /// <param name="format"><c>csv</c>, or anything else for xlsx.</param>
     /// <param name="head">What stands above.</param>
@@ -50,6 +53,7 @@ public static class SheetExport
                 FrozenColumns = 1,
                 FilterRow = 3,
                 WideRows = [1, 2],
+                OnePageWide = columns.Sum(c => c.Width) <= WidestOnOnePage,
             },
             Lines()
         );

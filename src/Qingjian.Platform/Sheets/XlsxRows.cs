@@ -24,7 +24,9 @@ internal sealed class XlsxRows(XmlWriter xml)
         var row = (++Count).ToString(Invariant);
         while (letters.Count < cells.Count)
             letters.Add(XlsxBook.Column(letters.Count));
-        line.Clear().Append("<x:row r=\"").Append(row).Append("\">");
+        line.Clear().Append("<x:row r=\"").Append(row);
+        // Office programs do not fit the height of a row to a merged cell.
+        line.Append(cells is [{ Look: CellLook.Title }] ? "\" ht=\"28\" customHeight=\"1\">" : "\">");
         for (var at = 0; at < cells.Count; at++)
         {
             var (value, look) = cells[at];

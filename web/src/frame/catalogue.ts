@@ -47,7 +47,7 @@ export const catalogue: Record<Group, Declared[]> = {
     f('实时数据', '/readings/latest /readings /amounts', '在线监控 在线监测 自动监控 自动监测 最新数据 历史数据 曲线 小时数据 排放量 CEMS', 'monitoring'),
     f('超标督办', '/orders /data-questions /verdicts /verdict-changes /reminders /cards /orders/statistics', '电子督办 督办单 超标 超标报警 预警 黄牌 红牌', 'monitoring'),
     f('数据标记', '/marks/desk /marks /quality-checks /interventions', '标记 停运 故障 校准 比对 质控 数据审核 有效性', 'monitoring'),
-    f('联网传输', '/links /gaps /backfill /conversations /packets /quarantine /logger-enrolments /logger-keys /coverage /unjudged /device-flags',
+    f('联网传输', '/links /gaps /outages /backfill /conversations /packets /quarantine /logger-enrolments /logger-keys /coverage /unjudged /device-flags',
       '数采仪 激活 换钥 掉线 断线 离线 联网 补传 报文 212 反控', 'monitoring'),
     f('视频监控', '/cameras /cameras/clips', '摄像机 摄像头 视频 实时画面 录像 黑屏 国标 28181', 'monitoring'),
     f('用电监控', '/meters /meters/violations /control-orders', '用电 电量 工况 分表计电 治污设施 停限产', 'power'),

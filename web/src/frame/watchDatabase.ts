@@ -4,6 +4,7 @@ export function watchDatabase() {
   banner.className = 'database-banner'
   banner.setAttribute('role', 'alert')
   banner.textContent = '数据库没有同步备库或者连不上主库，暂时不能登录、保存和接收数据。一分钟后仍是这样，请立即通知系统管理员恢复数据库服务器。'
+  banner.append(Object.assign(document.createElement('a'), { href: '/manual/cluster', target: '_blank', textContent: '处理办法' }))
   const timer = setInterval(() => void look(), 15_000)
   void look()
 

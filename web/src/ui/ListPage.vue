@@ -384,6 +384,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
   display: flex; flex-wrap: wrap; justify-content: flex-end; align-items: center; gap: var(--gap-3);
   min-height: 41px; padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line);
 }
+.foot .el-pagination { flex-wrap: wrap; justify-content: flex-end; row-gap: var(--gap-2); }
 .as-link { max-width: 100%; overflow: hidden; text-overflow: ellipsis; text-align: left; }
 .full { margin-bottom: var(--gap-3); text-align: right; }
 </style>

@@ -6,11 +6,12 @@ using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
+using Rulebook = Qingjian.Judgement.Rulebook;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>Looks up what the house knows about intervals without values: silences, quarantine, values of shorter periods.</summary>
-internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links, ReadOutages outages)
+internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links, ReadOutages outages, Rulebook book)
 {
     /// <summary>The outage for which an hour was left out; null when it was withdrawn and the day is not yet counted again.</summary>
     public async Task<GapCause?> OfExcused(DateTime hour, CancellationToken stop) =>
@@ -55,10 +56,9 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
         }
         // A gap that lasts beyond the outage, or whose line was silent long enough for an order, has a cause of its own.
         var ours = await OurFault.Read(db, stop);
-        var outage = Enumerable.Range(0, hours).All(hour => ours.OfHour(start.AddHours(hour)) is not null) && silence is null ? ours.OfHour(start) : null;
-        if (outage is not null && (await outages.Excused(stop)).SentAround(outletId, from) is { Count: 0 })
-            outage = null;
-        return GapCause.Of(
+        var outage = Enumerable.Range(0, hours).All(hour => ours.OfHour(start.AddHours(hour)) is not null) ? ours.OfHour(start) : null;
+        var silentAround = outage is not null && (await outages.Excused(stop)).SentAround(outletId, from) is { Count: 0 };
+        var cause = GapCause.Of(
             new(
                 bound.Count > 0,
                 bound.Any(station =>
@@ -72,8 +72,14 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
                 moments
             )
             {
-                OutageSince = outage is null ? null : BeijingTime.ClockOf(outage.Since),
+                OutageSince = outage is null || silentAround || silence is not null ? null : BeijingTime.ClockOf(outage.Since),
             }
         );
+        return silentAround && ExcusedHours.Margin(book, DateOnly.FromDateTime(from)) > TimeSpan.Zero
+            ? cause with
+            {
+                Text = $"{cause.Text}。其间虽有平台中断，但中断前后也没有按时收到该排放口的小时数据，所以不剔除",
+            }
+            : cause;
     }
 }

@@ -12,6 +12,8 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 /// <summary>缺失时段: every interval of closed days for which an outlet has no values, with its cause.</summary>
 internal static class ListGaps
 {
+    private const string Title = "缺失时段";
+
     /// <summary>One interval.</summary>
     /// <param name="Factors">Factors it is missing for; all assessed ones share it as a rule.</param>
     /// <param name="TooLate">Whether the values came after all, after the window of back-fill.</param>
@@ -45,12 +47,13 @@ internal static class ListGaps
     };
 
     private static readonly Register<GapRow, GapRow> Register = new(
-        "缺失时段",
+        Title,
         Duty.ReadReadings,
         ("transmission.gaps-export", "list", "gaps"),
         (ListQuery query, Filter filter, Gaps gaps, CancellationToken stop) => gaps.Page(query, filter, stop)
     )
     {
+        Head = ListRates.HeadOf(Title),
         Topic = "transmission",
         // The page comes cut and sorted, so these only say which headings sort.
         Sort = "-from",

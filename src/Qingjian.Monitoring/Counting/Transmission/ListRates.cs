@@ -16,6 +16,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal static class ListRates
 {
     private const int MostDays = 400;
+    private const string Title = "自动监控数据传输有效率";
 
     /// <param name="Level">county (default), city, enterprise, outlet.</param>
     /// <param name="EnterpriseId">Only outlets of one enterprise.</param>
@@ -55,14 +56,10 @@ internal static class ListRates
         decimal? ProductThen
     );
 
-    private static readonly Register<RateRow, RateRow> Register = new(
-        "自动监控数据传输有效率",
-        Duty.ReadReadings,
-        ("transmission.export", "list", "transmission"),
-        Rows
-    )
+    private static readonly Register<RateRow, RateRow> Register = new(Title, Duty.ReadReadings, ("transmission.export", "list", "transmission"), Rows)
     {
         Topic = "transmission",
+        Head = HeadOf(Title),
         Sort = "product",
         OnlyOwnOrders = true,
         Orders =
@@ -217,6 +214,14 @@ internal static class ListRates
         var from = query.From ?? new DateOnly(to.Year, to.Month, 1);
         return (from < to.AddDays(-MostDays) ? to.AddDays(-MostDays) : from, to);
     }
+
+    /// <summary>An export names its days also where none were asked for.</summary>
+    internal static Delegate HeadOf(string title) =>
+        async (ListQuery query, MonitoringDb db, CancellationToken stop) =>
+        {
+            var (from, to) = await Period(query, db, stop);
+            return new ExportHead(title, (query with { From = from, To = to }).Scope);
+        };
 
     private static async Task<List<RateRow>> Rows(ListQuery query, Filter filter, RateRows rates, MonitoringDb db, CancellationToken stop)
     {

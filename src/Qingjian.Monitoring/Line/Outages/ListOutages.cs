@@ -10,6 +10,7 @@ internal static class ListOutages
 
     public static readonly Register<Outage, Row> Register = new("平台中断", Duty.ReadReadings, o => o.Since)
     {
+        Texts = [o => o.Note],
         ["since"] = new("开始"),
         ["endedAt"] = new("恢复") { None = "中断中" },
         ["cause"] = new("情况", 26),

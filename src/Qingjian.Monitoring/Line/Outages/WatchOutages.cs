@@ -4,6 +4,7 @@ using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Running;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
@@ -19,6 +20,7 @@ internal sealed class WatchOutages(
     OutageRecounts recounts,
     Leases leases,
     ListeningSince listening,
+    StandbyWatch database,
     LinkBoard links,
     IStations stations,
     IReadings readings
@@ -113,6 +115,7 @@ internal sealed class WatchOutages(
             Cause = cause,
             Since = since,
             EndedAt = endedAt,
+            Note = database.LastStop is { } stopped && stopped.Until > since ? stopped.InWords() : null,
         };
         if (endedAt is not null)
             recounts.Ask(since, endedAt);

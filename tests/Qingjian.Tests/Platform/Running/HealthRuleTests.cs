@@ -110,5 +110,16 @@ public sealed class HealthRuleTests
     }
 
     [Fact]
+    public void A_stop_of_the_database_is_a_fault_until_ten_minutes_after_it()
+    {
+        var since = new DateTimeOffset(2026, 11, 17, 23, 6, 0, TimeSpan.Zero);
+        var stop = new DatabaseStop(since, since.AddMinutes(5));
+        var part = stop.PartAt(since.AddMinutes(14)).ShouldNotBeNull();
+        (part.State, part.Figure).ShouldBe((Soundness.Faulty, "约 5 分钟"));
+        part.Detail.ShouldStartWith("数据库自11月18日07:06至11月18日07:11不能写入");
+        stop.PartAt(since.AddMinutes(15)).ShouldBeNull();
+    }
+
+    [Fact]
     public void A_standby_is_faulty_a_minute_behind() => Standbys.Part([new("s2", StandbyState.Asynchronous, 61, GB)]).State.ShouldBe(Soundness.Faulty);
 }

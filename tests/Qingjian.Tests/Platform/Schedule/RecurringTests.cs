@@ -31,6 +31,21 @@ public sealed class RecurringTests
 
     private sealed class Last(RecurringTests test) : Job(test);
 
+    private sealed class CutOff(RecurringTests test) : IRecurring
+    {
+        public Task Run(CancellationToken stop)
+        {
+            test.ran.Enqueue(nameof(CutOff));
+            return test.ran.Count < 3 ? throw new Npgsql.NpgsqlException("No connection.") : Task.CompletedTask;
+        }
+    }
+
+    private sealed class QuickTimers : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, dueTime > TimeSpan.Zero ? dueTime / 100 : dueTime, period);
+    }
+
     [Job("本机", InEach = NodeRoles.Web)]
     private sealed class Own(RecurringTests test) : Job(test);
 
@@ -72,6 +87,18 @@ public sealed class RecurringTests
         );
         await Until(() => ran.Count >= 3);
         await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_daily_job_that_finds_the_database_away_is_tried_again_soon()
+    {
+        using var host = await Start(services =>
+            services.AddSingleton<TimeProvider, QuickTimers>().AddRecurring<CutOff>(24 * Hour).AddHostedService(all => all.GetRequiredService<Jobs>())
+        );
+        var jobs = host.Services.GetRequiredService<Jobs>();
+        await Until(() => jobs.Runs.Single().Runs == 3);
+        await host.StopAsync();
+        (jobs.Runs.Single().Failures, jobs.Runs.Single().Failing).ShouldBe((2, 0));
     }
 
     [Fact]

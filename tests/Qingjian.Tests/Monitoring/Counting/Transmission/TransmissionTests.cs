@@ -4,6 +4,7 @@ using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -155,6 +156,11 @@ public abstract class TransmissionTests(HostFixture host)
             .ShouldBe(bad.OutletId);
         foreach (var path in new[] { $"/api/transmission/export?level=county&{Days}&format=csv", $"/api/transmission/gaps/export?{Days}&format=csv" })
             (await engineer.GetStringAsync(path)).ShouldContain("企业");
+        foreach (var path in new[] { "/api/transmission/export", "/api/transmission/gaps/export" })
+        {
+            SheetReader.Read(new MemoryStream(await engineer.GetByteArrayAsync(path))).Try(out var lines, out _).ShouldBeTrue();
+            lines![1].Cell(0).ShouldContain("自2026-11-01，至2026-11-");
+        }
     }
 
     [Fact]

@@ -41,7 +41,7 @@ const columns: Column<LinkRow>[] = [
       { key: 'never', word: '从未上报' }
     ]"
     :row-path="row => `/links/${row.id}`" :empty="{ title: '尚未登记数采仪', detail: '在“一源一档”里为企业登记数采仪后，这里显示它的链路。未登记就来上报的数采仪在隔离区。' }">
-    <template #actions><RouterLink to="/outages">平台中断 ›</RouterLink> <RouterLink to="/links/silences">断线记录 ›</RouterLink></template>
+    <template #actions><RouterLink to="/links/silences">断线记录 ›</RouterLink></template>
     <template #above>
       <p v-if="outage" class="gateway bad" role="status">
         平台中断：自 {{ shortText(outage.since) }} 起收不到任何报文，这段时间不计为企业断线。<RouterLink :to="`/outages/${outage.id}`">查看 ›</RouterLink>

@@ -7,9 +7,10 @@ import { minuteText, spanText, toMillis } from '@/ui/words'
 
 <template>
   <ListPage name="outages" title="平台中断" path="/api/outages" :by-division="false" :initial="{ from: '', to: '' }" :row-path="row => `/outages/${row.id}`"
-    :shows="['since', 'endedAt', 'lasted', 'cause', 'state', 'note']"
+    search-for="说明" :shows="['since', 'endedAt', 'lasted', 'cause', 'state', 'note']"
     :looks="{
       since: { kind: 'text', minWidth: 160, text: row => minuteText(row.since) },
+      endedAt: { kind: 'text', minWidth: 160, text: row => row.endedAt ? minuteText(row.endedAt) : '中断中' },
       lasted: { label: '持续', text: row => spanText(toMillis(row.endedAt ?? Date.now()) - toMillis(row.since)) },
     }"
     :empty="{ title: '没有中断', detail: '平台连续五分钟收不到任何数采仪的报文，或者网关没有工作的，记在这里。' }">

@@ -1,0 +1,30 @@
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Platform.Running;
+
+/// <summary>A time in which the database of a cluster could not commit.</summary>
+public sealed record DatabaseStop(DateTimeOffset Since, DateTimeOffset Until)
+{
+    /// <summary>A shorter one is an ordinary fail-over.</summary>
+    internal static readonly TimeSpan Shortest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ShownFor = TimeSpan.FromMinutes(10);
+
+    /// <summary>As people read it.</summary>
+    public string InWords() => $"数据库自{BeijingTime.ClockOf(Since):M月d日HH:mm}至{BeijingTime.ClockOf(Until):M月d日HH:mm}不能写入";
+
+    /// <summary>No alarm can be written meanwhile. So the stop counts as a fault for some minutes afterwards, which raises one.</summary>
+    internal HealthPart? PartAt(DateTimeOffset now) =>
+        (now - Until).Duration() >= ShownFor
+            ? null
+            : new("数据库中断", Soundness.Faulty, $"约 {(Until - Since).TotalMinutes:0} 分钟", $"{InWords()}，其间数采仪得不到应答。")
+            {
+                Advice = "请查明数据库服务器或者网络为什么停止。同时出现的任务失败、应答过慢多半由此引起。恢复十分钟后此项自动解除。",
+                OfHouse = true,
+            };
+}
+
+internal sealed class DatabaseStopHealth(StandbyWatch watch, TimeProvider clock) : IHealthSource
+{
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
+        Task.FromResult<IReadOnlyList<HealthPart>>(watch.LastStop?.PartAt(clock.GetUtcNow()) is { } part ? [part] : []);
+}
