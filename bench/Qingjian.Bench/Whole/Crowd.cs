@@ -147,7 +147,7 @@ internal sealed class Crowd
 
         async Task Hear()
         {
-            await using var line = await person.Client.GetStreamAsync("/api/live", stop);
+            await using var line = await OpenSignals(person, stop);
             await foreach (var signal in SseParser.Create(line).EnumerateAsync(stop))
             {
                 Interlocked.Increment(ref signals);
@@ -171,6 +171,24 @@ internal sealed class Crowd
             if (open is var visit && (part == Bell || visit.Page.Parts.Contains(part)))
                 await Time("a page looks again", () => Ask(visit, part, true, stop));
             tab.Release();
+        }
+    }
+
+    // An overloaded program refuses the stream, and the page asks again.
+    private async Task<Stream> OpenSignals(Person person, CancellationToken stop)
+    {
+        while (true)
+        {
+            var began = Now;
+            try
+            {
+                return await person.Client.GetStreamAsync("/api/live", stop);
+            }
+            catch (HttpRequestException refused)
+            {
+                requests.Add(("/api/live", Now - began, $"{(int?)refused.StatusCode}"));
+                await Task.Delay(TimeSpan.FromSeconds(5), stop);
+            }
         }
     }
 

@@ -56,7 +56,7 @@ public sealed class Jobs : BackgroundService
     private static readonly ActivitySource Traces = new("Qingjian.Jobs");
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    // A job that found the database away does not wait for its next interval, which may be a day.
+    // A job that found the database away does not wait for its next interval, which may be a day. The wait doubles with each failure.
     private static readonly TimeSpan UntilRetry = TimeSpan.FromSeconds(30);
     private readonly Dictionary<Type, Slot> slots;
     private readonly Channel<Func<CancellationToken, Task>> asked = Channel.CreateUnbounded<Func<CancellationToken, Task>>();
@@ -152,7 +152,7 @@ public sealed class Jobs : BackgroundService
         using var trace = Traces.StartActivity(job.Name);
         var began = Stopwatch.GetTimestamp();
         IRecurring? work = null;
-        var retry = false;
+        var retry = TimeSpan.Zero;
         slot.Change(run => run with { Running = true, StartedAt = clock.GetUtcNow(), NextAt = next ?? run.NextAt });
         try
         {
@@ -166,7 +166,8 @@ public sealed class Jobs : BackgroundService
         catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
         {
             var away = fault.IsStoreAway();
-            retry = away && slot.Kind.Every > UntilRetry;
+            if (away && UntilRetry.TotalSeconds * Math.Pow(2, slot.Last.Failing) is var seconds && seconds < slot.Kind.Every.TotalSeconds)
+                retry = TimeSpan.FromSeconds(seconds);
             // All jobs fail in this way again and again, which would fill the log.
             log.LogError(away && slot.Last.Failing > 0 ? null : fault, "{Job} failed; it runs again.", job.Name);
             trace?.SetStatus(ActivityStatusCode.Error).SetTag("error.type", fault.GetType().FullName);
@@ -176,11 +177,11 @@ public sealed class Jobs : BackgroundService
         }
         finally
         {
-            if (retry || work is QueuedJob { HasBacklog: true })
+            if (retry > TimeSpan.Zero || work is QueuedJob { HasBacklog: true })
                 slot.EarlyRun = clock.CreateTimer(
                     _ => asked.Writer.TryWrite(until => RunDue(job, null, until)),
                     null,
-                    RestAfterPortion * Stopwatch.GetElapsedTime(began) + (retry ? UntilRetry : TimeSpan.Zero),
+                    RestAfterPortion * Stopwatch.GetElapsedTime(began) + retry,
                     Timeout.InfiniteTimeSpan
                 );
             slot.Change(run => run with { Running = false, Runs = run.Runs + 1, Millis = (long)Stopwatch.GetElapsedTime(began).TotalMilliseconds });

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -32,11 +31,6 @@ public abstract class HealthTests(HostFixture host)
         }
         (await anyone.GetStringAsync("/health/standby")).ShouldBe("""{"status":"healthy","checks":{}}""");
         (await anyone.GetAsync("/health/other")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-
-        // Whoever looked this key up would refuse it.
-        anyone.DefaultRequestHeaders.Authorization = new("Bearer", $"{ApiKey.Prefix}unknown");
-        foreach (var path in new[] { "/health/live", "/health/standby" })
-            (await anyone.GetAsync(path)).StatusCode.ShouldBe(HttpStatusCode.OK, path);
     }
 }
 

@@ -248,7 +248,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </StateBox>
     <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length }">
       <div class="fill print-whole">
-        <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title }}（<CodeLink :code="problem.code" />），下面是之前的数据。</p>
+        <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），下面是之前的数据。</p>
         <ul v-if="narrow && rows.length" class="cards">
           <li v-for="(row, at) in rows" :key="at" :class="[rowClass?.(row), { openable }]" @click="open(row)">
             <div class="first">

@@ -115,7 +115,7 @@ internal sealed class WatchOutages(
             Cause = cause,
             Since = since,
             EndedAt = endedAt,
-            Note = database.LastStop is { } stopped && stopped.Until > since ? stopped.InWords() : null,
+            Note = database.LastStop is { } stopped && stopped.Explains(since, endedAt ?? db.Now) ? stopped.InWords() : null,
         };
         if (endedAt is not null)
             recounts.Ask(since, endedAt);

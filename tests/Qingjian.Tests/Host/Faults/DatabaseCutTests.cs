@@ -65,12 +65,15 @@ public sealed class DatabaseCutTests(DatabaseCutTests.BehindRelay host, ITestOut
             await Task.WhenAll(
                 Away(officer.GetAsync("/api/orders"), "请稍后刷新"),
                 Away(anyone.GetAsync("/api/public/exceedances"), "请稍后刷新"),
-                Away(anyone.PostAsJsonAsync("/api/session", new { name = "somebody", password = "something" }), "先刷新核对")
+                Away(anyone.PostAsJsonAsync("/api/session", new { name = "somebody", password = "something" }), "请稍后刷新"),
+                Away(officer.PostAsJsonAsync("/api/clues", new { }), "先刷新核对")
             );
             // The page itself comes, and says in words what its first call was told.
             (await officer.GetStringAsync("/orders")).ShouldBe(BehindRelay.Page);
             (await anyone.GetAsync("/health/ready")).StatusCode.ShouldBe(HttpStatusCode.ServiceUnavailable);
             (await anyone.GetAsync("/health/live")).StatusCode.ShouldBe(HttpStatusCode.OK);
+            foreach (var path in new[] { "/health/live", "/health/standby" })
+                (await officer.GetAsync(path)).StatusCode.ShouldBe(HttpStatusCode.OK, "his session is not looked up");
             await lasts;
             logger.Answer(100).ShouldBeNull();
 

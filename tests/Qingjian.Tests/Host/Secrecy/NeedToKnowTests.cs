@@ -21,7 +21,8 @@ public abstract class NeedToKnowTests(HostFixture host)
         using var wang = await scene.Officer(scene.Wang, "王执法");
         using var leader = await host.As(Role.BureauLeader, name: "周局长");
         using var colleague = await host.As(Role.EnforcementOfficer, name: "别的执法人员");
-        var (task, other) = (await Plan(), await Plan());
+        var (task, other, third) = (await Plan(), await Plan(), await Plan());
+        await lead.Take($"/api/tasks/{other.Id()}", "merge", new { number = third.Text("number") }).Done();
         var (at, visits) = ($"/api/tasks/{task.Id()}", $"/api/tasks?enterpriseId={scene.EnterpriseId}");
         await lead.Take(at, "merge", new { number = other.Text("number") }).Done();
         (await wang.Status(at)).ShouldBe(404, "he has not been sent yet");
@@ -49,7 +50,7 @@ public abstract class NeedToKnowTests(HostFixture host)
         await wang.Take(at, "accept").Done();
         await scene.Arrived(wang, task.Id());
 
-        (await colleague.Read(visits)).Each("items", "id").ShouldBe([task.Id(), other.Id()], ignoreOrder: true);
+        (await colleague.Read(visits)).Each("items", "id").ShouldBe([task.Id(), other.Id(), third.Id()], ignoreOrder: true);
         (await Looks()).ShouldBe(["王执法", "周局长", "王执法", "周局长", "支队长"]);
 
         Task<JsonElement> Plan() =>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
 using Qingjian.Matters.Command.Sessions;
@@ -203,6 +204,11 @@ public abstract class CommandTests(HostFixture host)
         await Decide("再查一次台账", scene.Wang, 4, visit: true).Done();
         (await lead.Read($"{path}/progress")).GetArrayLength().ShouldBe(0);
         await lead.Take(path, "conclude").Done();
+        var readers = await host.InScope(all =>
+            all.GetRequiredService<MattersDb>().ComingVisits.Where(visit => visit.ObjectId == id).Select(visit => visit.Readers).ToListAsync()
+        );
+        readers.Count.ShouldBe(2, "the session is withheld with each visit that it decided on");
+        readers.ShouldAllBe(people => people.Contains(scene.Wang));
 
         var file = await li.Read(path);
         file.Each("papers", "number").ShouldBe([file.GetProperty("thing").Text("number")]);

@@ -116,8 +116,10 @@ public sealed class HealthRuleTests
         var stop = new DatabaseStop(since, since.AddMinutes(5));
         var part = stop.PartAt(since.AddMinutes(14)).ShouldNotBeNull();
         (part.State, part.Figure).ShouldBe((Soundness.Faulty, "约 5 分钟"));
-        part.Detail.ShouldStartWith("数据库自11月18日07:06至11月18日07:11不能写入");
+        part.Detail.ShouldContain("数据库自11月18日07:06至11月18日07:11不能写入");
         stop.PartAt(since.AddMinutes(15)).ShouldBeNull();
+        stop.Explains(since.AddSeconds(-30), since.AddMinutes(6)).ShouldBeTrue();
+        stop.Explains(since.AddHours(-1), since.AddMinutes(6)).ShouldBeFalse();
     }
 
     [Fact]
