@@ -52,7 +52,7 @@ public interface ISources
     /// <summary>Those of them that work, by name; within an area where one is named.</summary>
     Task<List<WorkingKeyUnit>> WorkingKeyUnits(string? division, CancellationToken stop);
 
-    /// <summary>The same of one, without reading all.</summary>
+    /// <summary>Whether one is a 重点排污单位 today, without reading all.</summary>
     Task<bool> IsKeyUnit(string enterpriseId, CancellationToken stop);
 
     /// <summary>The outlets of an enterprise, by code.</summary>

@@ -44,7 +44,7 @@ internal sealed class Outage : ILiving<OutageState>, IOfHouse
     public DateTimeOffset Since { get; set; }
     public DateTimeOffset? EndedAt { get; set; }
 
-    /// <summary>What happened, in the words of whoever entered or last corrected it.</summary>
+    /// <summary>What happened, in the words of whoever entered or last corrected it, or the stop of the database that the program saw.</summary>
     public string? Note { get; set; }
 
     /// <summary>Its hours are left out of rates, verdicts and checks. False for one that an earlier version recorded, until it is corrected.</summary>
