@@ -81,9 +81,6 @@ public sealed record IncinerationRule(
     IReadOnlyList<(string Before, string After)> Follows
 )
 {
-    /// <summary>The condition a furnace is in when nothing is marked.</summary>
-    public const string Normal = "normal";
-
     /// <summary>The kind of a mark, or null.</summary>
     public FurnaceMarkKind? Kind(string code) => Marks.FirstOrDefault(mark => mark.Code == code);
 

@@ -2,9 +2,9 @@
 import { moneyText } from './words'
 
 /** Money held in fen; `bare` where the unit stands in the head. */
-withDefaults(defineProps<{ fen?: number | null, unit?: '元' | '万元', none?: string, bare?: boolean }>(), { fen: undefined, unit: '元', none: '无' })
+withDefaults(defineProps<{ fen?: number | null, none?: string, bare?: boolean }>(), { fen: undefined, none: '无' })
 </script>
 
 <template><span class="number" :class="{ hint: fen === undefined || fen === null }">
-  {{ fen === undefined || fen === null ? none : bare ? moneyText(fen, unit).replace(/ .*/, '') : moneyText(fen, unit) }}
+  {{ fen === undefined || fen === null ? none : bare ? moneyText(fen).replace(/ .*/, '') : moneyText(fen) }}
 </span></template>

@@ -72,9 +72,6 @@ internal static class CheckCatalogue
 {
     public static IReadOnlyList<CheckEntry> Of(Rulebook book) => [.. Patterns(book), .. Marks(book), .. Packets(), .. Refusals(), .. VerdictEntries.Of(book)];
 
-    /// <summary>Name of a check in its newest version; the code itself when none is known.</summary>
-    public static string NameOf(Rulebook book, string code) => Newest(book, code)?.Name ?? code;
-
     /// <summary>A check in the newest version that knows it.</summary>
     public static Pattern? Newest(Rulebook book, string code) =>
         book.PatternVersions.Select(version => version.Find(code)).LastOrDefault(each => each is not null);

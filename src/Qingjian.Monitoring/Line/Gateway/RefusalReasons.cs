@@ -18,9 +18,6 @@ internal static class RefusalReasons
     /// <summary>A packet without MN that was not taken as a request for one.</summary>
     public const string NotEnrolled = "enrolment-refused";
 
-    /// <summary>Encrypted bytes that no registered key opens; the protocol library's own code.</summary>
-    public static string Encrypted { get; } = Findings.Of(Finding.EncryptedNoKey).Code;
-
     /// <summary>The gateway's own codes for faults of a logger.</summary>
     public static IReadOnlyList<string> Own { get; } = [UnknownMn, WrongPassword, ModbusCrc, WrongLength, OutsideTimeWindow];
 

@@ -9,7 +9,7 @@ import { disconnected } from '../vault/connection'
 import { makeRoom } from '../vault/room'
 
 /** Records sound. It is stored every few seconds, so a phone that dies keeps all but the last of them. */
-const props = defineProps<{ book: Notebook, itemId?: string }>()
+const props = defineProps<{ book: Notebook }>()
 const emit = defineEmits<{ stored: [fileId: string] }>()
 const running = defineModel<string>()
 const seconds = ref(0)
@@ -23,7 +23,7 @@ async function record() {
   const [mimeType, ending] = MediaRecorder.isTypeSupported('audio/webm') ? ['audio/webm', 'webm'] : ['audio/mp4', 'm4a']
   const { book } = props
   const name = `录音-${minuteText(Date.now()).replace(/\D/g, '')}.${ending}`
-  const row = await newFile(book, { medium: 'sound', name, itemId: props.itemId ?? null, madeAt: isoText() })
+  const row = await newFile(book, { medium: 'sound', name, itemId: null, madeAt: isoText() })
   const own = recorder = new MediaRecorder(stream, { mimeType })
   const timer = setInterval(() => seconds.value++, 1000)
   let stored = Promise.resolve()

@@ -3,7 +3,6 @@ import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 
 export type Progress = Schemas['ReadDrawProgressProgress']
-export type Tally = Schemas['ReadDrawProgressTally']
 export type OpenVisit = Schemas['ReadDrawProgressOpen']
 
 /** Some visits that a row or a cell stands for. */

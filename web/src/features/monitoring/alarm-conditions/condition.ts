@@ -5,7 +5,6 @@ import type { StateWord } from '@/ui/tone'
 export type Term = Schemas['AlarmTerm']
 
 export type Level = Schemas['AlarmLevel']
-export type Schedule = Schemas['AlarmSchedule']
 export type Rule = Schemas['AlarmRule']
 export type Scope = Schemas['AlarmScope']
 

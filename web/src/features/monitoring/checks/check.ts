@@ -3,7 +3,6 @@ import { words } from '@/api/words'
 import type { StateWord } from '@/ui/tone'
 
 export type CheckRow = Schemas['ListCatalogueRow']
-export type FindingRow = Schemas['ListFindingsRow']
 export type SelfAnswer = Schemas['CheckOneselfAnswer']
 
 export const severities = words.JudgementSeverity

@@ -3,7 +3,6 @@ import type { StateWord } from '@/ui/tone'
 
 export type PlantView = Schemas['PlantView']
 export type FurnaceView = Schemas['PlantViewFurnaceView']
-export type GuidanceLog = Schemas['KeepGuidanceLog']
 
 export const lowStates: Record<FurnaceView['lowOutcome'], StateWord> = {
   none: { word: '正常', tone: 'good' }, warning: { word: '预警', tone: 'near' }, clue: { word: '超过允许次数', tone: 'bad' },

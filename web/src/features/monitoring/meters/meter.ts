@@ -7,8 +7,6 @@ export type MeterRow = Schemas['ListMetersRow']
 
 export type ViolationRow = Schemas['ListViolationsRow']
 
-export type PlantView = Schemas['ShowPlantPlant']
-
 export const meterKinds = words.MeterKind
 
 export const meterStates = words.MeterState
@@ -24,8 +22,6 @@ export const faultTabs = tabsOf(faults)
 export type ControlResult = Schemas['ControlResult']
 
 export type ControlRow = Schemas['ListControlsRow']
-
-export type Curve = Schemas['ReadControlCurve']
 
 export const controlKinds = { peakShift: '错峰生产', heavyPollution: '重污染天气应急', majorEvent: '重大活动保障', cardCorrection: '黄红牌整改' } as const
 export const controlLevels = { yellow: '黄色', orange: '橙色', red: '红色' } as const

@@ -4,7 +4,6 @@ import type { StateTab } from '@/ui/list/columns'
 
 export type QualityRow = Schemas['ListQualityChecksRow']
 export type OutletQuality = Schemas['ListQualityChecksOutletQuality']
-export type Figure = Schemas['ListQualityChecksFigure']
 
 export const results = words.InstrumentCheckResult
 
