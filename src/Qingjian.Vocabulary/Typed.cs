@@ -26,6 +26,9 @@ public static partial class Typed
         return built.ToString().Trim();
     }
 
+    /// <summary>The text of an optional field without blanks around it; null when nothing was written.</summary>
+    public static string? Optional(string? typed) => string.IsNullOrWhiteSpace(typed) ? null : typed.Trim();
+
     /// <summary>The text on one line: a name that a table breaks to fit its column is the same name.</summary>
     public static string Line(string? typed) => LineBreak().Replace(BreakInWord().Replace(Text(typed), ""), " ");
 

@@ -79,7 +79,7 @@ internal abstract class ActOnReply<T, TAsk>(CaseOffice office, FileStore files) 
         var reply = new TransferReply(
             work.Act.Title,
             request.Text?.Trim() ?? "",
-            string.IsNullOrWhiteSpace(request.Number) ? null : request.Number.Trim(),
+            Typed.Optional(request.Number),
             on,
             told,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",

@@ -156,7 +156,7 @@ internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request
     public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
     {
         thing.Lessons = ask.Lessons.Trim();
-        thing.Assessment = string.IsNullOrWhiteSpace(ask.Assessment) ? null : ask.Assessment.Trim();
+        thing.Assessment = Typed.Optional(ask.Assessment);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -30,17 +30,17 @@ internal static class NormalForm
             Question = Typed.Line(question.Question),
             How = question.How.Trim(),
             Choices = [.. question.Choices.Select(choice => Typed.Line(choice))],
-            Unit = Filled(question.Unit),
-            Article = Filled(question.Article),
-            Factor = Filled(question.Factor),
+            Unit = Typed.Optional(question.Unit),
+            Article = Typed.Optional(question.Article),
+            Factor = Typed.Optional(question.Factor),
             SameAs = question.SameAs is [] ? null : question.SameAs,
             Says =
-                question.Says is { } says && (Filled(says.Yes) ?? Filled(says.No) ?? Filled(says.Value)) is not null
-                    ? new(says.Part, Filled(says.Yes), Filled(says.No), Filled(says.Value))
+                question.Says is { } says && (Typed.Optional(says.Yes) ?? Typed.Optional(says.No) ?? Typed.Optional(says.Value)) is not null
+                    ? new(says.Part, Typed.Optional(says.Yes), Typed.Optional(says.No), Typed.Optional(says.Value))
                     : null,
             Facts = question.Facts?.Select(Trimmed).Where(fact => fact is not ("", "")).ToList() is { Count: > 0 } facts ? facts : null,
-            ConstraintMessage = Filled(question.ConstraintMessage),
-            Default = Filled(question.Default),
+            ConstraintMessage = Typed.Optional(question.ConstraintMessage),
+            Default = Typed.Optional(question.Default),
             Constraint = Trimmed(question.Constraint),
             FindingWhen = question.FindingWhen is { AnyOf: [] } && question.AnswerType != AnswerType.YesNoNa ? null : Trimmed(question.FindingWhen),
         };
@@ -52,8 +52,6 @@ internal static class NormalForm
         condition is null || condition.AnyOf.Any(tests => tests.Count == 0)
             ? null
             : condition.With(test => test with { Value = test.Comparison == FormComparison.Answered ? "" : Typed.Line(test.Value) });
-
-    private static string? Filled(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 
     // Bounds that every list of the constraint has are the range. A number that is compared must be one, even without a unit.
     private static FormQuestion Ranged(FormQuestion question, bool compared)

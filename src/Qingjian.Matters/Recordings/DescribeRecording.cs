@@ -27,7 +27,7 @@ internal static class DescribeRecording
         var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, stop);
         if (file is null || await db.Record(id, stop) is not { } record)
             return Problems.NotFound();
-        var typed = request with { Device = Said(request.Device), Place = Said(request.Place) };
+        var typed = request with { Device = Typed.Optional(request.Device), Place = Typed.Optional(request.Place) };
         if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(typed) ?? Wrong(file, typed)) is { } why)
             return why.ToProblem();
         db.Expect(file, request.Version);
@@ -42,8 +42,6 @@ internal static class DescribeRecording
         );
         return TypedResults.NoContent();
     }
-
-    private static string? Said(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 
     private static Refusal? Wrong(Recording file, Request typed) =>
         typed switch

@@ -122,7 +122,7 @@ public sealed class Work
     /// <summary>The reason, where it is not in the request's <see cref="IReasoned.Reason"/>.</summary>
     public Work Because(string? reason)
     {
-        Act = Act with { Reason = string.IsNullOrWhiteSpace(reason) ? null : reason.Trim() };
+        Act = Act with { Reason = Typed.Optional(reason) };
         return this;
     }
 

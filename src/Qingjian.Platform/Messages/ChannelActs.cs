@@ -214,7 +214,7 @@ internal static class ChannelActs
         (channel.Name, channel.Enabled, channel.Settings) = (request.Name.Trim(), request.Enabled, request.Settings);
         // Whatever it rested for may be mended now.
         channel.FreeAt = null;
-        (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (Empty(request.QuietFrom), Empty(request.QuietTo), request.QuietPasses);
+        (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (Typed.Optional(request.QuietFrom), Typed.Optional(request.QuietTo), request.QuietPasses);
         if (request.Token is { } token)
             channel.SealedToken = token.Length > 0 ? box.Seal(token) : null;
         if (request.SigningKey is { } signing)
@@ -260,9 +260,9 @@ internal static class ChannelActs
             return Refusal.OfField("channel-name", "name", "请填写通道名称，不超过50个字。");
         if (request.QuietPasses is not ("yellow" or "orange" or "red" or "none"))
             return Refusal.OfField("channel-passes", "quietPasses", "请选择静默时段仍然发送的级别。");
-        if (Empty(request.QuietFrom) is null != (Empty(request.QuietTo) is null))
+        if (Typed.Optional(request.QuietFrom) is null != (Typed.Optional(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietTo", "静默时段的起止时间须一起填写，或者都不填。");
-        if (Empty(request.QuietFrom) is not null && (QuietHours.Read(request.QuietFrom) is null || QuietHours.Read(request.QuietTo) is null))
+        if (Typed.Optional(request.QuietFrom) is not null && (QuietHours.Read(request.QuietFrom) is null || QuietHours.Read(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietFrom", "静默时段请写成 22:00 这样的时间。");
         if (request.Kind == ChannelKind.Email)
         {
@@ -319,6 +319,4 @@ internal static class ChannelActs
     }
 
     private static ProblemHttpResult RefuseLength(string why) => Refusal.OfField("channel-length", "settings.parameters", why).ToProblem();
-
-    private static string? Empty(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

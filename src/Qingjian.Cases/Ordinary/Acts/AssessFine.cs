@@ -67,7 +67,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         {
             Grounds = [.. grounds.Where(each => each.Lowers()).Select(each => each.Said())],
             Outlier = outlier,
-            OutlierReason = outlier is null ? null : Filled(request.OutlierReason),
+            OutlierReason = outlier is null ? null : Typed.Optional(request.OutlierReason),
         };
         file.Put(one with { Assessment = assessment });
         if (assessment.Suggested is not null || file.Further.Count > 0)
@@ -122,11 +122,9 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
             BeyondTable = result.NeedsCollectiveDiscussion || !allowed,
             Paragraph = result.Paragraph,
             Unknown = [.. table.Factors.Where(factor => result.Unknown.Contains(factor.Id)).Select(factor => factor.Name)],
-            Deviation = follows ? null : Filled(request.Deviation) ?? request.Reason.Trim(),
+            Deviation = follows ? null : Typed.Optional(request.Deviation) ?? request.Reason.Trim(),
         };
     }
-
-    private static string? Filled(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 
     // What the law itself forbids, whatever a table says.
     private static Refusal? Refuse(Request request, LawChoice basis, List<CaseGround> grounds)

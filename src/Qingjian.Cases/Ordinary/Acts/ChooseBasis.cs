@@ -57,13 +57,13 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         {
             Counted = request.Counted,
             Found = found,
-            Condition = found.Count > 0 || chosen.Terms().If is not null ? Filled(request.Condition) : null,
-            Compared = Filled(request.Compared),
+            Condition = found.Count > 0 || chosen.Terms().If is not null ? Typed.Optional(request.Condition) : null,
+            Compared = Typed.Optional(request.Compared),
         };
         if (BasisChoosing.Refuse(basis, file.Party, file.Defied(), work.Strict) is { } barred)
             return barred;
         var compared = law.Compared(file, one with { Law = basis }, work.Today);
-        basis = basis with { OldLawReason = compared is { NeedsReason: true } ? Filled(request.OldLawReason) : null };
+        basis = basis with { OldLawReason = compared is { NeedsReason: true } ? Typed.Optional(request.OldLawReason) : null };
         if (work.Strict && BasisChoosing.Unsaid(basis, compared, penalising: false) is { } unsaid)
             return unsaid;
         if (chosen.ViolatedLaw.Length == 0)
@@ -72,7 +72,7 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
                 return blank;
             basis = basis with { Chosen = chosen with { ViolatedLaw = request.Violated!.Trim() } };
         }
-        else if (Filled(request.DutyReason) is { } dutyReason)
+        else if (Typed.Optional(request.DutyReason) is { } dutyReason)
         {
             var (check, day) = (new FormCheck(), Statutes.DayFor(one.ActTo, chosen.ValidFrom, chosen.ValidTo));
             var duty = TypedBasis.Written(TypedBasis.Cited(check, "violated", "违反的条款", request.Violated ?? "", day, statutes));
@@ -92,6 +92,4 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         work.Say(file.About(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tier}{changed}{(anew ? "；罚款幅度已变，须重新裁量" : "")}"));
         return null;
     }
-
-    private static string? Filled(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

@@ -32,7 +32,7 @@ internal sealed class FileInterview(CaseOffice office) : ActOnTrack<CaseIntervie
         if (stored.Count != ids.Count)
             return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
         var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Stop);
-        var refused = string.IsNullOrWhiteSpace(request.Refused) ? null : request.Refused.Trim();
+        var refused = Typed.Optional(request.Refused);
         var name = $"对{track.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
         foreach (var (at, scan) in ids.Select(id => stored[id]).Index())
         {

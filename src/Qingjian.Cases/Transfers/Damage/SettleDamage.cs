@@ -24,7 +24,7 @@ internal abstract class SettleDamage(CaseOffice office, FileStore files, DamageS
     protected override Task<Refusal?> Follow(DamageClaim claim, DamageTerms request, CaseWork work)
     {
         (claim.Owed, claim.PerformBy) = (new Money(request.Amount), request.PerformBy);
-        claim.Repair = string.IsNullOrWhiteSpace(request.Repair) ? null : request.Repair.Trim();
+        claim.Repair = Typed.Optional(request.Repair);
         return Task.FromResult(
             NoAmount(request.Amount)
                 ?? (

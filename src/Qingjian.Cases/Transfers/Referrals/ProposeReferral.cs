@@ -24,7 +24,7 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var designation = string.IsNullOrWhiteSpace(request.Designation) ? null : request.Designation.Trim();
+        var designation = Typed.Optional(request.Designation);
         if (!(await StepOf(work, request)).Try(out var step, out var why))
             return why;
         if (

@@ -90,5 +90,5 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
             : Refusal.OfField("signer-name", "name", "请填写签名人姓名。");
     }
 
-    private static string? Named(Request request) => string.IsNullOrWhiteSpace(request.Name) ? null : request.Name.Trim();
+    private static string? Named(Request request) => Typed.Optional(request.Name);
 }

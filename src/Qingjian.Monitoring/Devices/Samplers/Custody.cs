@@ -17,9 +17,9 @@ internal sealed class Custody(FileStore files)
             work.Now,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",
             work.Act.Title,
-            ask.To.Said(),
-            ask.SealNo.Said(),
-            ask.Note.Said(),
+            Typed.Optional(ask.To),
+            Typed.Optional(ask.SealNo),
+            Typed.Optional(ask.Note),
             photos
         );
         sample.Custody = [.. sample.Custody, step];
@@ -36,11 +36,4 @@ internal sealed class Custody(FileStore files)
             );
         return null;
     }
-}
-
-/// <summary>What somebody wrote into an optional field.</summary>
-internal static class Written
-{
-    /// <summary>Without spaces around; null when nothing was written.</summary>
-    public static string? Said(this string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

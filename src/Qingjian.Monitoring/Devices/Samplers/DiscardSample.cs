@@ -8,7 +8,7 @@ internal sealed class DiscardSample(Custody custody) : ActOn<Sample, SampleLife.
 {
     public override async Task<Refusal?> Do(Sample thing, SampleLife.Request ask, Work work)
     {
-        if (ask.Note.Said() is null)
+        if (Typed.Optional(ask.Note) is null)
             return Refusal.OfField("reason-missing", "note", "请写明弃样的原因。");
         return await custody.Pass(thing, ask, work);
     }

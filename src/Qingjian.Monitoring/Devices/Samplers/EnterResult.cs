@@ -8,9 +8,9 @@ internal sealed class EnterResult(Custody custody) : ActOn<Sample, SampleLife.Re
 {
     public override async Task<Refusal?> Do(Sample thing, SampleLife.Request ask, Work work)
     {
-        if (ask.ResultValue is not (>= 0) || ask.ResultUnit.Said() is not { } unit)
+        if (ask.ResultValue is not (>= 0) || Typed.Optional(ask.ResultUnit) is not { } unit)
             return Refusal.OfField("result-missing", "resultValue", "请填写检测结果和单位。");
-        if (ask.ReportNo.Said() is not { } report)
+        if (Typed.Optional(ask.ReportNo) is not { } report)
             return Refusal.OfField("report-missing", "reportNo", "请填写检测报告编号。");
         (thing.ResultValue, thing.ResultUnit, thing.ReportNo) = (ask.ResultValue, unit, report);
         return await custody.Pass(thing, ask, work);

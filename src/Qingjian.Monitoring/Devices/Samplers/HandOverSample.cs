@@ -8,7 +8,7 @@ internal sealed class HandOverSample(Custody custody) : ActOn<Sample, SampleLife
 {
     public override async Task<Refusal?> Do(Sample thing, SampleLife.Request ask, Work work)
     {
-        if (ask.To.Said() is null)
+        if (Typed.Optional(ask.To) is null)
             return Refusal.OfField("to-missing", "to", "请填写接样人的姓名和单位。");
         return await custody.Pass(thing, ask, work);
     }

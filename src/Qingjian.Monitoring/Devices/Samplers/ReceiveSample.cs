@@ -8,9 +8,9 @@ internal sealed class ReceiveSample(Custody custody) : ActOn<Sample, SampleLife.
 {
     public override async Task<Refusal?> Do(Sample thing, SampleLife.Request ask, Work work)
     {
-        if (ask.SealNo.Said() is not { } seal)
+        if (Typed.Optional(ask.SealNo) is not { } seal)
             return Refusal.OfField("seal-missing", "sealNo", "请填写接收时看到的封条号。");
-        if (seal != thing.SealNo && ask.Note.Said() is null)
+        if (seal != thing.SealNo && Typed.Optional(ask.Note) is null)
             return Refusal.OfField("seal-differs", "note", $"接收时的封条号与取样时的（{thing.SealNo}）不同，请在备注中说明原因。");
         return await custody.Pass(thing, ask, work);
     }

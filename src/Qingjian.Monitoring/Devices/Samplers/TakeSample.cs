@@ -8,7 +8,7 @@ internal sealed class TakeSample(Custody custody) : ActOn<Sample, SampleLife.Req
 {
     public override async Task<Refusal?> Do(Sample thing, SampleLife.Request ask, Work work)
     {
-        if (ask.SealNo.Said() is not { } seal)
+        if (Typed.Optional(ask.SealNo) is not { } seal)
             return Refusal.OfField("seal-missing", "sealNo", "取样时必须加封，请填写封条号。");
         thing.SealNo = seal;
         return await custody.Pass(thing, ask, work);
