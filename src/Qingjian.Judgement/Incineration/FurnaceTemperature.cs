@@ -65,12 +65,5 @@ public static class FurnaceTemperature
         return new(day, low, free, missing, outcome, because);
     }
 
-    private static decimal? Median(IReadOnlyCollection<decimal> values)
-    {
-        if (values.Count == 0)
-            return null;
-        var sorted = values.Order().ToList();
-        var middle = sorted.Count / 2;
-        return sorted.Count % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2m;
-    }
+    private static decimal? Median(IReadOnlyCollection<decimal> values) => values.Count == 0 ? null : FindPatterns.Median([.. values]);
 }

@@ -75,4 +75,13 @@ public static class TrustWords
             Trust.Memory => "memory",
             _ => throw new ArgumentOutOfRangeException(nameof(trust)),
         };
+
+    /// <summary>Reads a <see cref="Word"/>. An unknown word gets the weakest trust.</summary>
+    public static Trust Read(string word) =>
+        word switch
+        {
+            "text" => Trust.Text,
+            "second-hand" => Trust.SecondHand,
+            _ => Trust.Memory,
+        };
 }

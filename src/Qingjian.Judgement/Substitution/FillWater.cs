@@ -52,7 +52,7 @@ public static class FillWater
             if (window.Exists(hour => hour.Value is null))
                 continue;
             var values = window.ConvertAll(hour => hour.Value!.Value);
-            var value = median ? Median(values) : values.Average();
+            var value = median ? FindPatterns.Median(values) : values.Average();
             for (var at = from; at < end; at++)
                 found.Add(
                     new(
@@ -67,12 +67,5 @@ public static class FillWater
         }
         for (var at = from; at < end; at++)
             found.Add(new(hours[at].Start, null, null, length, $"缺失{length}小时，之前没有同样长度的完整时段，无法补遗"));
-    }
-
-    private static decimal Median(List<decimal> values)
-    {
-        values.Sort();
-        var middle = values.Count / 2;
-        return values.Count % 2 == 1 ? values[middle] : (values[middle - 1] + values[middle]) / 2m;
     }
 }

@@ -72,7 +72,7 @@ internal sealed class OutsideMessage : IScoped
 }
 
 /// <summary>Levels of orders as messages name them.</summary>
-internal static class MessageLevel
+public static class MessageLevel
 {
     public static int Rank(string level) =>
         level switch

@@ -136,7 +136,7 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
                 Converted = mean.Converted is { } converted ? Conversion.Round(converted, factor.Decimals + MoreDecimals) : null,
             };
 
-    private static decimal Step(decimal sent) => new(1, 0, 0, false, (byte)Math.Min(28, (int)sent.Scale));
+    public static decimal Step(decimal sent) => new(1, 0, 0, false, (byte)Math.Min(28, (int)sent.Scale));
 
     // Loggers of record first: what they sent stands.
     private Dictionary<(string Code, int Hour), List<MinuteRecord>> Minutes(IReadOnlyList<Station> stations, OutletDuties duty, MeanRule rule)

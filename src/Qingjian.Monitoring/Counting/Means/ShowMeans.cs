@@ -159,7 +159,7 @@ internal static class ShowMeans
                             each.record.Made.Valid,
                             each.record.Made.Flag,
                             each.told,
-                            each.told is { } value && each.record.Made.Valid && each.record.Made.DiffersFrom(value, LastDecimal(value), rule),
+                            each.told is { } value && each.record.Made.Valid && each.record.Made.DiffersFrom(value, MeasureMeans.Step(value), rule),
                             0
                         )),
                 ];
@@ -260,6 +260,4 @@ internal static class ShowMeans
     }
 
     private static decimal? Short(decimal? value) => value is { } known ? Conversion.Round(known, 4) : null;
-
-    private static decimal LastDecimal(decimal sent) => new(1, 0, 0, false, (byte)Math.Min(28, (int)sent.Scale));
 }

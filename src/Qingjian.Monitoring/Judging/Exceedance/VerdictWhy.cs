@@ -73,7 +73,7 @@ internal sealed record VerdictWhy(
                 Text(rule, "digest"),
                 Text(rule, "document"),
                 Text(rule, "clause"),
-                TrustOf(Text(rule, "trust"))
+                TrustWords.Read(Text(rule, "trust"))
             ))
             .ToList();
         var inputs = root.GetProperty("hours")
@@ -203,14 +203,6 @@ internal sealed record VerdictWhy(
             Setting = rule?.Setting == true,
         };
     }
-
-    private static Trust TrustOf(string word) =>
-        word switch
-        {
-            "text" => Trust.Text,
-            "second-hand" => Trust.SecondHand,
-            _ => Trust.Memory,
-        };
 
     private static string Text(JsonElement element, string name) => element.GetProperty(name).GetString()!;
 

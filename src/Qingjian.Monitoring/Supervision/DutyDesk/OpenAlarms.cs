@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Messages;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
@@ -17,7 +18,7 @@ internal sealed class OpenAlarms(MonitoringDb db) : IOpenAlarms
             a.EnterpriseId,
             a.EnterpriseName,
             a.OutletId,
-            RaiseAlarm.Rank(a.Colour),
+            MessageLevel.Rank(a.Colour),
             a.Title,
             a.Sentence,
             a.Path,

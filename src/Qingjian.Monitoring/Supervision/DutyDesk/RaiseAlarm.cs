@@ -195,20 +195,10 @@ internal sealed class RaiseAlarm(
     {
         open.Times++;
         open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MostSentences));
-        if (Rank(cause.Colour) < Rank(open.Colour))
+        if (MessageLevel.Rank(cause.Colour) < MessageLevel.Rank(open.Colour))
             return;
         (open.Colour, open.Title, open.Factor, open.Path) = (cause.Colour, cause.Title, cause.Factor, cause.Path);
     }
-
-    internal static int Rank(string colour) =>
-        colour switch
-        {
-            "blue" => 1,
-            "yellow" => 2,
-            "orange" => 3,
-            "red" => 4,
-            _ => 0,
-        };
 }
 
 /// <summary>Tells those who subscribed of an alarm that the desk has not answered for too long.</summary>

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
-using Qingjian.Hj212;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Access;
@@ -10,7 +9,6 @@ using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
-using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 
@@ -102,7 +100,7 @@ internal static class ListLatest
                     .. rows.SelectMany(row => row.Values)
                         .Select(value => value.Code)
                         .Distinct()
-                        .Select(code => new Column(code, ReadSource.NameOf(code), UnitOf(code))),
+                        .Select(code => new Column(code, ReadSource.NameOf(code), QueryReadings.UnitOf(code))),
                 ],
                 BeijingTime.InstantOf(span.First),
                 query.Period == PeriodKind.Realtime ? newest : newest + span.Step
@@ -143,9 +141,7 @@ internal static class ListLatest
 
     private static SheetColumn<LatestRow> Factor(string code)
     {
-        var unit = UnitOf(code);
+        var unit = QueryReadings.UnitOf(code);
         return new(unit.Length > 0 ? $"{ReadSource.NameOf(code)}（{unit}）" : ReadSource.NameOf(code), r => r.Of(code)?.Value, 16);
     }
-
-    internal static string UnitOf(string code) => Pollutants.Find(code)?.Unit is { } unit ? (unit == "degC" ? "℃" : unit) : "";
 }

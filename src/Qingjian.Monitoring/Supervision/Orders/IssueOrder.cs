@@ -5,6 +5,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -62,7 +63,7 @@ internal sealed class IssueOrder(
                 fact.LimitName,
                 fact.Unit,
                 fact.Colour,
-                TrustOf(fact.Trust)
+                TrustWords.Read(fact.Trust)
             ),
             stop
         );
@@ -104,19 +105,11 @@ internal sealed class IssueOrder(
                 fact.LimitName,
                 fact.Unit,
                 fact.Colour,
-                TrustOf(fact.Trust)
+                TrustWords.Read(fact.Trust)
             ),
             stop
         );
     }
-
-    private static Trust TrustOf(string word) =>
-        word switch
-        {
-            "text" => Trust.Text,
-            "second-hand" => Trust.SecondHand,
-            _ => Trust.Memory,
-        };
 
     private async Task Issue(Cause cause, CancellationToken stop)
     {
@@ -172,7 +165,7 @@ internal sealed class IssueOrder(
                 cause.Unit
             );
         await db.Restate(order, stop);
-        if (Rank(cause.Colour) > Rank(order.Colour))
+        if (MessageLevel.Rank(cause.Colour) > MessageLevel.Rank(order.Colour))
             order.Colour = cause.Colour;
         (order.FromAt, order.ToAt) = (order.Occurrences.Min(each => each.From), order.Occurrences.Max(each => each.To));
         order.Ongoing = true;
@@ -254,15 +247,5 @@ internal sealed class IssueOrder(
             "hour_warning" or "day_warning" => $"{factorName}预警",
             "trend" => factorName + trigger.Name,
             _ => trigger.Name + (times > 1 ? $"{times}次" : ""),
-        };
-
-    private static int Rank(string colour) =>
-        colour switch
-        {
-            "blue" => 1,
-            "yellow" => 2,
-            "orange" => 3,
-            "red" => 4,
-            _ => 0,
         };
 }

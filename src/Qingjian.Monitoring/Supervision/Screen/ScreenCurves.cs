@@ -5,6 +5,7 @@ using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Monitoring.Supervision.Latest;
+using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -26,7 +27,7 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
         // The alarm that the list of matters names: the gravest of the unanswered, then the oldest.
         var alarmed = alarms
             .OrderBy(a => a.AcknowledgedAt is not null)
-            .ThenByDescending(a => RaiseAlarm.Rank(a.Colour))
+            .ThenByDescending(a => MessageLevel.Rank(a.Colour))
             .ThenBy(a => a.At)
             .DistinctBy(a => a.OutletId)
             .ToDictionary(a => a.OutletId, a => a.Factor);
@@ -46,7 +47,7 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
         if (code is null || (code != row.Worst && Pollutants.Find(code) is null))
             return null;
         var (now, hours) = row.Follow(code);
-        return new(row.Id, ReadSource.NameOf(code), ListLatest.UnitOf(code), now, [.. hours]);
+        return new(row.Id, ReadSource.NameOf(code), QueryReadings.UnitOf(code), now, [.. hours]);
     }
 
     // By five-minute means, as it is judged: the mean of an hour hides a dip.
