@@ -33,9 +33,11 @@ export function dateText(value: Instant): string {
 /** The Beijing day of this moment, or that many days later, as `yyyy-MM-dd`. */
 export const today = (later = 0) => dateText(Date.now() + later * DAY)
 
+/** 12月9日, never with a year, of a day given as `yyyy-MM-dd`. */
+export const monthAndDay = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 /** 12月9日, with its year when it is another: a Beijing day as people say it. */
 export const dayName = (day: string) =>
-  `${day.slice(0, 4) === today().slice(0, 4) ? '' : `${day.slice(0, 4)}年`}${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
+  `${day.slice(0, 4) === today().slice(0, 4) ? '' : `${day.slice(0, 4)}年`}${monthAndDay(day)}`
 export const thisYear = () => wall(Date.now()).year
 
 /** The day that a cell of a date picker stands for. Pickers count by the clock of the machine. */

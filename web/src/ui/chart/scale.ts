@@ -1,4 +1,4 @@
-import { DAY, minuteText } from '../words'
+import { DAY, minuteText, monthAndDay } from '../words'
 
 const HOUR = DAY / 24
 const MINUTE = HOUR / 60
@@ -27,7 +27,7 @@ export function timeTicks(from: number, until: number, most: number): TimeTick[]
   const ticks: TimeTick[] = []
   for (let at = Math.ceil((from + beijing) / step) * step - beijing; at <= until; at += step) {
     const [day, clock] = minuteText(at).split(' ') as [string, string]
-    ticks.push({ at, word: clock === '00:00' ? `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日` : clock })
+    ticks.push({ at, word: clock === '00:00' ? monthAndDay(day) : clock })
   }
   return ticks
 }

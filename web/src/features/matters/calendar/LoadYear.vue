@@ -7,7 +7,7 @@ import ActDialog from '@/ui/ActDialog.vue'
 import FileChoice from '@/ui/FileChoice.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
-import { plainText } from '@/ui/words'
+import { monthAndDay, plainText } from '@/ui/words'
 import { base64Of } from '@/ui/base64'
 import type { LoadedYear } from './calendar'
 
@@ -24,7 +24,7 @@ const lines = computed(() => {
   const named = new Map<string, string[]>()
   for (const { date, workday, name } of read.value?.days ?? []) {
     const title = workday ? '周末上班' : `${plainText(name)}放假`
-    named.set(title, [...named.get(title) ?? [], `${Number(date.slice(5, 7))}月${Number(date.slice(8))}日`])
+    named.set(title, [...named.get(title) ?? [], monthAndDay(date)])
   }
   return [...named]
 })

@@ -18,7 +18,7 @@ import TimeLine from '@/ui/TimeLine.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
-import { dateText, minuteText, plainText, today, toMillis } from '@/ui/words'
+import { dateText, minuteText, monthAndDay, plainText, today, toMillis } from '@/ui/words'
 import { openOf, tally, type Narrowing } from './board'
 import CampaignMap from './CampaignMap.vue'
 import GroupDays from './GroupDays.vue'
@@ -54,7 +54,7 @@ const lead = computed(() => {
   if (!exam.value || campaign.value?.state === 'ended') return campaign.value?.title ?? ''
   const day = dateText(exam.value.beginsAt)
   if (toMillis(exam.value.beginsAt) <= now.value) return '正在考试'
-  return `${day === today() ? '今天' : day === today(1) ? '明天' : `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`}开考`
+  return `${day === today() ? '今天' : day === today(1) ? '明天' : monthAndDay(day)}开考`
 })
 const distinct = (values: (string | number)[]) => [...new Set(values)].join('、')
 

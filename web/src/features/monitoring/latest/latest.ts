@@ -1,5 +1,5 @@
 import type { Schemas } from '@/api/served'
-import { dateText, minuteText, today } from '@/ui/words'
+import { dateText, minuteText, monthAndDay, today } from '@/ui/words'
 
 export type LatestRow = Schemas['LatestRow']
 export type LatestValue = Schemas['LatestValue']
@@ -47,5 +47,5 @@ export function whenText(at: string | null | undefined): string {
   const day = dateText(at)
   const clock = minuteText(at).slice(11)
   if (day === today()) return clock
-  return day === today(-1) ? `昨 ${clock}` : `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
+  return day === today(-1) ? `昨 ${clock}` : monthAndDay(day)
 }

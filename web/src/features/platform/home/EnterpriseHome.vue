@@ -7,7 +7,7 @@ import NearLimits from '@/features/platform/overview/NearLimits.vue'
 import { useSession } from '@/frame/session'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, plainText, today, weekdayOf } from '@/ui/words'
+import { minuteText, monthAndDay, plainText, today, weekdayOf } from '@/ui/words'
 import DuesPanel from './DuesPanel.vue'
 import KnownPanel from './KnownPanel.vue'
 import RulesPanel from './RulesPanel.vue'
@@ -18,7 +18,7 @@ const load = useLoad(() => get('/api/overview/today'))
 useLive(['verdicts', 'orders'], () => void load.reload(), 5_000)
 
 const now = computed(() => load.data.value)
-const day = computed(() => `${Number(today().slice(5, 7))}月${Number(today().slice(8))}日 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
+const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
 const whose = computed(() => (session.together ? `${session.plants.length} 家企业` : session.plants.find(one => one.id === session.post?.id)?.enterprise ?? ''))
 </script>
 

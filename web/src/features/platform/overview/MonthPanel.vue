@@ -5,7 +5,7 @@ import { useDivisions } from '@/frame/divisions'
 import { ticksOf } from '@/ui/chart/scale'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { numberText } from '@/ui/words'
+import { monthAndDay, numberText } from '@/ui/words'
 import OverviewPanel from './OverviewPanel.vue'
 
 /** 近 30 天超限小时: a column a day; today is hatched, as it is not over. */
@@ -19,7 +19,6 @@ const days = computed(() => load.data.value?.days ?? [])
 const ticks = computed(() => ticksOf(0, Math.max(4, ...days.value.map(day => day.air + day.water)), 3))
 const top = computed(() => ticks.value[ticks.value.length - 1]!)
 const part = (value: number) => `${value / top.value * 100}%`
-const dayText = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 const spanOf = (from: string, to: string) => {
   const [first, last] = [days.value.findIndex(day => day.day >= from), days.value.filter(day => day.day <= to).length]
   return { left: `${first / 30 * 100}%`, width: `${Math.max(0, last - first) / 30 * 100}%` }
@@ -40,8 +39,8 @@ const spanOf = (from: string, to: string) => {
           <template v-for="(day, at) in data.days" :key="day.day">
             <component :is="day.behind ? 'RouterLink' : 'span'" :to="day.behind?.path" class="day"
               :class="{ today: at === data.days.length - 1, none: !day.behind }"
-              :title="day.behind ? `${dayText(day.day)}：废气 ${day.air}，废水 ${day.water}` : `${dayText(day.day)}：没有数据`"
-              :aria-label="`${dayText(day.day)} 超限 ${day.air + day.water} 小时`">
+              :title="day.behind ? `${monthAndDay(day.day)}：废气 ${day.air}，废水 ${day.water}` : `${monthAndDay(day.day)}：没有数据`"
+              :aria-label="`${monthAndDay(day.day)} 超限 ${day.air + day.water} 小时`">
               <b v-if="at === data.days.length - 1" :class="{ fine: !(day.air + day.water) }">{{ day.air + day.water }}</b>
               <i class="water" :style="{ height: part(day.water) }" /><i class="air" :style="{ height: part(day.air) }" />
             </component>
@@ -51,7 +50,7 @@ const spanOf = (from: string, to: string) => {
         </div>
       </div>
       <div class="dates" aria-hidden="true">
-        <span v-for="at in [0, 7, 14, 21]" :key="at" :style="{ left: `${(at + .5) / 30 * 100}%` }">{{ dayText(data.days[at]!.day) }}</span>
+        <span v-for="at in [0, 7, 14, 21]" :key="at" :style="{ left: `${(at + .5) / 30 * 100}%` }">{{ monthAndDay(data.days[at]!.day) }}</span>
         <span :style="{ left: `${29.5 / 30 * 100}%` }">今天</span>
       </div>
     </template>

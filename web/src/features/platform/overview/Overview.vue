@@ -4,7 +4,7 @@ import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { minuteText, today, weekdayOf } from '@/ui/words'
+import { minuteText, monthAndDay, today, weekdayOf } from '@/ui/words'
 import AreasPanel from './AreasPanel.vue'
 import FirstThings from './FirstThings.vue'
 import Headline from './Headline.vue'
@@ -23,7 +23,7 @@ useLive(['verdicts', 'orders'], () => void load.reload(), 5_000)
 const now = computed(() => load.data.value)
 const empty = computed(() => now.value?.outlets === 0)
 const later = (word: string) => (empty.value ? word : undefined)
-const day = computed(() => `${Number(today().slice(5, 7))}月${Number(today().slice(8))}日 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
+const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'[weekdayOf(today()) - 1]}`)
 </script>
 
 <template>

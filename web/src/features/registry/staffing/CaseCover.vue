@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { words } from '@/api/words'
-import { plainText } from '@/ui/words'
-import { nearDay, type Part, type Unit } from './sheet'
+import { monthAndDay, plainText } from '@/ui/words'
+import type { Part, Unit } from './sheet'
 
 /** For each unit, who takes each part of a case. */
 defineProps<{ units: readonly Unit[] }>()
@@ -31,7 +31,7 @@ const leans = (unit: Unit) => unit.parts.some(part => part.holders.some(one => o
         <td v-for="part in unit.parts" :key="part.part">
           <span v-for="(one, index) in shown(part)" :key="index" class="who" :class="{ fresh: one.fresh, near: one.lastDay && !one.why, unfit: one.why }">
             <span class="name">{{ plainText(one.name) }}</span><template v-if="one.why">（{{ one.why }}）</template>
-            <template v-else-if="one.lastDay">（证 {{ nearDay(one.lastDay) }}到期）</template><template v-else-if="one.above">（上级）</template>
+            <template v-else-if="one.lastDay">（证 {{ monthAndDay(one.lastDay) }}到期）</template><template v-else-if="one.above">（上级）</template>
           </span>
           <span v-if="part.holders.length > SHOWN" class="who">等 {{ part.holders.length }} 人</span>
           <button v-if="part.missing" type="button" class="gap" :class="{ quiet: !unit.people }"
@@ -42,7 +42,7 @@ const leans = (unit: Unit) => unit.parts.some(part => part.holders.some(one => o
         <td class="result">
           <span v-if="unit.missing && !unit.people" class="hint">还没有人员</span>
           <b v-else-if="unit.missing" class="bad">✕ {{ unit.parts.filter(part => part.missing).length }} 个环节缺人</b>
-          <b v-else-if="unit.lastDay" class="near">能办到 {{ nearDay(unit.lastDay) }}</b>
+          <b v-else-if="unit.lastDay" class="near">能办到 {{ monthAndDay(unit.lastDay) }}</b>
           <b v-else class="good">✓ {{ leans(unit) ? '靠上级能办案' : '能办案' }}</b>
         </td>
       </tr>

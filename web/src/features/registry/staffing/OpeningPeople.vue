@@ -12,11 +12,11 @@ import LoadState from '@/ui/LoadState.vue'
 import { act, confirmAct, sayDone } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { monthAndDay, plainText } from '@/ui/words'
 import CaseCover from './CaseCover.vue'
 import SheetRows from './SheetRows.vue'
 import TeamOfFive from './TeamOfFive.vue'
-import { has, nearDay, peopleKind, useSheet, type Part, type Unit } from './sheet'
+import { has, peopleKind, useSheet, type Part, type Unit } from './sheet'
 
 const sheet = useSheet()
 const { load, rows, failed, unsaved } = sheet
@@ -113,7 +113,7 @@ const verdict = computed(() => {
     return { text: `${lacking.shortName}的${parts.slice(0, 2).join('、')}${parts.length > 2 ? '等环节' : ''}还缺人`, tone: 'bad' }
   }
   if (able.length === 0) return { text: '还没有人能办案', tone: 'bad' }
-  if (ending) return { text: `${ending.shortName}只能办案到 ${nearDay(ending.lastDay!)}`, tone: 'near' }
+  if (ending) return { text: `${ending.shortName}只能办案到 ${monthAndDay(ending.lastDay!)}`, tone: 'near' }
   const some = `${able.slice(0, 2).map(unit => unit.shortName).join('、')}${able.length > 2 ? '等' : ''}`
   return { text: `${able.length === units.value.length ? '每个单位都' : some}能办案`, tone: 'good' }
 })

@@ -16,8 +16,6 @@ export type Part = Schemas['CaseCoverPartView']
 
 export const keyOf = (row: Row) => `${row.sheet ?? ''}|${row.number}`
 export const has = (row: Row, kind: Remark['kind']) => row.remarks.some(remark => remark.kind === kind)
-/** 2027-01-15 is 1月15日. */
-export const nearDay = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
 /** The sheet in hand. Each correction shows at once and is sent after those before it; the server answers with all that follows from it. */
 export function useSheet() {
