@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call, get } from '@/api/client'
+import { call } from '@/api/client'
 import type { RowOf } from '@/api/served'
 import ActDialog from '@/ui/ActDialog.vue'
+import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 
@@ -13,11 +14,7 @@ const declaring = ref(false)
 const ending = ref(false)
 const model = ref({ enterpriseId: '', reason: '' })
 const chosen = ref<Recusal>()
-const firms = ref<RowOf<'/api/sources'>[]>([])
 
-async function findFirms(text: string) {
-  if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items
-}
 function begin() { model.value = { enterpriseId: '', reason: '' }; declaring.value = true }
 function end(row: Recusal) { model.value = { enterpriseId: '', reason: '' }; chosen.value = row; ending.value = true }
 </script>
@@ -34,9 +31,7 @@ function end(row: Recusal) { model.value = { enterpriseId: '', reason: '' }; cho
   </ListPage>
   <ActDialog v-model="model" v-model:open="declaring" title="申报回避" verb="申报" :save="() => call('POST', '/api/recusals', model)" @done="list?.reload()">
     <FormField v-slot="{ id }" field="enterpriseId" label="企业" required>
-      <el-select :id="id" v-model="model.enterpriseId" filterable remote :remote-method="findFirms" placeholder="搜索企业">
-        <el-option v-for="one in firms" :key="one.id" :value="one.id" :label="`${one.name}（${one.divisionName}）`" />
-      </el-select>
+      <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
     <FormField v-slot="{ id }" field="reason" label="利害关系" required>
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" placeholder="例如：近亲属在该单位任职" />

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { call, get } from '@/api/client'
+import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ActDialog from '@/ui/ActDialog.vue'
+import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { kwText, meterKinds, type MeterRow } from './meter'
@@ -15,10 +16,6 @@ const open = ref(false)
 const editing = ref<MeterRow>()
 const blank = (): Schemas['MeterForm'] => ({ enterpriseId: '', name: '', kind: 'production', ratedKw: 100, ctRatio: 1, mn: '', code: 'd', version: 0 })
 const model = ref(blank())
-const firms = ref<{ id: string, name: string, divisionName: string }[]>([])
-async function findFirms(text: string) {
-  if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items
-}
 function begin(row?: MeterRow) {
   editing.value = row
   model.value = row
@@ -51,9 +48,7 @@ const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}
   <ActDialog v-model="model" v-model:open="open" :title="editing ? `修改监控点：${editing.name}` : '登记用电监控点'" :verb="editing ? '保存' : '登记'" next="登记后每两分钟按新读数判断设备状态。"
     :save="save" @done="list?.reload()">
     <FormField v-if="!editing" v-slot="{ id }" field="enterpriseId" label="企业" required>
-      <el-select :id="id" v-model="model.enterpriseId" filterable remote :remote-method="findFirms" placeholder="输入名称查找企业">
-        <el-option v-for="one in firms" :key="one.id" :value="one.id" :label="`${one.name}（${one.divisionName}）`" />
-      </el-select>
+      <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
     <FormField v-slot="{ id }" field="name" label="设备名称" required><el-input :id="id" v-model="model.name" placeholder="例如：窑尾除尘风机" /></FormField>
     <FormField v-if="!editing" v-slot="{ id }" field="kind" label="类别" required>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import { call, get } from '@/api/client'
-import type { RowOf, StoredFile } from '@/api/served'
+import type { StoredFile } from '@/api/served'
 import { whereAmI } from '@/features/matters/tasks/task'
 import ActDialog from '@/ui/ActDialog.vue'
 import FileUpload from '@/ui/FileUpload.vue'
+import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -19,8 +20,6 @@ const fresh = () => ({ files: [] as StoredFile[], content: '', element: '', plac
 const model = ref(fresh())
 const position = ref<{ longitude: number | null, latitude: number | null }>()
 const law = useLoad(() => get('/api/clues/sources'))
-const firms = ref<RowOf<'/api/sources'>[]>([])
-const findFirms = async (text: string) => { if (text.trim()) firms.value = (await get('/api/sources', { q: text, size: 20 })).items }
 
 watch(open, async now => {
   if (!now) return
@@ -62,9 +61,7 @@ const check = (now: ReturnType<typeof fresh>) => ({
       <el-input :id="id" v-model="model.place" maxlength="200" />
     </FormField>
     <FormField v-slot="{ id }" field="enterpriseId" label="涉及的企业" hint="不清楚的不填。">
-      <el-select :id="id" v-model="model.enterpriseId" filterable remote clearable :remote-method="findFirms" placeholder="搜索企业">
-        <el-option v-for="one in firms" :key="one.id" :value="one.id" :label="`${one.name}（${one.divisionName}）`" />
-      </el-select>
+      <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
   </ActDialog>
 </template>
