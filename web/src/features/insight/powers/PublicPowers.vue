@@ -5,7 +5,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import PublicList, { type PublicQuery } from '../publication/PublicList.vue'
+import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 import FactTable from './FactTable.vue'
 
 /** Who may enforce, with what powers, in which steps, and how to object. One part at a time; the address names it. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import { dateText, plainText } from '@/ui/words'
-import PublicList, { type PublicQuery } from '../publication/PublicList.vue'
+import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 </script>
 
 <template>

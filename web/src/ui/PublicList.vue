@@ -4,6 +4,7 @@ export type PublicQuery = Readonly<{ q: string, page: number, size: number }>
 
 <script setup lang="ts" generic="Row">
 import { ref, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
@@ -19,7 +20,7 @@ const props = defineProps<{
   empty: string
 }>()
 defineSlots<{ default(props: { rows: Row[] }): unknown }>()
-const q = ref('')
+const q = ref(String(useRoute().query.q ?? ''))
 const page = ref(1)
 const load = useLoad(() => props.read({ q: q.value, page: page.value, size: 20 }))
 let timer: ReturnType<typeof setTimeout> | undefined
