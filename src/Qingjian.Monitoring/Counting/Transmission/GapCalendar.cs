@@ -98,6 +98,8 @@ internal static class GapCalendar
         var today = db.Today;
         var end = first.AddMonths(1).AddDays(-1) < today ? first.AddMonths(1).AddDays(-1) : today;
         var rows = await db.DayTransmissions.AsNoTracking().Where(row => row.OutletId == outletId && row.Day >= first && row.Day <= end).ToListAsync(stop);
+        // A closed day without a count lies before the outlet's first data. The rates leave it out, and so does the calendar.
+        var closed = await db.States.Where(state => state.Key == CloseTransmission.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(stop);
         var days = new List<DayLine>();
         for (var day = first; day <= end; day = day.AddDays(1))
         {
@@ -116,7 +118,7 @@ internal static class GapCalendar
                         row.DueThen is { } due ? new TransmissionCount(due, row.ReceivedThen ?? 0, row.ValidThen ?? 0).Product : null
                     )
                 );
-            else if ((await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), stop)).FirstOrDefault() is { } open)
+            else if (day.DayNumber > closed && (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), stop)).FirstOrDefault() is { } open)
             {
                 var sum = open.Factors.Aggregate(default(TransmissionCount), (total, each) => total + each.Completed);
                 days.Add(
