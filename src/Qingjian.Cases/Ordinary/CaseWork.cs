@@ -71,7 +71,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     {
         var orders = await Db.Clues.Where(clue => clue.CaseId == file.Id).Select(clue => clue.OrderId).ToListAsync(Stop);
         foreach (var order in orders.Prepend(file.OrderId).OfType<string>().Distinct())
-            work.Tell(new MatterEnded(order, result, $"/cases/{file.Id}"));
+            work.Tell(new MatterEnded(order, result, $"/cases/{file.Id}", file.Decision is { NoPenalty: false }));
     }
 
     /// <summary>A task begins with this act.</summary>

@@ -15,7 +15,7 @@ internal sealed class RevokeSpotPenalty(SpotCases cases, RevokeDecision act, Mat
     {
         await clocks.End(spot.Id, "summary_filing", work.Today, "决定已撤销", work.Stop);
         spot.Acted(work.Now, await clocks.Running(spot.Id, work.Stop));
-        return spot.State == SpotState.Closed ? null : await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", work);
+        return spot.State == SpotState.Closed ? null : await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", stands: false, work);
     }
 
     public override async Task<Refusal?> Do(SpotPenalty thing, RevokeDecision.Request ask, Work work) =>

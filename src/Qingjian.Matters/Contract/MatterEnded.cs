@@ -6,5 +6,6 @@ namespace Qingjian.Matters.Contract;
 /// <param name="OrderId">The order.</param>
 /// <param name="Result">Chinese sentence for the order's time line.</param>
 /// <param name="Path">Page of the case or clue.</param>
+/// <param name="Penalised">It ended with a penalty that stands.</param>
 [StoredName("Qingjian.Matters.Contract.MatterEnded")]
-public sealed record MatterEnded(string OrderId, string Result, string Path);
+public sealed record MatterEnded(string OrderId, string Result, string Path, bool Penalised = false);

@@ -10,7 +10,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class CloseOrderOfMatter(IOrders orders) : IHear<MatterEnded>
 {
     // A refusal is no fault: an order that was never upheld (or is closed already) stands where Monitoring put it.
-    public Task Hear(MatterEnded fact, CancellationToken stop) => orders.CloseOrder(fact.OrderId, fact.Result, fact.Path, stop);
+    public Task Hear(MatterEnded fact, CancellationToken stop) => orders.CloseOrder(fact.OrderId, fact.Result, fact.Path, fact.Penalised, stop);
 }
 
 /// <summary>The sentence with which the order of a clue is closed.</summary>

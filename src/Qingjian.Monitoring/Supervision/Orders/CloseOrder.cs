@@ -9,11 +9,11 @@ internal sealed class CloseOrder : ActOn<SupervisionOrder, CloseOrder.Result>
     /// <param name="Note">What came of it, kept with the order.</param>
     /// <param name="Line">Line of the time line.</param>
     /// <param name="Path">Page that tells more; null for none.</param>
-    internal sealed record Result(string Note, string Line, string? Path = null);
+    internal sealed record Result(string Note, string Line, string? Path = null, bool Penalised = false);
 
     public override Task<Refusal?> Do(SupervisionOrder thing, Result ask, Work work)
     {
-        (thing.ClosedAt, thing.CloseNote) = (work.Now, ask.Note);
+        (thing.ClosedAt, thing.CloseNote, thing.Penalised) = (work.Now, ask.Note, ask.Penalised);
         work.Say(ask.Line);
         if (ask.Path is { } path)
             work.At(path);

@@ -11,13 +11,13 @@ internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOr
     public async Task<OrderCard?> Find(string orderId, CancellationToken stop) =>
         await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == orderId, stop) is { } order ? await Card(order, stop) : null;
 
-    public async Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, CancellationToken stop)
+    public async Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool penalised, CancellationToken stop)
     {
         if (await db.Orders.FirstOrDefaultAsync(o => o.Id == orderId, stop) is not { } order)
             return Refusal.Of("order-not-found", "没有找到这张督办单。");
         if (order.State == OrderState.Closed && order.CloseNote == result)
             return await Card(order, stop);
-        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path), stop) is { } why ? why : await Card(order, stop);
+        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, penalised), stop) is { } why ? why : await Card(order, stop);
     }
 
     private async Task<OrderCard> Card(SupervisionOrder order, CancellationToken stop)

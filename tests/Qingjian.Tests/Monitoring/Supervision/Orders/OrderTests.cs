@@ -5,7 +5,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
+using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Platform.Access;
+using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -200,6 +202,27 @@ public abstract class OrderTests(HostFixture host)
             await scene.Judge();
             (await scene.Orders(officer)).Each("items", "title").ShouldContain(title);
         }
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public async Task An_exceedance_stays_on_record_after_its_order_is_closed_only_with_a_penalty(bool penalised, int counted)
+    {
+        var scene = await SupervisionScene.Kiln(host);
+        scene.Dust(8, 35.2m);
+        await scene.Judge();
+        using var enterprise = await scene.Enterprise();
+        using var officer = await scene.Officer();
+        await scene.Answer(enterprise, cause: "real-exceedance");
+        await scene.Check(officer, "uphold").Done();
+        var id = (await scene.Order(officer)).GetProperty("id").GetString()!;
+
+        await using var scope = host.Services.GetRequiredService<IServiceScopeFactory>().AsHouse();
+        await scope.ServiceProvider.GetRequiredService<IOrders>().CloseOrder(id, "案件已结案", "/cases", penalised, default);
+
+        var conduct = scope.ServiceProvider.GetServices<IConduct>().OfType<SupervisionConduct>().Single();
+        (await conduct.Of("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(counted);
     }
 
     [Fact]
