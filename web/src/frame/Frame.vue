@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Expand, Fold } from '@element-plus/icons-vue'
 import zhCn from 'element-plus/es/locale/lang/zh-cn'
-import { computed, onMounted, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, onMounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { onEntry, onKept } from '@/api/client'
 import { askForDoubles } from '@/ui/correct/doubles'
@@ -14,6 +14,7 @@ import Bell from './Bell.vue'
 import DivisionPicker from './DivisionPicker.vue'
 import IncomingCalls from '@/features/matters/calls/IncomingCalls.vue'
 import { useInbox } from '@/features/platform/inbox/boxes'
+import { helpFor } from '@/features/platform/manual/places'
 import { useDivisions } from './divisions'
 import { functionAt, useFunctions } from './functions'
 import { useMenuChoices } from './menuChoices'
@@ -51,6 +52,11 @@ watch(() => route.path, path => {
   if (used && !used.inMenu) recent.value = [used.key, ...recent.value.filter(key => key !== used.key)].slice(0, 6)
 }, { immediate: true })
 
+const help = computed(() => helpFor(session.post?.role, route.matched[0]?.path ?? '/'))
+
+const DemoTour = defineAsyncComponent(() => import('@/features/platform/tour/DemoTour.vue'))
+const tourStep = useRemembered<number | null>('tour.step', null)
+
 const kept = computed(() => tabs.tabs.map(tab => tab.path))
 
 // A change of route may come before its component is loaded; the tab is opened when it is there.
@@ -84,11 +90,12 @@ useLive('inbox', () => void inbox.ask())
         <RouterLink to="/" class="logo"><img src="/qingjian.svg" alt="" width="24" height="24"><b>清鉴</b></RouterLink>
         <span v-if="divisions.home?.bureau" class="bureau">{{ divisions.home.bureau }}</span>
         <span v-if="session.demo" class="demo" title="数据均为虚构，仅供演示">演示</span>
+        <el-button v-if="session.demo && !narrow" type="primary" size="small" round title="看一件举报怎样办到处罚公开" @click="tourStep = 0">导览</el-button>
         <div class="search"><SearchBox /></div>
         <PlantPicker />
         <SegmentPicker v-if="session.may('readSources') && !session.post?.enterpriseId" />
         <DivisionPicker v-if="session.plants.length < 2" />
-        <a class="manual" :href="`/manual/${route.meta.manual ?? ''}`" target="_blank" rel="noopener">帮助</a>
+        <a class="manual" :href="help" target="_blank" rel="noopener">帮助</a>
         <MyExports v-if="session.post" :key="session.post.id" />
         <Bell />
         <PostSwitcher />
@@ -112,6 +119,8 @@ useLive('inbox', () => void inbox.ask())
               </KeepAlive>
             </RouterView>
           </main>
+          <DemoTour v-if="session.demo && tourStep !== null" :key="session.post?.id" v-model="tourStep" />
+          <el-button v-else-if="session.demo && narrow && route.path === '/'" class="no-print" type="primary" @click="tourStep = 0">导览</el-button>
         </div>
       </div>
       <WhyDrawer />

@@ -10,8 +10,6 @@ declare module 'vue-router' {
     order?: number
     /** Duty of the post without which the page is neither listed nor opened. */
     duty?: string
-    /** Page of docs/zh, without `.md`, that 帮助 opens from here; without it the contents. */
-    manual?: string
     /** Without the frame, and without being sent to sign in (sign-in itself, the command screen). */
     bare?: boolean
   }

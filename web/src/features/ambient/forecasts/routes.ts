@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const section = { duty: 'readReports', manual: 'forecasts' } as const
+const section = { duty: 'readReports' } as const
 
 export default [
   { path: '/forecast-board', component: () => import('./ForecastBoard.vue'), meta: { title: '空气和水质预报', ...section } },

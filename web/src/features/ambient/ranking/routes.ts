@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const place = { duty: 'readReports', manual: 'stations' } as const
+const place = { duty: 'readReports' } as const
 
 export default [
   { path: '/quality-ranks', component: () => import('./RankPage.vue'), meta: { ...place, title: '区县排名' } },

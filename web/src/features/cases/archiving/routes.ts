@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const section = { duty: 'readCases', manual: 'archive' } as const
+const section = { duty: 'readCases' } as const
 
 export default [
   { path: '/case-volumes', component: () => import('./VolumeList.vue'), meta: { ...section, title: '案卷归档' } },

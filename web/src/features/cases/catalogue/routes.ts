@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const page = { duty: 'readCases', manual: 'causes' } as const
+const page = { duty: 'readCases' } as const
 
 export default [
   { path: '/causes', component: () => import('./CauseList.vue'), meta: { title: '案由库', ...page } },

@@ -3,8 +3,8 @@ import type { FeatureRoutes } from '@/frame/routes'
 export default [
   { path: '/links', component: () => import('./LinkList.vue'), meta: { title: '数采仪链路', duty: 'readReadings' } },
   { path: '/links/silences', component: () => import('./SilenceList.vue'), meta: { title: '断线记录', duty: 'readReadings' } },
-  { path: '/outages', component: () => import('./OutageList.vue'), meta: { title: '平台中断', duty: 'readReadings', manual: 'outages' } },
-  { path: '/outages/:id', component: () => import('./OutageFile.vue'), meta: { title: '平台中断', duty: 'readReadings', manual: 'outages' } },
+  { path: '/outages', component: () => import('./OutageList.vue'), meta: { title: '平台中断', duty: 'readReadings' } },
+  { path: '/outages/:id', component: () => import('./OutageFile.vue'), meta: { title: '平台中断', duty: 'readReadings' } },
   { path: '/links/:id', component: () => import('./LinkFile.vue'), meta: { title: '数采仪', duty: 'readReadings' } },
   {
     path: '/quarantine', component: () => import('./QuarantineList.vue'),
@@ -14,7 +14,7 @@ export default [
     path: '/conversations', component: () => import('./ConversationList.vue'),
     meta: { title: '指令记录', duty: 'readReadings' },
   },
-  { path: '/logger-keys', component: () => import('./KeyList.vue'), meta: { title: '加密密钥', duty: 'readReadings', manual: 'loggers' } },
-  { path: '/logger-enrolments', component: () => import('./EnrolmentList.vue'), meta: { title: '入网申请', duty: 'manageMonitors', manual: 'loggers' } },
-  { path: '/logger-enrolments/:id', component: () => import('./EnrolmentFile.vue'), meta: { title: '入网申请', duty: 'manageMonitors', manual: 'loggers' } },
+  { path: '/logger-keys', component: () => import('./KeyList.vue'), meta: { title: '加密密钥', duty: 'readReadings' } },
+  { path: '/logger-enrolments', component: () => import('./EnrolmentList.vue'), meta: { title: '入网申请', duty: 'manageMonitors' } },
+  { path: '/logger-enrolments/:id', component: () => import('./EnrolmentFile.vue'), meta: { title: '入网申请', duty: 'manageMonitors' } },
 ] satisfies FeatureRoutes

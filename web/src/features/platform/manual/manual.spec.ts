@@ -7,6 +7,7 @@ import { createMemoryHistory, createRouter, type RouteRecordRaw } from 'vue-rout
 import { readPage } from '../../../../scripts/manual.ts'
 import { ManualText } from './ManualText'
 import { elementsOf, inOrder, search, targetOf, type ManualPage } from './parts'
+import { helpFor, ofBureau, placeIn, readers } from './places'
 
 const folder = join(process.cwd(), '..', 'docs', 'zh')
 const written = readdirSync(folder).filter(file => file.endsWith('.md')).map(file => readPage(file.slice(0, -3), readFileSync(join(folder, file), 'utf8')))
@@ -36,9 +37,35 @@ it('finds a link to a missing page, heading, file or picture', () => {
   expect(brokenLinks([page])).toEqual(['a.md: b.md', 'a.md: a.md#无', 'a.md: ../none.md', 'a.md: https://example.test/a.png'])
 })
 
-it('every page of docs/zh has its title, and every page that the console names is there', () => {
+it('every page of docs/zh has its title, and stands in the contents', () => {
   expect(written.filter(page => page.title === page.name).map(page => page.name)).toEqual([])
-  expect(routes.flatMap(route => route.meta?.manual ?? []).filter(name => !has(written, name, ''))).toEqual([])
+  const contents = readFileSync(join(folder, 'README.md'), 'utf8')
+  expect(written.map(page => page.name).filter(name => !contents.includes(`(${name}.md)`))).toEqual(['README'])
+})
+
+it('no page of docs/zh sends its reader to an English one', () => {
+  expect(written.filter(page => /(\.\.|doc\/qingjian)\/[\w/-]+\.md/.test(JSON.stringify(page))).map(page => page.name)).toEqual([])
+})
+
+it('every page of the console has its place in the manual', () => {
+  const unplaced = routes.filter(route => !route.redirect && !placeIn(ofBureau, route.path))
+  expect(unplaced.map(route => route.path).sort()).toEqual(['/', '/manual/:name?'])
+})
+
+it('every place is a page or heading that exists, and explains pages that exist', () => {
+  const places = new Set(Object.values(readers).flatMap(([own, table]) => [own, ...Object.keys(table)]))
+  expect([...places].filter(place => !has(written, place.split('#')[0]!, place.split('#')[1] ?? ''))).toEqual([])
+  const paths = new Set(Object.values(readers).flatMap(([, table]) => Object.values(table).join(' ').split(' ')))
+  expect([...paths].filter(path => !routes.some(route => `${route.path}/`.startsWith(`${path}/`)))).toEqual(['/no-right'])
+})
+
+it('帮助 opens the text that is written for the reader', () => {
+  expect(helpFor('enforcementLead', '/')).toBe('/manual/day-lead')
+  expect(helpFor('enforcementOfficer', '/orders/:id')).toBe('/manual/orders#督办单')
+  expect(helpFor('enforcementOfficer', '/clues/:clue/spot-penalty')).toBe('/manual/cases#当场处罚')
+  expect(helpFor('enterprise', '/orders/:id')).toBe('/manual/day-enterprise#反馈督办')
+  expect(helpFor('enterpriseClerk', '/cards')).toBe('/manual/day-contractor')
+  expect(helpFor('gridWorker', '/clues/:id')).toBe('/manual/day-grid#看结果')
 })
 
 it('the address behind the code of a refusal leads to a page of the manual', async () => {

@@ -1,6 +1,6 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
-const meta = (title: string) => ({ title, duty: 'readCases', manual: 'seals' } as const)
+const meta = (title: string) => ({ title, duty: 'readCases' } as const)
 
 export default [
   { path: '/official-seals', component: () => import('./SealList.vue'), meta: meta('电子印章') },

@@ -6,7 +6,7 @@ const steps = (path: string, title: string, duty: string, empty: string, parts: 
 })
 
 export default [
-  { path: '/', component: () => import('./FirstPage.vue'), meta: { title: '工作台', manual: 'workbench' } },
+  { path: '/', component: () => import('./FirstPage.vue'), meta: { title: '工作台' } },
   steps('/rechecks', '整改复查', 'readCases', '责令改正以后等待复查的、整改以后等待验收的，都列在这里。', {
     复查: '等待复查', 销号: '已报整改，等待验收', 回头看: '回头看',
   }),

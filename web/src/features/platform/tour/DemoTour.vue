@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { computed, onUnmounted, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { useSession } from '@/frame/session'
+import { useLoad } from '@/ui/useLoad'
+import { findStops, firm } from './stops'
+
+/** The tour of the demo city. It stands below the page and covers nothing, so that the visitor can read and use each page. */
+const at = defineModel<number | null>({ required: true })
+const [route, router, session] = [useRoute(), useRouter(), useSession()]
+
+const may = session.may('readCases')
+const { data: stops, problem, loading, reload } = useLoad(() => findStops(session.may('readPublicity')), may)
+const step = computed(() => at.value ?? 0)
+const stop = computed(() => stops.value?.[step.value])
+const last = computed(() => step.value + 1 === stops.value?.length)
+
+const waiting = setInterval(() => { if (may && !stop.value && !loading.value) void reload() }, 5_000)
+onUnmounted(() => clearInterval(waiting))
+
+// Who loads another page in the middle of the tour stays on it.
+watch(stop, (now, before) => { if (now && (before || step.value === 0)) void router.push(now.path) })
+</script>
+
+<template>
+  <section class="tour no-print" aria-label="演示导览">
+    <p aria-live="polite">
+      <template v-if="stop">
+        <b>第 {{ step + 1 }} 步，共 {{ stops?.length }} 步：{{ stop.title }}</b>
+        {{ stop.text }}
+        <a v-if="stop.outside" :href="stop.outside" target="_blank" rel="noopener">到公开网站上看</a>
+        <RouterLink v-else-if="route.path !== stop.path" :to="stop.path">回到这一步的页面</RouterLink>
+      </template>
+      <template v-else-if="!may">这个岗位不能查看案件。请退出登录，选“市支队负责人”登录，再点“导览”。</template>
+      <template v-else-if="problem">{{ problem.title }}</template>
+      <template v-else-if="stops">
+        <b>正在等{{ firm }}的举报办完</b>
+        演示程序启动后要办几分钟，办完后导览自动开始。其他区县的账号看不到这件事，请改选“市支队负责人”登录。
+      </template>
+      <template v-else>正在查找{{ firm }}的举报…</template>
+    </p>
+    <div class="buttons">
+      <el-button text @click="at = null">退出导览</el-button>
+      <template v-if="stop">
+        <el-button :disabled="step === 0" @click="at = step - 1">上一步</el-button>
+        <el-button type="primary" @click="at = last ? null : step + 1">{{ last ? '完成' : '下一步' }}</el-button>
+      </template>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.tour {
+  display: flex; flex: none; flex-wrap: wrap; align-items: center; justify-content: flex-end; gap: var(--gap-2) var(--gap-4);
+  padding: var(--gap-3) var(--gap-4); border-top: 2px solid var(--accent); background: var(--accent-soft);
+}
+p { flex: 1 1 320px; margin: 0; line-height: 1.6; }
+b { display: block; font-size: 16px; }
+a { text-decoration: underline; }
+.buttons { flex: none; }
+</style>
