@@ -88,6 +88,7 @@ internal abstract class PastCases(PastOffice office, Desk<Case> desk, Rulebook b
             [
                 .. origins.Sources(Db.Today).Sources.Select(each => (each.Name, each.Code)),
                 ("信访投诉", "public_complaint"),
+                ("信访举报", "public_complaint"),
                 ("上级交办", "superior_transfer"),
                 ("双随机抽查", "routine_inspection"),
                 ("在线监控", "auto_monitoring"),
@@ -103,7 +104,7 @@ internal abstract class PastCases(PastOffice office, Desk<Case> desk, Rulebook b
         if (named is not null)
             cells.Names(Cause, named.Name);
         var text = $"{typed}。{facts}";
-        if (named is not null || catalogue.Search(text, "", day).Take(3).FirstOrDefault(hit => hit.Sure || Holds(text, hit.Row)) is not { Row: var guessed })
+        if (named is not null || catalogue.Search(text, "", day).Take(3).FirstOrDefault(hit => hit.Sure || (!hit.Outdone && Holds(text, hit.Row))) is not { Row: var guessed })
             return named;
         cells.Check.Note(Cause, $"按文字推定为{guessed.Code} {guessed.Name}，请核对。");
         cells.Stores(Cause, guessed.Name);

@@ -7,7 +7,8 @@ namespace Qingjian.Judgement;
 /// <summary>A row that a text points to.</summary>
 /// <param name="Row">The row.</param>
 /// <param name="Sure">It leads so clearly that a form may preselect it.</param>
-public sealed record CauseHit(Cause Row, bool Sure);
+/// <param name="Outdone">A cause whose known articles begin after the act fits the words about as well, or better.</param>
+public sealed record CauseHit(Cause Row, bool Sure, bool Outdone = false);
 
 /// <summary>
 /// Ranks causes by the words of officers. The weights were chosen on a quarter of the catalogue's own told facts, held out; no real decision went into them.
@@ -65,14 +66,17 @@ internal sealed partial class CauseSearch
                     (each, at) =>
                         new CauseHit(
                             each.Rows.Where(allowed).OrderByDescending(ItemScore).ThenBy(row => row.Rank).First(),
-                            at == 0 && each.Score >= Math.Max(SureScore, SureLead * ranked.ElementAtOrDefault(1).Score) && !Outdone(each.Rows, each.Score)
+                            at == 0 && each.Score >= Math.Max(SureScore, SureLead * ranked.ElementAtOrDefault(1).Score) && !Outdone(each.Rows, each.Score),
+                            OutdoneByAnother(each.Score)
                         )
                 ),
         ];
 
         bool Outdone(IGrouping<string, Cause> first, double score) =>
-            first.Any(row => tooLate(row) && ItemScore(row) > first.Where(allowed).Max(ItemScore))
-            || causes.Exists(cause =>
+            first.Any(row => tooLate(row) && ItemScore(row) > first.Where(allowed).Max(ItemScore)) || OutdoneByAnother(score);
+
+        bool OutdoneByAnother(double score) =>
+            causes.Exists(cause =>
                 cause.Any(tooLate)
                 && scores.TryGetValue(cause.Key, out var byWords)
                 && Score(cause.First().Entry, byWords, text) * SureLead > score

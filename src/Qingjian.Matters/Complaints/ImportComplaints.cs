@@ -115,7 +115,7 @@ internal sealed class ImportComplaints(
             SealInformant.Announce(cells, Place, place, mask);
             SealInformant.Announce(cells, Text, text, mask);
             if (registered is null && doubles.Note(row.Place(), new(null, division, place, text)) is { } twin)
-                cells.Check.Note(Text, $"可能和{twin}是同一件事；确是重复的，请删去这一行，或者受理时并入。");
+                cells.Check.Note(Text, $"可能和{twin}是同一件事；确是同一件的，可以在受理时并入。");
             var (received, due) = (Instant(cells, Received, BeijingTime.StartOf), Instant(cells, Due, BeijingTime.EndOf));
             if (cells.Optional(Received) is null)
                 cells.Fills(Received, db.Today, "没有填写，法定期限从导入当天起算。");

@@ -86,7 +86,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             .. PastReader.PartyColumns,
             new(Findings, "查到的情况；与处理结果至少填一项。", Width: 50) { Also = ["调查核实情况", "核查情况"] },
             new(Proved, "属实的在裁量时计为查实的投诉。", Width: 10) { Also = ["属实情况"], Offers = ["属实", "基本属实", "部分属实", "不属实"] },
-            new(Result, "怎样处理、怎样答复。", Width: 50) { Also = ["处理情况", "办理结果", "处理和整改情况", "答复", "答复内容"] },
+            new(Result, "怎样处理、怎样答复。", Width: 50) { Also = ["处理情况", "办理情况", "办理结果", "处理和整改情况", "答复", "答复内容"] },
             new(Ending, "不填为已答复。还没有办结的请用“热线工单”导入。", Width: 12) { Also = ["是否办结"], Offers = [.. Cells.Words(Endings).Take(3)] },
             new(Closed, "答复或者办结的那一天；不详的留空。", Example: "2025-05-06", Width: 12) { Also = ["办结时间", "答复时间", "答复日期"] },
             new(Due, "和办结日期都有的，计入按期办结率。", Width: 12) { Also = ["办理时限", "办结期限", "回复期限"] },

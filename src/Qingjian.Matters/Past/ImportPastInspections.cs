@@ -73,7 +73,7 @@ internal sealed class ImportPastInspections(PastOffice office, Desk<FieldTask> d
                 Also = ["是否存在问题", "是否违法", "是否查实"],
                 Offers = Cells.YesNo,
             },
-            new(Findings, "看到的情况或者发现的问题。", Width: 50) { Also = ["检查结果", "存在问题", "发现问题", "检查内容"] },
+            new(Findings, "看到的情况或者发现的问题。", Width: 50) { Also = ["检查结果", "检查结论", "存在问题", "发现问题", "检查内容"] },
             new(Measures, "当时怎样处理。", Width: 30) { Also = ["处理情况", "处理意见", "整改要求"] },
         ]);
 

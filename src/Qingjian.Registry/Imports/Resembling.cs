@@ -19,6 +19,7 @@ internal static class Resembling
             columns.FirstOrDefault(column => Words(column).Any(word => word.Equals(bare, Same) || word.Equals(whole, Same)))
             // 处罚金额/万元 is 处罚金额（元） in another unit. Without a unit it is nothing that is known.
             ?? columns.FirstOrDefault(column => measured && column.Also.Any(word => Amounts.UnitOf(word).Length > 0 && Bare(word) == bare))
+            ?? columns.FirstOrDefault(column => Bare(column.Title).Replace("日期", "时间", Same) == bare.Replace("日期", "时间", Same))
             ?? columns.FirstOrDefault(column => inner is not null && Words(column).Contains(inner))
         )?.Title;
 

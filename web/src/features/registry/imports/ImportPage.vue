@@ -89,7 +89,9 @@ function choose(file: File | undefined) {
 async function look(head?: number, ask = false) {
   const seen = await send(body => call('POST', `/api/imports/${kind.value}/columns`, body), head === undefined ? {} : { head: String(head) })
   if (!seen) return
-  if (seen.fits && !ask && head === undefined) await check()
+  // The address may name a value for all rows, which only the step with the columns takes.
+  const preset = seen.columns.some(one => one.title in route.query)
+  if (seen.fits && !preset && !ask && head === undefined) await check()
   else {
     columns.value = seen
     batch.value = undefined
