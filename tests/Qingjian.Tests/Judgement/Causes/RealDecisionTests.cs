@@ -58,10 +58,15 @@ public class RealDecisionTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [InlineData("废水总排口化学需氧量超标0.8倍")]
     [InlineData("养殖场旁的食品厂外排废水化学需氧量超过排放标准")]
     [InlineData("项目配套的环保设施未经验收，主体工程就投入生产")]
     public void An_act_older_than_the_wording_of_its_law_is_given_no_other_cause(string facts) =>
         Catalogue.Search(facts, "", new(2016, 6, 1)).ShouldAllBe(hit => !hit.Sure);
+
+    [Fact]
+    public void An_old_exceedance_of_a_factory_is_not_guessed_to_be_livestock_waste() =>
+        Catalogue.Search("废水总排口化学需氧量超标0.8倍", "", new(2016, 6, 1)).ShouldNotContain(hit => hit.Row.Code == "V452" && !hit.Outdone);
 
     [Fact]
     public void Only_the_tiers_that_dispose_of_waste_know_a_daily_fine() =>

@@ -100,6 +100,8 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
     [InlineData("垃圾中转站臭味", "气味")]
     [InlineData("黑臭水体", "污水")]
     [InlineData("大气污染/扬尘", "扬尘")]
+    [InlineData("大气", "废气")]
+    [InlineData("大气异味", "气味")]
     [InlineData("无组织废气", "废气")]
     [InlineData("餐饮油烟异味", "油烟")]
     [InlineData("基站电磁辐射", "辐射")]
