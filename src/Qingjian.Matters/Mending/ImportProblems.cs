@@ -23,7 +23,16 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
         Demand = "整改要求",
         MendBy = "整改期限";
 
-    private static readonly (string, ProblemSource)[] Sources = [.. Enum.GetValues<ProblemSource>().Select(source => (source.InChinese(), source))];
+    public static readonly IReadOnlyList<string> SourceNames = [.. Enum.GetValues<ProblemSource>().Select(source => source.InChinese())];
+    public static readonly (string, ProblemSource)[] Sources =
+    [
+        .. Enum.GetValues<ProblemSource>().Select(source => (source.InChinese(), source)),
+        ("中央环保督察", ProblemSource.Superior),
+        ("中央生态环境保护督察", ProblemSource.Superior),
+        ("省级督察", ProblemSource.Superior),
+        ("日常检查", ProblemSource.Inspection),
+        ("信访举报", ProblemSource.Public),
+    ];
 
     public string Key => "problems";
     public string Name => "问题清单";
@@ -34,7 +43,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Matter, "什么地方存在什么问题。", Required: true, Example: "料场未封闭", Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
-            new(Source, "谁发现的；不填为上级督察。", Choices: Cells.Words(Sources), Width: 12) { Also = ["问题来源", "发现渠道"] },
+            new(Source, "谁发现的；不填为上级督察。", Choices: SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
             new(Owners.EnterpriseTitle, "已登记的企业；不涉及企业的留空，填写对象和区县。", Width: 32) { Also = Owners.EnterpriseAlso },
             new(Target, "没有登记的单位、工地或者地点。", Width: 30) { Also = ["问题单位", "点位名称", "点位"] },
             new(Division, "县（市、区）的名称或者6位代码。", Width: 14) { Also = ["所在区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"] },

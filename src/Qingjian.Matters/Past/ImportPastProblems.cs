@@ -24,7 +24,6 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
         Closed = "销号日期",
         ClosedBy = "验收人";
 
-    private static readonly (string, ProblemSource)[] Sources = [.. Enum.GetValues<ProblemSource>().Select(each => (each.InChinese(), each))];
     private static readonly ProblemState[] Offered = [.. Enum.GetValues<ProblemState>().Except([ProblemState.Withdrawn])];
     private static readonly (string, ProblemState?)[] States =
     [
@@ -47,7 +46,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Target, "单位全称，或者工地、点位的名称。", Required: true, Width: 32) { Also = ["企业名称", "单位名称", "问题单位", "点位名称"] },
             new(Matter, "什么地方存在什么问题。", Required: true, Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
-            new(Source, "谁发现的。", Required: true, Choices: Cells.Words(Sources), Width: 12) { Also = ["问题来源", "发现渠道"] },
+            new(Source, "谁发现的。", Required: true, Choices: ImportProblems.SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
             new(Found, "发现或者交办的那一天。", Required: true, Example: "2025-03-01", Width: 12) { Also = ["检查日期", "交办日期", "交办时间", "日期"] },
             new(Number, "原来的编号；不填的，同一对象同一天的相同问题算一个。", Width: 22) { Also = ["编号"] },
             .. PastReader.PartyColumns,
@@ -79,7 +78,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
             cells.Fault(Matter, "请填写问题。");
         if (cells.Optional(Source) is null)
             cells.Fault(Source, "请填写来源。");
-        var (source, closed, due) = (cells.Choice(Source, Sources, default), Reader.Day(cells, Closed, after: (Found, day)), cells.Day(MendBy));
+        var (source, closed, due) = (cells.Choice(Source, ImportProblems.Sources, default), Reader.Day(cells, Closed, after: (Found, day)), cells.Day(MendBy));
         var state = cells.Choice(State, States, closed is null ? null : ProblemState.Closed);
         var (place, owner, demand, mending, closedBy) = (Said(Place), Said(Owner), Said(Demand), Said(Mending), Said(ClosedBy));
         if (cells.Optional(State) is null && closed is null)

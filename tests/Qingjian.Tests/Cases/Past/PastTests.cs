@@ -196,8 +196,8 @@ public abstract partial class PastTests(HostFixture host)
             "past-problems",
             $"""
             对象,问题,来源,发现日期,状态,责任单位,整改期限,销号日期
-            {past.Firm},料场未封闭,执法检查,2025-03-01,,,2025-04-01,2025-05-01
-            {past.Firm},危废间不规范,上级督察,2026-03-01,整改中,{past.Firm},2026-06-30,
+            {past.Firm},料场未封闭,日常检查,2025-03-01,,,2025-04-01,2025-05-01
+            {past.Firm},危废间不规范,中央环保督察,2026-03-01,整改中,{past.Firm},2026-06-30,
             """
         );
         await Run<WatchProblems>();
