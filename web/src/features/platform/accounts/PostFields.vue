@@ -43,7 +43,7 @@ function name(role: Role) {
   <FormField v-if="!isOfEnterprise(post.role)" v-slot="{ id }" :field="`${prefix}division`" label="管辖范围" required hint="能看到该地区及其下级的数据。">
     <DivisionSelect :id="id" v-model="post.division" above />
   </FormField>
-  <FormField :field="`${prefix}until`" label="代理期间" hint="代休假、出差的人办事的填写：期间收到这个岗位的待办，到期自动结束。">
+  <FormField :field="`${prefix}until`" label="代理期间" hint="代休假、出差的人办事的填写：期间收到这个岗位的待办，到期自动结束。运维人员填合同期。">
     <el-date-picker v-model="post.days" type="daterange" value-format="YYYY-MM-DD" start-placeholder="第一天" end-placeholder="最后一天" />
   </FormField>
 </template>
