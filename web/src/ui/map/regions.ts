@@ -16,8 +16,12 @@ export const groundOf = async (code: string) => await get(`/api/regions/${code |
 export const boxOf = (places: readonly Place[]) => places.reduce<[number, number, number, number]>(
   ([west, south, east, north], [lon, lat]) => [Math.min(west, lon), Math.min(south, lat), Math.max(east, lon), Math.max(north, lat)], [180, 90, -180, -90])
 
-/** 商州区 is 商州 on a map. */
-export const shortRegion = (name: string) => name.replace(/(?<=..)[区县市]$/, '')
+// Nationalities whose names have more than one character.
+const peoples = '蒙古|布依|朝鲜|土家|哈尼|哈萨克|傈僳|拉祜|东乡|纳西|景颇|柯尔克孜|仫佬|布朗|撒拉|毛南|仡佬|锡伯|普米|塔吉克|保安|裕固|独龙'
+const rank = new RegExp(`(?<=..)(((${peoples})族?|.?族)*自治[县州]|(?<!自治)[区县市])$`)
+
+/** 商州区 is 商州 on a map, and 长阳土家族自治县 is 长阳. */
+export const shortRegion = (name: string) => name.replace(rank, '')
 
 /** The divisions below one, or itself where it has none. One without a border has no rings. */
 export async function regionsOf(code: string): Promise<Region[]> {

@@ -73,6 +73,8 @@ const names = computed(() => {
     const { x, y } = project.value(...middle)
     const border = rings.flat().map(place => project.value(...place)).map(corner => [corner.x, -corner.y])
     const [across, down] = freePlace([x, -y], [...taken, ...border], 2)
+    // Later names give way to this one as to a sign.
+    taken.push(...around.map(([right, below]) => [x + 2 * across + right, -(y + 2 * down + below)]))
     const hour = props.quality?.air.find(one => one.division === code)?.now
     return [{ code, name, air: hour?.air, until: hour?.until, x: x + 2 * across, y: y + 2 * down }]
   })

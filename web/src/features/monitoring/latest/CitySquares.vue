@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
+import { shortRegion } from '@/ui/map/regions'
 import StateSquare from './StateSquare.vue'
 import type { LatestRow, Medium } from './latest'
 
@@ -15,7 +16,7 @@ const counties = computed(() => {
   const found = new Map<string, LatestRow[]>()
   for (const row of props.rows) found.set(row.division.slice(0, 6), [...found.get(row.division.slice(0, 6)) ?? [], row])
   return [...found].sort(([one], [other]) => one.localeCompare(other)).map(([code, rows]) => ({
-    code, name: (divisions.nameOf(code) ?? '').replace(/[区县市]$/, ''), rows,
+    code, name: shortRegion(divisions.nameOf(code) ?? ''), rows,
   }))
 })
 const say = (row: LatestRow) => `${row.enterpriseName} ${row.name}：${words.LatestState[row.state].word}`

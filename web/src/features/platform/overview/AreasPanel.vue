@@ -3,6 +3,7 @@ import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import { shortName } from '@/features/monitoring/latest/latest'
 import { useDivisions } from '@/frame/divisions'
+import { shortRegion } from '@/ui/map/regions'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText } from '@/ui/words'
@@ -26,7 +27,7 @@ const shade = (value: number) => {
   return `rgb(${mix(216, 42)} ${mix(230, 116)} ${mix(224, 97)})`
 }
 const shades = computed(() => Object.fromEntries((load.data.value?.rows ?? []).map(row => [row.id, shade(row.over.value ?? 0)])))
-const nameOf = (name: string) => plainText(load.data.value?.part === 'division' ? name.replace(/(?<=..)[区县市]$/, '') : shortName(name))
+const nameOf = (name: string) => plainText(load.data.value?.part === 'division' ? shortRegion(name) : shortName(name))
 const changeOf = (now: number, before: number | null) =>
   (before === null ? '无' : now === before ? '持平' : `${now > before ? '↑' : '↓'}${Math.abs(now - before)}`)
 const percent = (value: number | null, digits = 1) => (value === null ? '无' : `${numberText(value, digits)}%`)
