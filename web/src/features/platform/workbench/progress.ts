@@ -38,7 +38,7 @@ async function complaints(): Promise<Progress[]> {
   const days = { from: startOf(quarter()), to: today() }
   const [all, open] = await Promise.all([get('/api/complaints', { ...days, size: 1 }), get('/api/complaints', { ...days, size: 1, state: 'open' })])
   const path = `/complaints?from=${days.from}&to=${days.to}`
-  return [{ name: '信访举报办结', path, done: all.total - open.total, total: all.total, say: open.total ? `${open.total} 件在办` : '都已办结' }]
+  return [{ name: '信访举报办结', path, done: all.total - open.total, total: all.total, say: open.total ? `${open.total} 件未办结` : '都已办结' }]
 }
 
 async function problems(): Promise<Progress[]> {
