@@ -52,7 +52,10 @@ const load = computed(() => {
 /** Reasons with their names: a long list is not read line by line. */
 function byReason(all: readonly { name: string, reason: string }[] = []) {
   const by = new Map<string, string[]>()
-  for (const one of all) by.set(one.reason, by.get(one.reason) ?? []).get(one.reason)!.push(one.name)
+  for (const { name, reason } of all) {
+    const shared = reason.startsWith(name) ? reason.slice(name.length).replace(/^的/, '') : reason
+    by.set(shared, by.get(shared) ?? []).get(shared)!.push(name)
+  }
   return [...by]
 }
 const leftOut = computed(() => byReason(proposal.data.value?.leftOut))
