@@ -62,7 +62,7 @@ async function open(dialog: keyof typeof dialogs, node?: Node) {
       <el-button v-if="session.may('editSources')" type="primary" @click="open('editing')">划定网格</el-button>
     </header>
     <LoadState :load="load">
-      <p v-if="!chosen" class="card hint">暂无网格。先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
+      <p v-if="!chosen" class="card hint">暂无网格。由监管科室或者监控中心岗位先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
       <div v-else class="both">
         <nav class="card" aria-label="网格">
           <button v-for="{ node, depth } in lines" :key="node.id" type="button" :aria-current="node.id === chosen.id"
