@@ -105,13 +105,12 @@ internal sealed class Candidates(
         // A caller from before this rule keeps the draw that he could make then.
         if (!db.Strict && areas.Count < ratios.Team && lastVisit > today)
             areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], today, [], stop);
-        var isCounty = DivisionScope.Prefix(db.Caller.DivisionCode).Length > 4;
         var quotas = new List<Quota>();
         foreach (var ratio in ratios.Classes)
         {
             var all = objects.FindAll(each => each.Class == ratio.Code);
             var done = drawn.Count(each => !each.CalledOff && each.Class == ratio.Code && (each.Year, each.Quarter) == (year, quarter));
-            var least = scope.IsTargeted ? 0 : Math.Max(0, (isCounty ? ratio.County : ratio.City).Least(all.Count, areas.Count) - done);
+            var least = scope.IsTargeted ? 0 : Math.Max(0, ratio.For(db.Caller.DivisionCode).Least(all.Count, areas.Count) - done);
             // Nobody comes twice in a year while enough others are left.
             var again = drawn.Where(each => each.Year == year).Select(each => each.EnterpriseId).ToHashSet();
             var fresh = all.FindAll(each => !again.Contains(each.Id));

@@ -26,7 +26,11 @@ internal sealed record DrawRatios(int Team, decimal LoadFactor, IReadOnlyList<Cl
 /// <param name="Name">Its name.</param>
 /// <param name="City">For a bureau of a city.</param>
 /// <param name="County">For one of a county.</param>
-internal sealed record ClassRatio(string Code, string Name, Ratio City, Ratio County);
+internal sealed record ClassRatio(string Code, string Name, Ratio City, Ratio County)
+{
+    /// <summary>The ratio that binds the bureau of a division.</summary>
+    public Ratio For(string division) => DivisionScope.Prefix(division).Length > 4 ? County : City;
+}
 
 /// <param name="QuarterPercent">Per cent of the objects in a quarter.</param>
 /// <param name="PerInspectorYear">Objects in a year for each inspector on post.</param>
@@ -35,4 +39,12 @@ internal sealed record Ratio(decimal? QuarterPercent = null, int? PerInspectorYe
     /// <summary>Least number to draw in a quarter.</summary>
     public int Least(int objects, int inspectors) =>
         Math.Min(objects, (int)Math.Ceiling(QuarterPercent is { } percent ? objects * percent / 100 : (PerInspectorYear ?? 0) * (decimal)inspectors / 4));
+
+    /// <summary>The least number of several areas together, divided among them by their objects so that none is lost.</summary>
+    public List<int> Shares(IReadOnlyList<int> objects, int inspectors)
+    {
+        var (least, all) = (Least(objects.Sum(), inspectors), Math.Max(1, objects.Sum()));
+        int Until(int areas) => (int)Math.Round((decimal)least * objects.Take(areas).Sum() / all, MidpointRounding.AwayFromZero);
+        return [.. Enumerable.Range(0, objects.Count).Select(at => Until(at + 1) - Until(at))];
+    }
 }

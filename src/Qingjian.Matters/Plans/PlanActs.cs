@@ -74,20 +74,26 @@ internal static class DraftPlan
         var working = (await sources.AllEnterprises(stop))
             .Where(firm => firm.State == EnterpriseState.Operating)
             .ToLookup(firm => firm.Division[..Math.Min(6, firm.Division.Length)]);
-        var (ratios, lines) = (law.On(today), new List<PlanLine>());
-        foreach (var county in working.OrderBy(each => each.Key, StringComparer.Ordinal))
-        {
-            var inspectors = (await officers.Qualified(county.Key, db.Now, stop)).Count;
-            var classes = county.ToLookup(firm =>
+        var counties = working.OrderBy(each => each.Key, StringComparer.Ordinal).ToList();
+        var inspectors = new HashSet<string>();
+        foreach (var county in counties)
+            inspectors.UnionWith((await officers.Qualified(county.Key, db.Now, stop)).Select(officer => officer.PersonId));
+        var classes = counties.ConvertAll(county =>
+            county.ToLookup(firm =>
                 listed[firm.Id].Any(entry => entry.ExemptsFromVisit) ? "listed"
                 : listed[firm.Id].Any(entry => entry.List == "special") ? "special"
                 : keyUnits.Contains(firm.Id) ? "key"
                 : "general"
-            );
-            // Whoever stands on the positive list is checked off-site and takes no visit.
-            var quarter = ratios.Classes.Where(each => each.Code != "listed").Sum(each => each.County.Least(classes[each.Code].Count(), inspectors));
-            lines.Add(new(county.Key, divisions.NameOf(county.Key), county.Count(), [quarter, quarter, quarter, quarter]));
-        }
+            )
+        );
+        // Whoever stands on the positive list is checked off-site and takes no visit.
+        var shares = law.On(today)
+            .Classes.Where(each => each.Code != "listed")
+            .Select(each => each.For(db.Caller.DivisionCode).Shares(classes.ConvertAll(firms => firms[each.Code].Count()), inspectors.Count))
+            .ToList();
+        var lines = counties
+            .Select((county, at) => new PlanLine(county.Key, divisions.NameOf(county.Key), county.Count(), [.. Enumerable.Repeat(shares.Sum(s => s[at]), 4)]))
+            .ToList();
         var catalogue = inquiry.Matters(today).Body;
         var visited = working.SelectMany(county => county).Where(firm => !listed[firm.Id].Any(entry => entry.ExemptsFromVisit)).ToList();
         var plan = new YearPlan

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using Qingjian.Matters.Draws;
 using Qingjian.Matters.Plans;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
@@ -10,6 +11,10 @@ namespace Qingjian.Tests.Matters.Plans;
 [Drives(typeof(DraftPlan), typeof(ChangeLine), typeof(ReviseLine))]
 public sealed class PlanTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
+    [Fact]
+    public void The_counties_of_a_city_share_its_least_number() =>
+        new ClassRatio("general", "", new(PerInspectorYear: 5), new(PerInspectorYear: 10)).For("611000").Shares([125, 0, 65, 60], 6).ShouldBe([4, 0, 2, 2]);
+
     [Fact]
     public async Task A_plan_follows_from_the_registry_and_is_held_against_the_visits()
     {

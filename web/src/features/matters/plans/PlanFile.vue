@@ -55,7 +55,7 @@ async function begin(line: Line, state: string) {
     <template #default="{ thing, reload }">
       <h3>各季度进度 <span class="hint">检查人员反馈后才算已检查；线索核查和回头看不在计划内</span></h3>
       <PlanChart :quarters="chart(thing.lines)" />
-      <h3>按区县 <span class="hint">已检查 / 计划（家次）</span></h3>
+      <h3>按区县 <span class="hint">已检查 / 计划（家次）；初稿是本级双随机抽查每季度的最低家数，按企业数分到各区县</span></h3>
       <div class="scroll"><table>
         <thead><tr>
           <th>区县</th><th>在产企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th><th v-if="changeOf(thing.state)">操作</th>
@@ -68,7 +68,7 @@ async function begin(line: Line, state: string) {
         </tr></tbody>
       </table></div>
       <template v-if="thing.industries.length">
-        <h3>按行业</h3>
+        <h3>按行业 <span class="hint">按事项目录的检查比例另算，供调整时参考，不计入计划总数</span></h3>
         <div class="scroll"><table>
           <thead><tr><th>行业</th><th>涉及企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th></tr></thead>
           <tbody><tr v-for="line in thing.industries" :key="line.code">
