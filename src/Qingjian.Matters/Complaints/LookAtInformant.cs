@@ -41,7 +41,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
             : Problems.NotFound();
 
     public override async Task<Refusal?> Not(Complaint thing, Work work) =>
-        !thing.Named && !await db.HasSealed(thing.Id, work.Stop) ? Refusal.Of("informant-none", "举报人没有留下姓名和电话。")
+        !thing.Named && !await db.HasSealed(thing.Id, work.Stop) ? Refusal.Of("informant-none", "本系统没有登记举报人的姓名和电话。")
         : await db.Investigates(thing.ClueId, work.Stop) ? LookAtReporter.Investigator
         : null;
 

@@ -59,7 +59,7 @@ async function noteSecrecy() {
         <dt>查询码</dt><dd><b class="code">{{ codesGiven.get(one.id) }}</b> <span class="hint">只显示这一次。举报人凭它在公开网站查进度</span></dd>
       </template>
       <template v-if="sealed || !one.importedOn">
-        <dt>举报人</dt><dd>{{ sealed ? '已封存，查看须填用途并留记录' : '没有留下姓名和电话' }}</dd>
+        <dt>举报人</dt><dd>{{ sealed ? '已封存，查看须填用途并留记录' : '本系统没有登记姓名和电话；转来的工单请到来源平台查看' }}</dd>
       </template>
     </dl>
     <LookAtInformant v-if="session.may('triageClues') && sealed" :id="one.id" of="complaints" :files="beside.files" class="look" />
@@ -77,7 +77,7 @@ async function noteSecrecy() {
     <RegionMap v-if="pin" v-model:look="look" class="map" :region="one.division.slice(0, 6)" label="反映的位置和周围 300 米" :marks="marks"
       :reach="[borderOf({ middle: pin, km: 0.3 })]" :base="bases.data.value?.[0]" />
     <div>
-      <h3>这里以前的投诉 <small class="hint">半年内{{ progress.earlier.length ? ` ${progress.earlier.length} 件` : '没有' }}</small></h3>
+      <h3>这里以前的投诉 <small class="hint">本件之前的半年内{{ progress.earlier.length ? ` ${progress.earlier.length} 件` : '没有' }}</small></h3>
       <ul class="rows">
         <li v-for="other in progress.earlier" :key="other.id">
           <span>{{ dayText(other.receivedAt) }}</span>
@@ -86,7 +86,7 @@ async function noteSecrecy() {
       </ul>
     </div>
     <div v-if="alike.length">
-      <h3>可能是同一事项</h3>
+      <h3>可能是同一事项 <small class="hint">另有 {{ alike.length }} 件</small></h3>
       <ul class="rows">
         <li v-for="other in alike" :key="other.id">
           <span>{{ dayText(other.receivedAt) }}</span>
