@@ -141,7 +141,9 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
         if (!here.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, stop))
         {
             var known = rules.Factor(limit.Code) ?? new(limit.Code, limit.Code, null, limit.Unit, 2);
-            db.Factors.Add(OutletActs.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, stop) + here.Count));
+            var made = OutletActs.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, stop) + here.Count);
+            made.Automatic = true;
+            db.Factors.Add(made);
         }
         return new Act("outlet.limit-import", "outlet", outlet.Id, $"导入{outlet.Code}的限值：{rules.Factor(limit.Code)?.Name ?? limit.Code}")
             .Enter("config", limit)

@@ -80,7 +80,7 @@ internal sealed class Factor : IKept
     /// <summary>First day of one that was taken from the packets; null for one that holds on all days.</summary>
     public DateOnly? From { get; set; }
 
-    /// <summary>The program took it from the packets, and no person has saved the outlet's factors since.</summary>
+    /// <summary>The program took it from the packets or from an imported limit, and no person has saved the outlet's factors since.</summary>
     public bool Automatic { get; set; }
     public int Order { get; set; }
     public DateTimeOffset Since { get; set; }
