@@ -52,6 +52,9 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
 
     internal bool IsSigning => caller.Statement is { Signs: not null };
 
+    /// <summary>Whoever has to sign the present request for an enterprise reads this name in place of the code.</summary>
+    public void NameForSigner(string code, string name) => caller.Statement?.Names.TryAdd(code, name);
+
     /// <summary>The next number of a series without gaps, from 1: it is taken in the transaction of the next <see cref="Commit"/>, so an act that
     /// fails takes none. Others who want a number of the house wait until then.</summary>
     /// <param name="series">What is counted, e.g. <c>clue</c>.</param>

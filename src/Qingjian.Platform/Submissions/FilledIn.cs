@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Submissions;
 internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string> Files)
 {
     /// <summary>The fields of a request that have a name for people and something in them.</summary>
-    public static IReadOnlyList<FilledIn> Of(object request) =>
+    public static IReadOnlyList<FilledIn> Of(object request, IReadOnlyDictionary<string, string> names) =>
         [
             .. from parameter in request.GetType().GetConstructors().SelectMany(each => each.GetParameters())
             let label = parameter.GetCustomAttribute<CalledAttribute>()?.Label
@@ -21,22 +21,22 @@ internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string
             let value = request.GetType().GetProperty(parameter.Name!)?.GetValue(request)
             where label is not null
             let files = parameter.Name is "FileIds" or "Files" ? (value as IEnumerable<string> ?? []).ToList() : []
-            let said = files.Count > 0 ? $"{files.Count}个" : Say(value)
+            let said = files.Count > 0 ? $"{files.Count}个" : Say(value, names)
             where said.Length > 0
             select new FilledIn(label, said, files),
         ];
 
-    private static string Say(object? value) =>
+    private static string Say(object? value, IReadOnlyDictionary<string, string> names) =>
         value switch
         {
             null => "",
-            string text => text.Trim(),
+            string text => names.GetValueOrDefault(text) ?? text.Trim(),
             bool yes => yes ? "是" : "否",
             DateTimeOffset at => $"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}",
             DateOnly day => $"{day:yyyy-MM-dd}",
             Enum word => Says.Of(word.GetType()).GetValueOrDefault(word.ToString())?.Word ?? "",
-            IEnumerable several => string.Join('\n', several.Cast<object>().Select(Say).Where(said => said.Length > 0)),
-            _ when Of(value) is { Count: > 0 } parts => string.Join("，", parts.Select(part => $"{part.Label}{part.Value}")),
+            IEnumerable several => string.Join('\n', several.Cast<object>().Select(each => Say(each, names)).Where(said => said.Length > 0)),
+            _ when Of(value, names) is { Count: > 0 } parts => string.Join("，", parts.Select(part => $"{part.Label}{part.Value}")),
             _ => $"{value}",
         };
 }

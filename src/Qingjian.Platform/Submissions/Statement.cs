@@ -20,6 +20,9 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
     /// <summary>Id of the submission that the request signs; null when it is stated for the first time.</summary>
     public string? Signs { get; init; }
 
+    /// <summary>What the codes in the request are called, as its act looked them up.</summary>
+    public Dictionary<string, string> Names { get; } = [];
+
     /// <summary>Whoever acts may sign: the same commit ends the submission and gives the receipt. A request that commits more
     /// than once gets one receipt.</summary>
     public async Task Give(ModuleDb db, Act act, string division, string? enterpriseId, CancellationToken stop)

@@ -57,7 +57,8 @@ internal static class TakeStatements
         http.Request.EnableBuffering();
         var digest = await SHA256.HashDataAsync(http.Request.Body, http.RequestAborted);
         http.Request.Body.Position = 0;
-        context.Statement = Make(http, digest);
+        var statement = Make(http, digest);
+        context.Statement = statement;
         try
         {
             await next(http);
@@ -65,7 +66,7 @@ internal static class TakeStatements
         catch (UnsignedException unsigned)
         {
             context.Statement = null;
-            await (await Keep(http, endpoint, unsigned)).ExecuteAsync(http);
+            await (await Keep(http, endpoint, unsigned, statement)).ExecuteAsync(http);
         }
     }
 
@@ -100,7 +101,7 @@ internal static class TakeStatements
         return null;
     }
 
-    private static async Task<IResult> Keep(HttpContext http, RouteEndpoint endpoint, UnsignedException unsigned)
+    private static async Task<IResult> Keep(HttpContext http, RouteEndpoint endpoint, UnsignedException unsigned, Statement statement)
     {
         var stop = http.RequestAborted;
         http.Request.Body.Position = 0;
@@ -115,7 +116,7 @@ internal static class TakeStatements
             Division = unsigned.Division,
             EnterpriseId = unsigned.EnterpriseId,
             Title = unsigned.Act.Title,
-            Content = type is null || body.Length == 0 ? [] : FilledIn.Of(JsonSerializer.Deserialize(body, type, Json(http))!),
+            Content = type is null || body.Length == 0 ? [] : FilledIn.Of(JsonSerializer.Deserialize(body, type, Json(http))!, statement.Names),
             AboutId = about,
             Method = http.Request.Method,
             Pattern = endpoint.RoutePattern.RawText!,

@@ -29,7 +29,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     /// <param name="From">Beginning.</param>
     /// <param name="To">End, exclusive.</param>
     /// <param name="Note">What happened.</param>
-    internal sealed record MarkRequest(string Kind, [Called("自")] DateTimeOffset From, [Called("至")] DateTimeOffset To, [Called("")] string Note);
+    internal sealed record MarkRequest([Called("")] string Kind, [Called("自")] DateTimeOffset From, [Called("至")] DateTimeOffset To, [Called("")] string Note);
 
     // An early warning shows why it needs none.
     public override Task<Refusal?> Not(SupervisionOrder thing, Work work) =>
@@ -45,6 +45,8 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         var rule = book.SupervisionOn(work.Today)!;
         if (!Decide(thing, ask, rule, work.Now).Try(out var marks, out var why))
             return why;
+        foreach (var mark in marks)
+            db.NameForSigner(mark.Kind, mark.Name);
         var attached = ask.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Stop)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Platform.Submissions;
@@ -38,6 +39,8 @@ public abstract class SubmissionTests(HostFixture host)
         var thing = file.GetProperty("thing");
         thing.Text("title")!.ShouldContain("企业反馈");
         thing.GetProperty("content").EnumerateArray().Select(line => line.Text("label")).ShouldBe(["情况说明", "措施"]);
+        var marked = new AnswerOrder.Request(1, "", "", "", [new("calibration", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, "通标气")], []);
+        FilledIn.Of(marked, new Dictionary<string, string> { ["calibration"] = "校准" }).ShouldHaveSingleItem().Value.ShouldStartWith("校准，自");
         thing.GetProperty("dueAt").ValueKind.ShouldNotBe(JsonValueKind.Null);
         file.GetProperty("next").EnumerateArray().Select(next => next.Text("act")).ShouldBe(["sign", "sendBack"]);
 

@@ -12,7 +12,7 @@ const session = useSession()
 
 <template>
   <LifePage :path="`/api/submissions/${id}`" topic="submissions" :title="it => it.title" :state="it => words.SubmissionState[it.state]"
-    :due="it => it.dueAt" :looks="{ sign: { primary: true } }"
+    :due="it => it.dueAt" :looks="{ sign: { primary: true, confirm: '签署后即以企业名义提交，请先核对填报内容和附件。' } }"
     :facts="it => [['企业', session.plantOf(it.enterpriseId)], ['填报人', it.filledBy], ['填报时间', fullText(it.filledAt)],
                    ['签署人', it.signedBy], [it.state === 'sentBack' ? '退回时间' : '签署时间', it.decidedAt && fullText(it.decidedAt)]]">
     <template #default="{ thing }">
