@@ -15,7 +15,8 @@ internal static class ListSubmissions
         DateTimeOffset? DueAt,
         string? SignedBy,
         DateTimeOffset? DecidedAt,
-        SubmissionState State
+        SubmissionState State,
+        string AboutId
     );
 
     public static readonly Register<Submission, Row> Register = new("报送件", Duty.AnswerOrders, s => s.FilledAt)

@@ -46,6 +46,7 @@ public abstract class SubmissionTests(HostFixture host)
 
         // Opened by the director the order counts as received: what was filled in before stays good.
         var order = await scene.Order(director);
+        thing.Text("aboutId").ShouldBe(order.Id());
         await director.PostAsync($"/api/orders/{order.Id()}/receive", null).Done();
         var version = file.GetProperty("version").GetInt64();
         (await contractor.PostAsJsonAsync($"/api/submissions/{id}/sign", new { version }).Refused()).Status.ShouldBe(403);

@@ -38,6 +38,12 @@ const clue = useLoad(async () => {
 }, false)
 watch(() => load.data.value?.state, () => void clue.reload())
 
+/** What was filled in for the enterprise and is not signed yet. */
+const unsigned = useLoad(async () => session.may('answerOrders')
+  ? (await get('/api/submissions', { state: 'waiting', size: 200 })).items.filter(one => one.aboutId === id)
+  : [])
+useLiveFor(unsigned, 'submissions', () => void unsigned.reload())
+
 const acting = ref('')
 const acts = computed(() => buttons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } }))
 const places: Record<string, string> = { enterprise: '企业', county: '县（区）', city: '市', province: '省', ministry: '部' }
@@ -112,7 +118,12 @@ function press(key: string) {
             </li>
           </ul>
         </template>
-        <template #section-answers><OrderAnswers :answers="data.answers" :waiting="isWaiting(data.state)" :due-at="data.dueAt" /></template>
+        <template #section-answers>
+          <p v-for="one in unsigned.data.value" :key="one.id">
+            <RouterLink :to="`/submissions/${one.id}`">{{ plainText(one.filledBy) }}已填好，等企业负责人签署；签署后才算反馈 ›</RouterLink>
+          </p>
+          <OrderAnswers :answers="data.answers" :waiting="isWaiting(data.state)" :due-at="data.dueAt" />
+        </template>
         <template #section-delivery>
           <table class="delivery">
             <thead><tr><th scope="col">对象</th><th scope="col">单位</th><th scope="col">送达</th><th scope="col">签收</th></tr></thead>
