@@ -92,7 +92,7 @@ function press(key: string) {
               {{ data.multiple === null || data.multiple === undefined ? '不适用' : figure(data.multiple) }}
             </el-descriptions-item>
             <el-descriptions-item label="限值依据" :span="2">
-              {{ data.limitName ?? '无' }} <StateTag v-if="data.factor" v-bind="trusts[data.trust]" />
+              {{ data.limitName ?? '无' }} <StateTag v-if="data.factor && data.trust !== 'text'" v-bind="trusts[data.trust]" />
             </el-descriptions-item>
             <el-descriptions-item label="近30日日均值超标">{{ data.factor ? `${data.daysExceededIn30} 天` : '不适用' }}</el-descriptions-item>
             <el-descriptions-item label="督办层级">{{ data.levelName || '企业' }}{{ data.urged ? `，已催办 ${data.urged} 次` : '' }}</el-descriptions-item>
