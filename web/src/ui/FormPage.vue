@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="Model extends object">
 import { computed, nextTick, onBeforeUnmount, provide, reactive, ref, shallowRef, toRaw, watch } from 'vue'
-import { asProblem, type Problem } from '@/api/problem'
+import { asProblem, Problem } from '@/api/problem'
 import CodeLink from './CodeLink.vue'
 import { formTie, type FieldErrors } from './form'
 import { recall, remember } from './remembered'
@@ -80,6 +80,15 @@ function dropDraft() {
   if (draftKey.value) remember(draftKey.value, undefined)
 }
 
+/** The server knows a field that it cannot read only by its name in the request. */
+function labelled(told: Problem) {
+  const [field = ''] = Object.keys(told.errors)
+  const label = labels.get(field)?.label
+  if (told.code !== 'bad-request' || !label || !told.title.includes(field)) return told
+  const fault = `请填写${label}；已经填写的，请检查写法。`
+  return new Problem(told.status, told.code, fault, '', { [field]: [fault] })
+}
+
 async function submit() {
   if (held.value) return
   tried.value = true
@@ -97,7 +106,7 @@ async function submit() {
     emit('saved')
   }
   catch (thrown) {
-    problem.value = asProblem(thrown)
+    problem.value = labelled(asProblem(thrown))
     refused.value = problem.value.errors
     await toTop()
   }
