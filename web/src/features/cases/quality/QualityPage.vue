@@ -20,7 +20,8 @@ import ScoreChart from './ScoreChart.vue'
 /** 案件质量: how the cases of an area and some days were handled, and the rounds of 案卷评查. */
 const router = useRouter()
 const divisions = useDivisions()
-const from = ref<string | undefined>(`${thisYear()}-01-01`)
+// In January the new year has nothing to show yet.
+const from = ref<string | undefined>(`${today() < `${thisYear()}-02-01` ? thisYear() - 1 : thisYear()}-01-01`)
 const to = ref<string | undefined>(today())
 const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value }))
 const load = useLoad(() => get('/api/case-quality', asked.value))
