@@ -22,7 +22,7 @@ const titles: Record<Schemas['Role'], string> = {
   gridWorker: '我的工作台 待办事项 检查任务 线索核查 网格巡查',
   systemAdministrator: '我的工作台 待办事项 开通向导 系统设置 法规和规则 对外接口 消息通道 备份与健康',
   securityAdministrator: '我的工作台 待办事项 人员与排班 机构与编制 开通向导 账号与岗位 对外接口',
-  auditAdministrator: '我的工作台 待办事项 账号与岗位 审计和存证',
+  auditAdministrator: '我的工作台 账号与岗位 审计和存证',
   enterprise: firm,
   enterpriseClerk: firm,
   police: '我的工作台 移送衔接',
