@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 

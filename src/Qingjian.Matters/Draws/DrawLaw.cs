@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Options;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Law;
 using Qingjian.Platform.Storage;
 
