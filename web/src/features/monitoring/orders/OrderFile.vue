@@ -13,7 +13,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { buttons } from '@/ui/next'
 import StateTag from '@/ui/StateTag.vue'
 import { linesOf } from '@/ui/timeLine'
-import { useLiveFor } from '@/ui/useLive'
+import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText, toMillis, unitText } from '@/ui/words'
 import OrderActs from './OrderActs.vue'
@@ -42,7 +42,7 @@ watch(() => load.data.value?.state, () => void clue.reload())
 const unsigned = useLoad(async () => session.may('answerOrders')
   ? (await get('/api/submissions', { state: 'waiting', size: 200 })).items.filter(one => one.aboutId === id)
   : [])
-useLiveFor(unsigned, 'submissions', () => void unsigned.reload())
+useLive('submissions', () => void unsigned.reload())
 
 const acting = ref('')
 const acts = computed(() => buttons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } }))
