@@ -150,7 +150,7 @@ const giveFeedback = () => call('POST', `${at()}/feedback`, { findings: words.va
         <el-radio-button v-for="(one, key) in known.Joining" :key="key" :value="key">{{ one.word }}</el-radio-button>
       </el-radio-group>
     </FormField>
-    <FormField v-slot="{ id }" field="personId" label="人员" required hint="其他部门没有账号的人员，派发时写在协同单位里。">
+    <FormField v-slot="{ id }" field="personId" label="人员" required hint="找不到的人，请安全管理员先登记到人员名录。其他部门没有账号的人员，派发时写在协同单位里。">
       <el-select :id="id" v-model="invited.personId" filterable placeholder="按姓名或者单位查找">
         <el-option v-for="one in colleagues" :key="one.personId" :value="one.personId" :label="plainText(`${one.name} · ${one.unit} ${one.jobTitle}`)" />
       </el-select>
