@@ -48,6 +48,7 @@ internal sealed partial class ImportOpenCases
         ("已立案", CaseState.Investigating),
         ("调查终结", CaseState.UnderReview),
         ("执行中", CaseState.Served),
+        ("执行", CaseState.Served),
     ];
 
     /// <param name="Extensions">Beijing days on which the time to decide was extended.</param>
