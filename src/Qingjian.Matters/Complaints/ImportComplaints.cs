@@ -98,7 +98,7 @@ internal sealed class ImportComplaints(
             var number = cells.Check.Required(Number, Number, cells.Text(Number), 60);
             var inspected = InspectorateNumber.DayOf(number) is not null && !known.ContainsKey((Channel.CityLine, number));
             var channel = cells.Choice(From, Channels, inspected ? Channel.Superior : Channel.CityLine);
-            cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : "没有填写，取默认值。");
+            cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : Cells.ByDefault);
             if (known.TryGetValue((channel, number), out var registered))
                 cells.Known(Number, $"这个工单已经登记：{registered}。");
             else if (number.Length > 0 && !above.TryAdd((channel, number), row.Place()))
@@ -125,7 +125,6 @@ internal sealed class ImportComplaints(
                 cells.Fault(Due, "办理期限早于收到时间，请核对年份和月份。");
             else if (due < db.Now)
                 cells.Check.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
-            cells.Fills(From, channel.InChinese());
             cells.Fills(Received, "导入的时刻", "没有填写，法定期限从导入时起算。");
             var what = new ReceiveComplaint.What(channel, KindOf(cells, Kind), Lasting.Unsaid, place, text, division, "", "")
             {

@@ -62,7 +62,9 @@ internal sealed class ImportTally
     public static bool IsToCheck(CheckedRow row) =>
         OutcomeOf(row) switch
         {
-            RowOutcome.Added => row.Stored.Count + row.Notes.Count + row.Doubts.Count > 0 || row.Effect is not null,
+            RowOutcome.Added => row.Notes.Count + row.Doubts.Count > 0
+                || row.Effect is not null
+                || row.Stored.Any(value => value.Why is not (Cells.ByDefault or Cells.WhereTheFirmLies)),
             RowOutcome.Known => false,
             _ => true,
         };
@@ -120,7 +122,7 @@ internal sealed class ImportTally
     private void Show(CheckedRow row, RowOutcome outcome)
     {
         var (tier, rank) = (3, 0);
-        if (IsToCheck(row))
+        if (IsToCheck(row) || Differs(row))
         {
             var sort = string.Join(
                 '|',

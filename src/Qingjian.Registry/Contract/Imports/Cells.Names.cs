@@ -9,11 +9,17 @@ public sealed partial class Cells
     /// <summary>The option with which the sender turns down all candidates.</summary>
     public const string NoneOfThem = "都不是";
 
+    /// <summary>Why an empty cell has the value that its column promises. Nobody is asked to check a row for it.</summary>
+    public const string ByDefault = "没有填写，取默认值。";
+
+    /// <summary>The same for a division that is taken from the enterprise.</summary>
+    public const string WhereTheFirmLies = "没有填写，取企业所在地。";
+
     private const string AsChosen = "按您选定的。";
     private const int MostCandidates = 12;
 
     /// <summary>Says what is stored for a cell that was left empty; nothing where it is filled in.</summary>
-    public void Fills(string title, string? value, string why = "没有填写，取默认值。")
+    public void Fills(string title, string? value, string why = ByDefault)
     {
         if (!string.IsNullOrEmpty(value) && IsEmpty(title))
             Stores(title, value, why);

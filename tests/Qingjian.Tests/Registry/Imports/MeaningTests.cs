@@ -7,6 +7,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
+using Qingjian.Registry.Imports;
 using Qingjian.Registry.Law;
 using Qingjian.Tests.Ambient.Sites;
 using Qingjian.Tests.Fixtures;
@@ -92,6 +93,8 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         Stored("水，大气", cells => cells.Several("列", ["废水", "废气"])).ShouldBe("废水、废气");
         Stored("2025/5/6 9:00", cells => cells.Moment("列")).ShouldBeNull();
         Stored("1,200.0", cells => cells.Number("列")).ShouldBeNull();
+        ImportTally.IsToCheck(Read("", cells => cells.Fills("列", "在产"))).ShouldBeFalse();
+        ImportTally.IsToCheck(Read("", cells => cells.Fills("列", "废水", "没有填写，按名称判断。"))).ShouldBeTrue();
         Read("1.39E+10", cells => cells.Text("列")).Faults.ShouldHaveSingleItem().Message.ShouldContain("末几位已经丢失");
     }
 

@@ -38,11 +38,12 @@ const rows = computed(() => {
 const wanted = computed(() => word.value?.rows ?? count(tab.value))
 
 const headline = computed(() => {
-  const { openWords, waiting, refused, added, changed, toCheck } = counts.value
+  const { openWords, waiting, refused, added, changed, toCheck, differing } = counts.value
+  const stored = differing ? '，空格补上的值见“与原表不同”' : '，都照原表存'
   if (openWords) return { look: 'open', lead: `还有 ${openWords} 种写法要您定`, rest: `，关系到 ${waiting} 行` }
   const back = refused ? `，退回 ${refused} 行` : ''
   if (props.batch.whole && refused) return { look: 'bad', lead: `有 ${refused} 行要改正`, rest: '，改好后整份导入' }
-  if (added + changed) return { look: '', lead: `可以导入 ${added + changed} 行`, rest: back || (toCheck ? `，其中 ${toCheck} 行请先核对` : '，都照原表存') }
+  if (added + changed) return { look: '', lead: `可以导入 ${added + changed} 行`, rest: back || (toCheck ? `，其中 ${toCheck} 行请先核对` : stored) }
   if (props.batch.taken) return { look: 'good', lead: `已导入 ${props.batch.taken} 行`, rest: back }
   return refused ? { look: 'bad', lead: '没有可以导入的行', rest: back } : { look: '', lead: '表里的内容都已经登记', rest: '，不需要导入' }
 })
