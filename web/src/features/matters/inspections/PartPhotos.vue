@@ -16,8 +16,7 @@ import PhotoOrFilm from './PhotoOrFilm.vue'
 import type { RecordContent, RecordFileView } from './record'
 
 /** Photos with what they show and prove, place, time and who; and values measured on site. */
-const props = defineProps<{ file: RecordFileView, before: () => Promise<void> }>()
-const emit = defineEmits<{ changed: [] }>()
+const props = defineProps<{ file: RecordFileView, change: (send: () => Promise<unknown>) => Promise<void> }>()
 const content = defineModel<RecordContent>({ required: true })
 
 const taken = ref<{ stored: StoredFile, at: string, place: Whereabouts }>()
@@ -48,25 +47,19 @@ async function take(event: Event) {
 async function add() {
   const now = taken.value!
   busy.value = true
-  await props.before()
-  const done = await act(
-    () =>
-      call('POST', `/api/inspections/${props.file.id}/photos`, {
-        ...now.place, fileId: now.stored.id, subject: words.value.subject, proves: words.value.proves, place: words.value.place || null,
-        takenAt: now.at, itemId: words.value.itemId || null,
-      }),
-    '照片已加入',
-  )
+  await props.change(() => act(async () => {
+    await call('POST', `/api/inspections/${props.file.id}/photos`, {
+      ...now.place, fileId: now.stored.id, subject: words.value.subject, proves: words.value.proves, place: words.value.place || null,
+      takenAt: now.at, itemId: words.value.itemId || null,
+    })
+    taken.value = undefined
+  }, '照片已加入'))
   busy.value = false
-  if (done === undefined) return
-  taken.value = undefined
-  emit('changed')
 }
 
 async function remove(photo: RecordFileView['photos'][number]) {
   if (!await confirmAct(`从笔录移出照片“${photo.subject}”？原件和存证记录保留。`, '移出')) return
-  await act(() => call('DELETE', `/api/inspections/${props.file.id}/photos/${photo.id}`))
-  emit('changed')
+  await props.change(() => act(() => call('DELETE', `/api/inspections/${props.file.id}/photos/${photo.id}`)))
 }
 
 const measure = () => content.value.measurements.push({ point: '', item: '', value: '', unit: '', method: '', at: isoText() })

@@ -62,13 +62,14 @@ const sign = (who: string, body: Signed) => (sending = sending.catch(() => {}).t
 
 async function send(who: string, body: Signed) {
   busy.value = true
-  await props.record.settle()
-  const done = await act(
-    () => call('POST', `/api/inspections/${props.file.id}/signatures`, { ...nobody, ...body, version: props.record.version.value }),
-    '已记录签名',
-  )
-  busy.value = false
-  await props.record.again()
+  let done: unknown
+  await props.record.change(async () => {
+    done = await act(
+      () => call('POST', `/api/inspections/${props.file.id}/signatures`, { ...nobody, ...body, version: props.record.version.value }),
+      '已记录签名',
+    )
+    busy.value = false
+  })
   // The next signer may have begun meanwhile.
   if (done !== undefined && signing.value === who) signing.value = ''
 }

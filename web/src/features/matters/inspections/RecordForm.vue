@@ -84,7 +84,7 @@ function go(key: string) {
         <PartArrival v-if="part === 'arrival'" v-model="content" v-model:started-at="times.startedAt" :file="file" />
         <PartChecklist v-else-if="part === 'checklist'" v-model="content" :file="file" @photo="part = 'photos'" />
         <PartFacts v-else-if="part === 'facts'" v-model="content" :file="file" />
-        <PartPhotos v-else-if="part === 'photos'" v-model="content" :file="file" :before="record.settle" @changed="record.again()" />
+        <PartPhotos v-else-if="part === 'photos'" v-model="content" :file="file" :change="record.change" />
         <PartInterviews v-else-if="part === 'interviews'" v-model="content" :file="file" />
         <PartSignatures v-else v-model:ended-at="times.endedAt" :file="file" :record="record" :held="heldBack(uploads)" @go="go" />
       </KeepAlive>

@@ -41,7 +41,7 @@ export function useRecord(id: string) {
 
   async function write() {
     clearTimeout(timer)
-    if (writing) await writing
+    while (writing) await writing
     const written = content.value
     if (!dirty || !written) return
     dirty = false
@@ -85,11 +85,19 @@ export function useRecord(id: string) {
     await check()
   }
 
+  /** A photo or a signature raises the version too. What is typed meanwhile is written when the new version has been read. */
+  async function change(send: () => Promise<unknown>) {
+    await settle()
+    while (writing) await writing
+    writing = send().then(() => again()).finally(() => { writing = undefined })
+    await writing
+  }
+
   const faultsBy = computed(() => {
     const counts: Record<string, number> = {}
     for (const fault of faults.value) counts[partOf(fault.field)] = (counts[partOf(fault.field)] ?? 0) + 1
     return counts
   })
 
-  return { load, content, times, version, faults, faultsBy, saving, problem, settle, again }
+  return { load, content, times, version, faults, faultsBy, saving, problem, settle, again, change }
 }
