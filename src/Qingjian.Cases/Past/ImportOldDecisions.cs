@@ -153,7 +153,7 @@ internal sealed class ImportOldDecisions(
         var filed = Reader.Day(cells, Filed, after: (Found, seen));
         var decided = Reader.Day(cells, Decided, required: true, filed is null ? (Found, seen) : (Filed, filed));
         var (closed, found) = (Reader.Day(cells, Closed, after: (Decided, decided)), seen ?? filed ?? decided ?? Db.Today);
-        var (number, filing, cause) = (NumberOf(cells, decided), Written(cells, FilingNumber), CauseOf(cells, facts, found));
+        var (number, filing, cause) = (NumberOf(cells, decided), Written(cells, FilingNumber), CauseOf(cells, facts, found, cells.Text(Basis)));
         if (cause is null)
             cells.Check.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
         var pardoned = number?.Kind == NumberedKind.NoPenalty;

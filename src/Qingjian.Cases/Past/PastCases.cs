@@ -97,19 +97,29 @@ internal abstract class PastCases(PastOffice office, Desk<Case> desk, Rulebook b
         );
 
     /// <summary>The cause that the row names, else the likeliest for its words; null where none fits.</summary>
-    protected Cause? CauseOf(Cells cells, string facts, DateOnly day)
+    protected Cause? CauseOf(Cells cells, string facts, DateOnly day, string cited = "")
     {
         var (typed, catalogue) = (Typed.Narrow(cells.Code(Cause)), book.Causes(Db.Today));
         var named = catalogue.Of(typed.ToUpperInvariant()).FirstOrDefault() ?? Named(typed, catalogue);
         if (named is not null)
             cells.Names(Cause, named.Name);
         var text = $"{typed}。{facts}";
-        if (named is not null || catalogue.Search(text, "", day).Take(3).FirstOrDefault(hit => hit.Sure || (!hit.Outdone && Holds(text, hit.Row))) is not { Row: var guessed })
+        if (named is not null)
             return named;
+        var hits = catalogue.Search(text, "", day).Take(3).Where(hit => Agrees(cited, hit.Row));
+        if (hits.FirstOrDefault(hit => hit.Sure || (!hit.Outdone && Holds(text, hit.Row))) is not { Row: var guessed })
+            return null;
         cells.Check.Note(Cause, $"按文字推定为{guessed.Code} {guessed.Name}，请核对。");
         cells.Stores(Cause, guessed.Name);
         return guessed;
     }
+
+    // A decision that cites articles has to cite one that punishes the cause. Only numbers are compared, because laws are abbreviated in many ways.
+    private static bool Agrees(string cited, Cause row) =>
+        !cited.Contains('第', StringComparison.Ordinal)
+        || row.Entry.Bases.SelectMany(basis => Citation.Read(basis.Penalty) ?? [])
+            .SelectMany(place => new[] { $"第{place.Article}条", $"第{ChineseNumber.Of(place.Article)}条" })
+            .Any(article => cited.Contains(article, StringComparison.Ordinal));
 
     // Among hundreds of causes some will share a few characters with any text. A guess needs the name or one of the officers' phrases whole.
     private static bool Holds(string text, Cause row) =>
