@@ -29,7 +29,7 @@ watch(() => props.medium, () => { box.value?.scrollTo({ top: 0 }) })
 const worstOf = (row: LatestRow) => row.values.find(value => value.code === row.worst)
 const fillOf = (value: LatestValue) => ({ width: `${Math.min(100, (value.share ?? 0) * 100)}%` })
 const limitOf = (value: LatestValue) => (value.limit === null ? '' : value.lower === null ? `/${value.limit}` : `/${value.lower}-${value.limit}`)
-const since = (row: LatestRow) => (row.at ? `${whenText(row.at)} 以后没有数据` : '一直没有数据')
+const since = (row: LatestRow) => (row.at ? `${whenText(row.at)} 以后没有数据` : '近期没有数据')
 
 function look(event: Event, row: LatestRow, value: LatestValue) { emit('look', row, value.code, event.currentTarget as HTMLElement) }
 
