@@ -38,4 +38,5 @@ public interface IExpertAdvice
 /// <param name="Path">Its page in the console.</param>
 /// <param name="MaterialIds">Files that he was given.</param>
 /// <param name="EnclosureIds">Files that came with his opinion.</param>
-public sealed record ExpertAdvice(string Id, string Expert, string Path, IReadOnlyList<string> MaterialIds, IReadOnlyList<string> EnclosureIds);
+/// <param name="Open">His answer or his opinion is still awaited.</param>
+public sealed record ExpertAdvice(string Id, string Expert, string Path, IReadOnlyList<string> MaterialIds, IReadOnlyList<string> EnclosureIds, bool Open);

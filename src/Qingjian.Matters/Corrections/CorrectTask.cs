@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.OffSite;
@@ -21,7 +22,8 @@ internal sealed class CorrectTask(
     InquiryLaw law,
     VisitBudget budget,
     TaskClock clock,
-    HiddenInformants informants
+    HiddenInformants informants,
+    IExpertAdvice advice
 )
 {
     public static void Declare(CorrectionRules<FieldTask> it)
@@ -127,6 +129,8 @@ internal sealed class CorrectTask(
             slip.Stays("抽查、行动、案件或回头看", "任务仍列在那里，标为撤销，不算完成");
         foreach (var check in await db.Set<RemoteCheck>().Where(each => each.TaskId == task.Id).ToListAsync(work.Stop))
             slip.With(check).Withdraw();
+        foreach (var invitation in (await advice.On([task.Id], work.Stop)).Where(each => each.Open))
+            slip.Stays($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
         slip.Withdraw(listed: IsOrdered(task));
         var reason = slip.Reason.Length > 0 ? slip.Reason : "登记有误";
         return task.State == TaskState.Dismissed ? null : await work.Along<FieldTask, DismissTask, Reasoned>(task, new(task.Version, reason));

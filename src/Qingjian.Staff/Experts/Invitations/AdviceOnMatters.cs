@@ -15,7 +15,8 @@ internal sealed class AdviceOnMatters(StaffDb db) : IExpertAdvice
             each.ExpertName,
             each.Path(),
             each.Material.ConvertAll(file => file.Id),
-            each.Enclosures.ConvertAll(file => file.Id)
+            each.Enclosures.ConvertAll(file => file.Id),
+            each.State is InvitationState.Invited or InvitationState.Accepted
         ));
     }
 }
