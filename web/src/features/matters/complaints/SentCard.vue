@@ -18,7 +18,7 @@ const demands = computed(() => {
 
 <template>
   <StepCard :number="2" title="受理并派发" :stands="one.acceptedAt ? 'done' : 'ahead'"
-    :note="one.acceptedAt ? [shortText(one.acceptedAt), by].filter(Boolean).join(' · ') : one.state === 'received' ? '等待受理' : ''">
+    :note="one.acceptedAt ? [`${shortText(one.acceptedAt)} 受理`, by].filter(Boolean).join(' · ') : one.state === 'received' ? '等待受理' : ''">
     <template v-if="one.state === 'accepted' && session.may('triageClues')" #aside>
       <RouterLink :to="`/correct/${one.id}?field=enterpriseId`">更正被反映方</RouterLink>
     </template>

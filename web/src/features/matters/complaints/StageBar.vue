@@ -20,7 +20,7 @@ const stages = computed(() => {
   const visit = seen?.at ?? task?.arrivedAt
   const planned = task?.visitOn ? `定在${dayName(task.visitOn)}` : '日期待定'
   return [
-    stage('受理并派发', one.acceptedAt, one.receivedAt, waited || `${shortText(one.receivedAt)} 收到`),
+    stage('受理', one.acceptedAt, one.receivedAt, waited || `${shortText(one.receivedAt)} 收到`),
     stage('到场核查', visit, task?.visitOn && `${task.visitOn} 14:00:00`, visit || one.repliedAt ? undefined : planned),
     stage('反馈', seen && task?.feedbackAt, task?.feedbackBy ?? props.progress.feedbackBy),
     stage('审核并答复', one.repliedAt, replyBy),
