@@ -95,8 +95,8 @@ internal static partial class BasisText
         string?[] means =
         [
             bases.Any(basis => basis?.DailyFine != false) ? "按日连续处罚" : null,
-            May(PenaltyKinds.Limit) ? "限制生产" : null,
-            May(PenaltyKinds.Stop) ? "停产整治" : null,
+            May(PenaltyKinds.Limit) ? "责令限制生产" : null,
+            May(PenaltyKinds.Stop) ? "责令停产整治" : null,
         ];
         return string.Join('、', means.OfType<string>()) is { Length: > 0 } said
             ? $"拒不改正的，依法可以{said}或者采取其他措施。"

@@ -101,7 +101,7 @@ public sealed class BasisTextTests
         BasisText.Stopped([Basis(new(), "责令限期拆除，逾期不拆除的强制拆除"), null]).ShouldBeNull();
         BasisText.Defied([basis]).ShouldBe("拒不改正的，我局将依法处理。");
         var stopping = Basis(new() { Further = [new([PenaltyKinds.Stop], Ordered.Shall)] }) with { DailyFine = false };
-        BasisText.Defied([stopping]).ShouldBe("拒不改正的，依法可以停产整治或者采取其他措施。");
+        BasisText.Defied([stopping]).ShouldBe("拒不改正的，依法可以责令停产整治或者采取其他措施。");
         BasisText.Defied([basis, null]).ShouldContain("按日连续处罚");
     }
 }
