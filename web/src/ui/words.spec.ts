@@ -35,6 +35,7 @@ describe('figures', () => {
     expect(numberText(12)).toBe('12')
   })
   it('of money are held in fen', () => {
+    expect(moneyText(1_000_010)).toBe('10,000.10 元')
     expect(moneyText(12_345_678)).toBe('123,456.78 元')
     expect(moneyText(5_000_000_00, '万元')).toBe('500 万元')
   })

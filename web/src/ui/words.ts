@@ -118,7 +118,7 @@ export function numberText(value: number, digits = 4): string {
 /** Money held in fen, shown in 元 or, from one million yuan on when asked, 万元. */
 export function moneyText(fen: number, unit: '元' | '万元' = '元'): string {
   const yuan = fen / 100
-  return unit === '万元' ? `${numberText(yuan / 10_000, 2)} 万元` : `${numberText(yuan, 2)} 元`
+  return unit === '万元' ? `${numberText(yuan / 10_000, 2)} 万元` : `${numberText(yuan, 2).replace(/\.\d$/, '$&0')} 元`
 }
 
 export function sizeText(bytes: number): string {

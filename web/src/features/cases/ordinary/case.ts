@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import type { Why } from '@/ui/why'
-import { numberText, today } from '@/ui/words'
+import { moneyText, today } from '@/ui/words'
 
 export const caseStates = words.CaseState
 
@@ -19,7 +19,7 @@ export const originOf = ({ originalId, firmCaseId, case: { clueId } }: CaseFileV
 /** It was imported closed: there is no more to it than its row. */
 export const closedElsewhere = (file: CaseFileView) => !!file.importedOn && file.case.closing?.paperId === ''
 
-export const yuan = (amount: number) => `${numberText(amount, 2)} 元`
+export const yuan = (amount: number) => moneyText(Math.round(amount * 100))
 
 /** 警告；罚款 390,000 元 */
 export function penaltyText(penalty: Schemas['Penalty'] | null | undefined): string {
