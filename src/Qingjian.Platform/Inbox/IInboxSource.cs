@@ -38,6 +38,9 @@ public sealed record InboxItem(
 
     /// <summary>Type of a thing with a life, e.g. task; null for other lines.</summary>
     public string? Type { get; init; }
+
+    /// <summary>The caller may do it, but it is usually done by the head of enforcement. Such lines come last.</summary>
+    public bool OfAnotherPost { get; init; }
 }
 
 /// <summary>A module's contribution to the inbox of the present caller. Register with <c>AddScoped&lt;IInboxSource, …&gt;()</c>.

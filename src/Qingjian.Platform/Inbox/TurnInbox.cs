@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
@@ -10,12 +11,19 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 {
     private static readonly InboxBox[] Boxes = Enum.GetValues<InboxBox>();
     private static readonly string[] Teamwork = ["complaint", "clue", "task", "problem", "case"];
+
+    // The daily work of whoever dispatches the team. Other posts have the permission too, so that they can act in his absence.
+    private static readonly Expression<Func<TurnRow, bool>> OfHead = row =>
+        row.Box == InboxBox.Todo && row.Duty == Duty.TriageClues && row.People == "" && row.Roles == "" && Teamwork.Contains(row.ObjectType);
+    private static readonly Func<TurnRow, bool> IsOfHead = OfHead.Compile();
     private HashSet<string>? handled;
+
+    private bool MayActForHead => db.Caller.May(Duty.TriageClues) && !db.Caller.May(Duty.DispatchTasks);
 
     // What his account did before it was joined to him is his too.
     private string Former => db.Caller.FormerPersonId ?? db.Caller.PersonId;
 
-    /// <summary>At most <paramref name="most"/> lines of a box: those due first, for 已办 the latest; and how many there are.</summary>
+    /// <summary>At most <paramref name="most"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
     /// <param name="box">The box.</param>
     /// <param name="kind">Only this kind of matter; null for all.</param>
     /// <param name="most">Lines wanted.</param>
@@ -23,12 +31,12 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
     {
         if (await Kept(box, kind, most, stop) is { } mine)
-            return First(mine, most);
+            return First(mine, most, MayActForHead);
         var rows = (await In(box, stop)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
         var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, stop) : rows.CountAsync(stop));
         if (total == 0 || most == 0)
             return new([], total);
-        var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows);
+        var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows, MayActForHead);
         var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
         // What the bureau does next, and by when, is not told to enterprises and grid workers here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
@@ -71,16 +79,18 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             && Teamwork.Contains(row.ObjectType);
     }
 
-    private static IOrderedQueryable<TurnRow> DueFirst(IQueryable<TurnRow> rows) =>
-        rows.OrderBy(row => row.DueAt == null).ThenBy(row => row.DueAt).ThenBy(row => row.Since);
+    private static IOrderedQueryable<TurnRow> DueFirst(IQueryable<TurnRow> rows, bool ownFirst = false) =>
+        (ownFirst ? rows.OrderBy(OfHead).ThenBy(row => row.DueAt == null) : rows.OrderBy(row => row.DueAt == null))
+            .ThenBy(row => row.DueAt)
+            .ThenBy(row => row.Since);
 
     // Null where the database has to be asked.
     private async Task<List<FoundTurns>?> Kept(InboxBox box, string? kind, int most, CancellationToken stop) =>
         LooksBack(box) || !await kept.Serves(stop) ? null : await kept.Mine(box, kind, most, stop);
 
-    private InboxSlice First(List<FoundTurns> found, int most)
+    private InboxSlice First(List<FoundTurns> found, int most, bool ownFirst = false)
     {
-        var some = TurnPiles.Sorted(found.SelectMany(each => each.First)).Take(most).ToList();
+        var some = TurnPiles.Sorted(found.SelectMany(each => each.First)).OrderBy(row => ownFirst && IsOfHead(row)).Take(most).ToList();
         db.LooksAt(some.Select(row => row.TaskTold()).OfType<string>());
         return new(some.ConvertAll(row => ItemOf(row, row.Box)), found.Sum(each => each.Count));
     }
@@ -105,6 +115,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             Tag = db.Caller.EnterpriseId is null ? row.Tag : null,
             Alike = db.Caller.EnterpriseId is null ? row.Alike : null,
             Type = row.ObjectType,
+            OfAnotherPost = MayActForHead && IsOfHead(row),
         };
 
     /// <summary>Whether a box holds what the caller has handled, the latest first.</summary>

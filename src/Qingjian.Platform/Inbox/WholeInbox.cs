@@ -22,7 +22,7 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
         var items = mine.Items.Concat(others.Items);
         var sorted = TurnInbox.LooksBack(box)
             ? items.OrderByDescending(i => i.ArrivedAt)
-            : items.OrderBy(i => i.DueAt ?? DateTimeOffset.MaxValue).ThenBy(i => i.ArrivedAt);
+            : items.OrderBy(i => i.OfAnotherPost).ThenBy(i => i.DueAt ?? DateTimeOffset.MaxValue).ThenBy(i => i.ArrivedAt);
         return new([.. sorted.Take(most)], mine.Total + others.Total);
     }
 

@@ -14,7 +14,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import { useSession } from '@/frame/session'
-import { aboutOf, leadOf, whoseOf } from '../workbench/rows'
+import { aboutOf, leadOf, OF_HEAD, whoseOf } from '../workbench/rows'
 import { boxes, useInbox, type BoxKey, type InboxItem } from './boxes'
 import OtherPosts from './OtherPosts.vue'
 
@@ -117,7 +117,7 @@ function step(by: number) {
             <TableColumn v-slot="{ row }" :of="data.items" label="类别" width="110">{{ row.kind }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.items" label="事项" min-width="380">
               <RouterLink :to="row.path" class="lead" @click.stop>{{ leadOf(row) }}</RouterLink>
-              <span class="about" :title="plainText(row.title)">{{ aboutOf(row) }}</span>
+              <span class="about" :title="plainText(row.title)">{{ row.ofAnotherPost ? `${OF_HEAD} · ` : '' }}{{ aboutOf(row) }}</span>
             </TableColumn>
             <TableColumn v-if="session.together" v-slot="{ row }" :of="data.items" label="企业" min-width="180" show-overflow-tooltip>
               {{ session.plantOf(row.enterpriseId) ?? '见事项' }}

@@ -9,7 +9,7 @@ import { useNow } from '@/ui/useNow'
 import { dateText, dayText, minuteText, today, toMillis, weekdayOf } from '@/ui/words'
 import CasesPanel from './CasesPanel.vue'
 import ProgressPanel from './ProgressPanel.vue'
-import { isLate } from './rows'
+import { isLate, OF_HEAD } from './rows'
 import WeekPanel from './WeekPanel.vue'
 import WorkPanel from './WorkPanel.vue'
 
@@ -36,13 +36,15 @@ const items = computed(() => todo.data.value?.items ?? [])
 const urged = computed(() => (todo.data.value ? pressed.data.value?.items ?? [] : []).filter(item => !items.value.some(own => own.id === item.id)))
 const visits = computed(() => new Map(trips.data.value?.items.map(trip => [trip.id, trip.on])))
 const todays = computed(() => trips.data.value?.items.filter(trip => trip.on <= today()) ?? [])
-const late = computed(() => items.value.filter(item => isLate(item, now.value)).length)
+const mine = computed(() => items.value.filter(item => !item.ofAnotherPost))
+const late = computed(() => mine.value.filter(item => isLate(item, now.value)).length)
 const outlook = computed(() => {
   if (todays.value.length) return `今天要去 ${todays.value.length} 处现场`
-  const due = items.value.filter(item => item.dueAt && !isLate(item, now.value) && dateText(toMillis(item.dueAt) - 1) === today())
+  const due = mine.value.filter(item => item.dueAt && !isLate(item, now.value) && dateText(toMillis(item.dueAt) - 1) === today())
   const orders = due.filter(item => item.tag === '12345').length
   if (due.length) return orders === due.length ? `${orders} 件 12345 工单今天到期` : `${due.length} 件今天到期`
   const total = todo.data.value?.total ?? 0
+  if (mine.value.length < items.value.length) return `本岗位有 ${mine.value.length} 件待办，另有 ${total - mine.value.length} 件${OF_HEAD}`
   return total === 0 ? '暂无待办事项' : late.value ? `共有 ${total} 件待办` : `${total} 件待办，都在期限内`
 })
 const partners = computed(() => [...new Set(todays.value.flatMap(trip => trip.partner ?? []))].slice(0, 3).join('、'))

@@ -62,6 +62,7 @@ const works: [string, (item: Item) => boolean][] = [
 ]
 const LATE = '已经逾期'
 const OTHER = '其他事项'
+export const OF_HEAD = '通常由大队长办理'
 
 const buttons: Record<string, string> = { 到达现场: '查前准备', 完成笔录并反馈: '提交反馈', 重新检查或补充反馈: '补充反馈', 作出非现场检查结论: '作出结论' }
 function buttonOf(item: Item) {
@@ -124,9 +125,9 @@ interface How {
 
 /** Sections by what is to be done; within one, matters of one cause are one row. Every item is in exactly one row, and their order is kept. */
 export function gather(items: readonly Item[], { now, today, lateFirst, visits }: How): Section[] {
-  const titleOf = (item: Item) => (lateFirst && isLate(item, now) ? LATE : works.find(([, fits]) => fits(item))?.[0] ?? OTHER)
+  const titleOf = (item: Item) => (item.ofAnotherPost ? OF_HEAD : lateFirst && isLate(item, now) ? LATE : works.find(([, fits]) => fits(item))?.[0] ?? OTHER)
   const dayOf = (item: Item) => (step('task', /到达/)(item) ? visits?.get(item.id) : undefined)
-  return [LATE, ...works.map(([title]) => title), OTHER].flatMap(title => {
+  return [LATE, ...works.map(([title]) => title), OTHER, OF_HEAD].flatMap(title => {
     const own = items.filter(item => titleOf(item) === title)
     const crowds = (item: Item) => !enforcement.includes(item.type ?? '')
       && own.filter(one => one.kind === item.kind && one.step === item.step).length >= FEWEST
