@@ -39,7 +39,7 @@ internal static class CountMatters
                     await Tally.Count(db.Tasks.Where(t => t.InitiatedAt >= from), stop)
                 ),
                 new("超期", "件", "现在所处环节的期限已过的任务", "/tasks?late=true", await Tally.Count(db.Tasks.Where(t => t.StepDue < now), stop)),
-                new("在办投诉", "件", "已受理、还没有答复的信访举报", "/complaints?state=accepted", await Complaints(ComplaintState.Accepted)),
+                new("待答复投诉", "件", "已受理、还没有答复的信访举报", "/complaints?state=accepted", await Complaints(ComplaintState.Accepted)),
                 new("待受理", "件", "已收到、还没有决定是否受理的信访举报", "/complaints?state=received", await Complaints(ComplaintState.Received)),
                 new("在外执法", "组", "正在现场或者今天前往的任务，一项任务计一组", "/tasks?out=true", await Tally.Count(away, stop)),
                 new(

@@ -89,7 +89,7 @@ const steps = computed(() => [
 const columns = computed(() => [
   { word: '废气超限', tally: outlets.data?.air.over, tone: 'over' }, { word: '废水超限', tally: outlets.data?.water.over, tone: 'over' },
   { word: '警情未处置', tally: supervision.data?.unanswered, tone: 'near' }, { word: '任务超期', tally: matters.data?.late, tone: 'over' },
-  { word: '在办案件', tally: cases.data?.underway }, { word: '在办投诉', tally: matters.data?.complaints },
+  { word: '在办案件', tally: cases.data?.underway }, { word: '待答复投诉', tally: matters.data?.complaints },
 ])
 const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungUntil) - now.value < 3 * DAY)
 </script>
@@ -147,7 +147,7 @@ const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungU
       <div class="running">
         <CountBlock title="在外执法" :feed="matters" :tally="matters.data?.out" :note="matters.data?.onSite" tone="there" />
         <CountBlock title="在办案件" :feed="cases" :tally="cases.data?.underway" :note="cases.data?.late" tone="over" />
-        <CountBlock title="在办投诉" :feed="matters" :tally="matters.data?.complaints" :note="matters.data?.unaccepted" tone="near" />
+        <CountBlock title="待答复投诉" :feed="matters" :tally="matters.data?.complaints" :note="matters.data?.unaccepted" tone="near" />
         <CountBlock v-if="wide" title="黄红牌" :feed="supervision" :tally="supervision.data?.cards" :note="supervision.data?.approved" tone="near" />
       </div>
       <ScreenBlock v-if="!wide" v-slot="{ data }" class="cards" title="黄红牌" :feed="supervision">
