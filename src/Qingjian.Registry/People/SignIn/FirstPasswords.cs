@@ -48,10 +48,10 @@ internal sealed class FirstPasswords(SignInDb db, UserManager<Account> users, Po
     }
 }
 
-/// <summary>重发初始口令: for slips that were lost. Only for accounts whose owners have not yet chosen a password.</summary>
+/// <summary>重发初始口令: for slips that were lost. A password that its owner has chosen is replaced only when the request says that he forgot it.</summary>
 internal static class ReissuePasswords
 {
-    internal sealed record Request(IReadOnlyList<string> AccountIds);
+    internal sealed record Request(IReadOnlyList<string> AccountIds, bool Forgotten = false);
 
     public static async Task<Results<Ok<List<PasswordSlip>>, ProblemHttpResult>> Handle(
         Request request,
@@ -69,7 +69,7 @@ internal static class ReissuePasswords
             return Problems.NotFound();
         if (accounts.Exists(account => account.PersonId == db.Caller.PersonId))
             return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。").ToProblem();
-        if (accounts.Find(account => !account.MustChange) is { } used)
+        if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } used)
             return Refusal
                 .Of("password-chosen", $"{used.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。")
                 .ToProblem();
@@ -82,7 +82,8 @@ internal static class ReissuePasswords
         foreach (var account in accounts)
             slips.Add(await passwords.Draw(account, [.. posts[account.PersonId]], stop));
         db.Sessions.RemoveRange(await db.Sessions.Where(session => ids.Contains(session.AccountId)).ToListAsync(stop));
-        await db.CommitAll([.. accounts.Select(account => new Act("account.password", "account", account.Id, $"重发初始口令 {account.UserName}"))], stop);
+        var done = request.Forgotten ? "重设口令" : "重发初始口令";
+        await db.CommitAll([.. accounts.Select(account => new Act("account.password", "account", account.Id, $"{done} {account.UserName}"))], stop);
         foreach (var account in accounts)
             await door.Unlock(account);
         return TypedResults.Ok(slips);

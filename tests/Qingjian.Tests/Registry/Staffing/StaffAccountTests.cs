@@ -113,6 +113,8 @@ public abstract class StaffAccountTests(HostFixture host)
         using var finder = host.Anonymous();
         (await Bureau.SignIn(finder, lost[1])).IsSuccessStatusCode.ShouldBeFalse();
         using var owner = await bureau.Enter(slips.Single(slip => slip.Text("accountId") == lost[1].Text("accountId")));
+        var forgot = new { accountIds = new[] { lost[0].Text("accountId") }, forgotten = true };
+        (await bureau.Security.PostAsJsonAsync("/api/accounts/first-passwords", forgot).Done()).GetArrayLength().ShouldBe(1);
 
         static Task<HttpResponseMessage> Again(HttpClient who, List<string> accountIds) =>
             who.PostAsJsonAsync("/api/accounts/first-passwords", new { accountIds });

@@ -3,7 +3,6 @@ import { ElMessageBox } from 'element-plus'
 import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { newPasswordFaults } from '@/features/platform/session/passwordFaults'
 import { useDivisions } from '@/frame/divisions'
 import { roleWords } from '@/frame/roles'
 import AskButton from '@/ui/AskButton.vue'
@@ -17,7 +16,7 @@ import NamePicker from './NamePicker.vue'
 import PostFields from './PostFields.vue'
 
 const props = defineProps<{ account: Account }>()
-const emit = defineEmits<{ changed: [] }>()
+const emit = defineEmits<{ changed: [], reset: [slips: Schemas['PasswordSlip'][]] }>()
 const divisions = useDivisions()
 const service = useLoad(() => get('/api/session/outside'))
 const giving = ref(false)
@@ -47,10 +46,10 @@ async function endPost(one: AccountPost) {
 }
 
 /** Asks one line of text; undefined when the person turns back. */
-async function line(title: string, text: string, fault: (value: string) => string | true, type: 'text' | 'password' = 'text'): Promise<string | undefined> {
+async function line(title: string, text: string, fault: (value: string) => string | true): Promise<string | undefined> {
   try {
     const answer = await ElMessageBox.prompt(text, title, {
-      confirmButtonText: '确定', cancelButtonText: '取消', inputType: type, inputValidator: value => fault(value ?? ''),
+      confirmButtonText: '确定', cancelButtonText: '取消', inputValidator: value => fault(value ?? ''),
     })
     return answer.value
   }
@@ -69,8 +68,9 @@ async function toggle() {
 }
 
 async function newPassword() {
-  const password = await line('重设口令', `为 ${plainText(props.account.name)} 设新口令；其全部会话将结束。`, value => newPasswordFaults(value)?.[0] ?? true, 'password')
-  if (password !== undefined) await act(() => call('POST', `/api/accounts/${props.account.id}/password`, { password }), '口令已重设')
+  if (!await confirmAct(`为 ${plainText(props.account.name)} 生成新的口令条；原口令作废，其全部会话将结束。`, '重设口令')) return
+  const slips = await act(() => call('POST', '/api/accounts/first-passwords', { accountIds: [props.account.id], forgotten: true }))
+  if (slips) emit('reset', [...slips])
 }
 </script>
 

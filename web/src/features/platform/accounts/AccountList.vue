@@ -59,7 +59,9 @@ const postsOf = (row: Account) => row.posts
     </template>
     <template #cell-userName="{ row }"><span class="code">{{ row.userName }}</span></template>
     <template #cell-state="{ row }"><StateTag v-bind="stateOf(row)" /></template>
-    <template #drawer="{ row, reload, close }"><AccountCard :account="row" @changed="reload(); close()" /></template>
+    <template #drawer="{ row, reload, close }">
+      <AccountCard :account="row" @changed="reload(); close()" @reset="slips = $event; reload(); close()" />
+    </template>
     <template #above>
       <FormDrawer v-slot="{ close }" v-model="creating" title="新建账号">
         <el-radio-group v-model="ofStaff" aria-label="账号使用人" class="whose">
