@@ -66,7 +66,7 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
                 return why;
             assessors.Add(assessor);
         }
-        if (TooSoon(request.At, work.Today, book, "请改期。") is { } soon)
+        if (TooSoon(request.At, work.Today, book, Postpone(work.Today, book)) is { } soon)
             return soon;
         var hearing = new HearingRecord(request.At, request.Place.Trim(), chair.PersonId, chair.Name, request.RecorderName.Trim(), "")
         {
@@ -101,6 +101,14 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
         if (work.Enter(id, person.Name, role, person.JobTitle) is { } same)
             return same;
         return new Assessor(id, person.Name, person.Organisation.Name + person.JobTitle);
+    }
+
+    private static string Postpone(DateOnly today, Rulebook book)
+    {
+        for (var day = today; day < today.AddMonths(2); day = day.AddDays(1))
+            if (TooSoon(BeijingTime.StartOf(day), today, book, "") is null)
+                return $"请改期：今天送达的，最早可以定在{BeijingTime.InChinese(day)}。";
+        return "请改期。";
     }
 
     /// <summary>Whether the party would have less than the statutory working days between the service of the notice and the hearing (处罚法 art 64).</summary>
