@@ -20,7 +20,9 @@ const depth = (place: number) => `${22 + (place + 0.5) / fined.value.length * 52
     <figcaption>
       类案的罚款
       <span v-if="found.spread" class="hint">
-        本地 {{ found.spread.count }} 件，中位数 {{ shortYuan(found.spread.median) }}，通常在 {{ shortYuan(found.spread.usualFrom) }}–{{ shortYuan(found.spread.usualTo) }}
+        本地 {{ found.spread.count }} 件，中位数 {{ shortYuan(found.spread.median) }}，通常{{
+          found.spread.usualFrom ? `在 ${shortYuan(found.spread.usualFrom)}–` : '不超过 '
+        }}{{ shortYuan(found.spread.usualTo) }}
       </span>
       <span v-else class="hint">本地有罚款的类案不足 5 件，不判断是否偏离</span>
     </figcaption>
@@ -35,7 +37,7 @@ const depth = (place: number) => `${22 + (place + 0.5) / fined.value.length * 52
         <b v-if="own" class="own" :style="{ left: at(own) }"><span>本案</span></b>
         <small v-for="mark in axis.marks" :key="mark" :style="{ left: at(mark) }" aria-hidden="true">{{ shortYuan(mark) }}</small>
       </div>
-      <p class="hint">实心为您可以查看的本地决定，空心为外地公开（不计入）；越靠上越相近。浅底为通常范围，深底为中间一半。</p>
+      <p class="hint">实心为您可以查看的本地决定，空心为外地公开（不计入）；越靠上越相近。浅底为通常范围，深底为中间一半。类案适用的条款可能不同，罚款以本案的法定幅度为限。</p>
     </template>
   </figure>
 </template>
