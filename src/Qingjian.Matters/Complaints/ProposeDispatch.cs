@@ -111,7 +111,7 @@ internal sealed partial class ProposeDispatch(
             await Candidates(division, firm?.Id, day, stop),
             checklist is null ? null : $"{checklist.Title}（{checklist.Items.Count}项）",
             [.. law.Matters(db.Today).Body.Matters.OrderBy(each => each.Element != one.Kind.Element()).Select(each => new CodeName(each.Code, each.Name))],
-            one.State == ComplaintState.Received ? await RunningFor(firm?.Id, like, stop) : null,
+            one.State == ComplaintState.Received ? await RunningFor(firm?.Id, one.ReceivedAt, like, stop) : null,
             await ComplaintProgress.LastVisit(db, firm?.Id, null, stop)
         );
     }
@@ -167,10 +167,16 @@ internal sealed partial class ProposeDispatch(
         return ranked.ConvertAll(each => new Candidate(each.Officer.PersonId, each.Officer.Name, each.Officer.OrganisationName, each.Busy));
     }
 
-    private async Task<Running?> RunningFor(string? firm, List<Complaint> like, CancellationToken stop)
+    private async Task<Running?> RunningFor(string? firm, DateTimeOffset received, List<Complaint> like, CancellationToken stop)
     {
         var same = like.Where(each => each.EnterpriseId is null).Select(each => each.Id).ToList();
-        var open = db.Clues.Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting);
+        // A visit that is over still answers what was reported before it.
+        var open = db.Clues.Where(clue =>
+            clue.State == ClueState.Registered
+            || clue.State == ClueState.Verified
+            || clue.State == ClueState.Inspecting
+            || db.Tasks.Any(task => task.Id == clue.TaskId && task.ArrivedAt > received)
+        );
         var other = await db.Set<Complaint>()
             .AsNoTracking()
             .Where(each => each.State == ComplaintState.Accepted && open.Any(clue => clue.Id == each.ClueId))

@@ -55,6 +55,9 @@ public sealed class OnePageTests(SqliteHost host) : IClassFixture<SqliteHost>
         var record = await scene.Arrived(wang, id);
         await scene.Filled(wang, record);
         await scene.Seal(wang, record).Done();
+        var waited = await Enter(lead, "SL0012", $"{firm}的料场起灰", Day(25, 17), Day(14, 9));
+        number = (await lead.Read($"{waited}/proposal")).GetProperty("running").Text("number");
+        await lead.Take(waited, "accept", new { matter = "料场起灰", joinNumber = number }).Done();
         var progress = await lead.Read($"{at}/progress");
         var draft = progress.GetProperty("draft").ToString();
         draft.ShouldContain("脱硫设施停运约三小时");

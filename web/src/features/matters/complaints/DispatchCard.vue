@@ -111,7 +111,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
           <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" maxlength="200" />
         </FormField>
         <el-checkbox v-if="proposal.running" v-model="model.joins" class="joins">
-          并入正在核查的{{ proposal.running.number }}，一次检查，一并答复<small>{{ plainText(proposal.running.gist) }}</small>
+          并入正在办理的{{ proposal.running.number }}，一次检查，一并答复<small>{{ plainText(proposal.running.gist) }}</small>
         </el-checkbox>
         <FormField v-slot="{ id }" field="matter" label="核查事项" class="noted">
           <span class="note">写进任务和审批表，不要能认出举报人</span>
