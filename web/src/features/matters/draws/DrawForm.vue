@@ -27,7 +27,21 @@ watch(open, now => {
   if (!now) return
   [model.value, shares.value] = [empty(), {}]
   void choices.reload()
+  void moveToWorkdays()
 })
+/** A day stays as it is when somebody has changed it meanwhile, or when the calendar of its year is not loaded. */
+async function moveToWorkdays() {
+  const preset = empty()
+  const loaded = await get('/api/calendar').catch(() => undefined)
+  for (const key of ['valueOn', 'visitBy', 'publishBy'] as const) {
+    const year = Number(preset[key].slice(0, 4))
+    const calendar = loaded?.some(one => one.year === year) ? await get(`/api/calendar/${year}`).catch(() => undefined) : undefined
+    const workdays = calendar?.days.filter(day => day.workday).map(day => day.date) ?? []
+    // Moving the last visit back keeps it before the publication.
+    const day = key === 'visitBy' ? workdays.filter(one => one <= preset[key]).pop() : workdays.find(one => one >= preset[key])
+    if (day && model.value[key] === preset[key]) model.value[key] = day
+  }
+}
 watch(scope, () => { if (open.value) void proposal.reload() })
 watch(proposal.data, (now, before) => {
   for (const { code, objects, least } of now?.quotas ?? []) {
