@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { colours, figure } from '@/features/monitoring/verdicts/verdict'
-import { unitText } from '@/ui/words'
+import { dayName, unitText } from '@/ui/words'
 import DayRange from '@/ui/DayRange.vue'
 import DueClock from '@/ui/DueClock.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import OrderCard from './OrderCard.vue'
-import { classWords, isWaiting, measureWords, orderTabs, type OrderRow } from './order'
+import { classWords, goesOn, isWaiting, measureWords, orderTabs, type OrderRow } from './order'
 
 const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${figure(row.value)} ${unitText(row.unit)}` : null)
 </script>
@@ -28,7 +28,9 @@ const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${figure(ro
       <el-tag v-if="filter.measure" closable @close="filter.measure = ''">{{ measureWords[filter.measure] ?? '统计' }}</el-tag>
     </template>
     <template #cell-colour="{ row }"><StateTag v-bind="colours[row.colour]!" /></template>
-    <template #cell-title="{ row }">{{ row.title }} <StateTag v-if="row.ongoing && isWaiting(row.state)" word="持续中" tone="bad" /></template>
+    <template #cell-title="{ row }">
+      {{ row.title }} <span class="hint">{{ dayName(row.day) }}</span> <StateTag v-if="goesOn(row) && isWaiting(row.state)" word="持续中" tone="bad" />
+    </template>
     <template #actions><RouterLink to="/orders/statistics" class="figures">督办统计 ›</RouterLink></template>
     <template #cell-dueAt="{ row }">
       <DueClock v-if="isWaiting(row.state)" :due="row.dueAt" :since="row.issuedAt" dated />

@@ -21,4 +21,7 @@ export type OrderAnswerView = Schemas['ReadOrderAnswerView']
 
 export type OrderFileView = Schemas['ReadOrderOrderFile']
 
+/** The mean of a day is judged when that day is over, and the next day gets an order of its own. */
+export const goesOn = (order: Pick<OrderRow, 'ongoing' | 'trigger'>) => order.ongoing && order.trigger !== 'day_exceeded'
+
 export const isWaiting = (state: OrderState) => state === 'issued' || state === 'sentBack'
