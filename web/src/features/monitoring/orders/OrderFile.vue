@@ -45,7 +45,8 @@ const unsigned = useLoad(async () => session.may('answerOrders')
 useLive('submissions', () => void unsigned.reload())
 
 const acting = ref('')
-const acts = computed(() => buttons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } }))
+const acts = computed(() => buttons(load.data.value?.next, { answer: { primary: true }, accept: { primary: true }, uphold: { danger: true } })
+  .filter(one => one.key !== 'uphold' || load.data.value?.ofVerdicts))
 const places: Record<string, string> = { enterprise: '企业', county: '县（区）', city: '市', province: '省', ministry: '部' }
 
 function press(key: string) {
@@ -85,16 +86,16 @@ function press(key: string) {
             </el-descriptions-item>
             <el-descriptions-item label="类别">{{ data.className }} · {{ data.triggerName }}</el-descriptions-item>
             <el-descriptions-item label="时段"><DateTimeText :value="data.fromAt" /> 至 <DateTimeText :value="data.toAt" /></el-descriptions-item>
-            <el-descriptions-item label="最高数值">
-              {{ data.value === null || data.value === undefined ? '无' : `${figure(data.value)} ${unitText(data.unit)}` }}
+            <el-descriptions-item v-if="typeof data.value === 'number'" label="最高数值">
+              {{ figure(data.value) }} {{ unitText(data.unit) }}
             </el-descriptions-item>
-            <el-descriptions-item label="超标倍数">
+            <el-descriptions-item v-if="data.ofVerdicts" label="超标倍数">
               {{ data.multiple === null || data.multiple === undefined ? '不适用' : figure(data.multiple) }}
             </el-descriptions-item>
-            <el-descriptions-item label="限值依据" :span="2">
-              {{ data.limitName ?? '无' }} <StateTag v-if="data.factor && data.trust !== 'text'" v-bind="trusts[data.trust]" />
+            <el-descriptions-item v-if="data.limitName" label="限值依据" :span="2">
+              {{ data.limitName }} <StateTag v-if="data.factor && data.trust !== 'text'" v-bind="trusts[data.trust]" />
             </el-descriptions-item>
-            <el-descriptions-item label="近30日日均值超标">{{ data.factor ? `${data.daysExceededIn30} 天` : '不适用' }}</el-descriptions-item>
+            <el-descriptions-item v-if="data.factor" label="近30日日均值超标">{{ data.daysExceededIn30 }} 天</el-descriptions-item>
             <el-descriptions-item label="督办层级">{{ data.levelName || '企业' }}{{ data.urged ? `，已催办 ${data.urged} 次` : '' }}</el-descriptions-item>
             <el-descriptions-item label="下发"><DateTimeText :value="data.issuedAt" /></el-descriptions-item>
             <el-descriptions-item label="反馈期限">
