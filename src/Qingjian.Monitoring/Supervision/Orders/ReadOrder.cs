@@ -8,6 +8,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.OfficialSeals;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -38,7 +39,7 @@ internal static class ReadOrder
         string? OutcomeBy
     );
 
-    internal sealed record DeliveryView(string To, string Name, DateTimeOffset At, DateTimeOffset? ReceivedAt, string? ReceivedBy);
+    internal sealed record DeliveryView(string To, string Name, DateTimeOffset At, DateTimeOffset? ReceivedAt, string? ReceivedBy, bool InSystem);
 
     internal sealed record StepView(
         string Id,
@@ -114,6 +115,7 @@ internal static class ReadOrder
         MonitoringDb db,
         Rulebook book,
         IDivisions divisions,
+        IOfficials officials,
         FileStore files,
         Desk<SupervisionOrder> desk,
         CancellationToken stop
@@ -126,6 +128,7 @@ internal static class ReadOrder
         var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == id).OrderByDescending(s => s.Position).ToListAsync(stop);
         var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], stop)).ToDictionary(f => f.Id);
         var rule = book.SupervisionOn(BeijingTime.DayOf(o.IssuedAt));
+        var hasAccount = await officials.HasAccount(o.EnterpriseId!, stop);
         var next = await desk.Next(o, stop);
         return TypedResults.Ok(
             new OrderFile(
@@ -194,7 +197,7 @@ internal static class ReadOrder
                         a.OutcomeBy
                     )),
                 ],
-                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy))],
+                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, InSystem(d)))],
                 [
                     .. steps.Select(s => new StepView(
                         s.Id,
@@ -213,6 +216,8 @@ internal static class ReadOrder
                 next
             )
         );
+
+        bool InSystem(OrderDelivery to) => to.ReceivedAt is not null || (to.To == "enterprise" ? hasAccount : to.OrganisationId is not null);
     }
 
     // The last 30 days include today (ruling M45).

@@ -303,6 +303,8 @@ public abstract class OrderTests(HostFixture host)
         var order = await scene.Order(officer);
         SupervisionScene.Kinds(order).Count(kind => kind == "order.escalate").ShouldBe(3);
         order.GetProperty("deliveries").EnumerateArray().Select(each => each.GetProperty("to").GetString()).ShouldContain("province");
+        var province = order.GetProperty("deliveries").EnumerateArray().Single(each => each.GetProperty("to").GetString() == "province");
+        province.GetProperty("inSystem").GetBoolean().ShouldBeFalse();
         using var lead = await host.As(Role.EnforcementLead);
         (await lead.GetFromJsonAsync<JsonElement>($"/api/clues?enterpriseId={scene.EnterpriseId}")).GetProperty("total").GetInt32().ShouldBe(1);
     }

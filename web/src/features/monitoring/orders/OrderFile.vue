@@ -127,12 +127,13 @@ function press(key: string) {
         </template>
         <template #section-delivery>
           <table class="delivery">
-            <thead><tr><th scope="col">对象</th><th scope="col">单位</th><th scope="col">送达</th><th scope="col">签收</th></tr></thead>
+            <thead><tr><th scope="col">对象</th><th scope="col">单位</th><th scope="col">发出</th><th scope="col">签收</th></tr></thead>
             <tbody>
               <tr v-for="one in data.deliveries" :key="one.to">
                 <td>{{ places[one.to] ?? '单位' }}</td>
                 <td>{{ plainText(one.name) }}</td>
-                <td>{{ fullText(one.at) }}</td>
+                <td v-if="one.inSystem">{{ fullText(one.at) }}</td>
+                <td v-else>{{ one.to === 'enterprise' ? '企业负责人没有账号，请电话通知' : '该单位不在本系统内，需要时请另行报告' }}</td>
                 <td>{{ one.receivedAt ? `${fullText(one.receivedAt)} ${one.receivedBy}` : '未签收' }}</td>
               </tr>
             </tbody>
