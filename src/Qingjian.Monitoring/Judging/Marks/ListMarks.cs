@@ -82,7 +82,7 @@ internal static class ListMarks
             ["enterpriseName"] = mark => mark.EnterpriseName,
             ["name"] = mark => mark.Name,
         },
-        Tabs = new Tabs<Mark, MarkState>(mark => mark.State) { { "review", "待我审核", Wanting } },
+        Tabs = new Tabs<Mark, MarkState>(mark => mark.State) { { "review", "待局里核实", Wanting } },
         ["enterpriseName"] = new("企业", 29),
         ["outletName"] = new("排放口", 21),
         ["name"] = new("标记", 20),

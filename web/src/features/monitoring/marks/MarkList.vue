@@ -16,7 +16,7 @@ const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one
 <template>
   <ListPage name="marks" title="数据标记" path="/api/marks" search-for="企业、排放口、标记、原因" :initial="{ industry: '', kind: '', level: '' }"
     :row-path="row => `/marks/${row.id}`"
-    :shows="['enterpriseName', 'state', 'name', 'fromAt', 'hours', 'doubts', 'outletName', 'late', 'note', 'madeBy', 'madeAt']"
+    :shows="['enterpriseName', 'state', 'name', 'fromAt', 'late', 'doubts', 'hours', 'outletName', 'note', 'madeBy', 'madeAt']"
     :looks="{
       fromAt: { label: '时段', kind: 'text', minWidth: 210, includes: ['toAt'], text: row => stretchText(row.fromAt, row.toAt) },
       hours: { label: '时长', kind: 'text', text: row => lengthText(Math.round(Number(row.hours) * 60)) },
