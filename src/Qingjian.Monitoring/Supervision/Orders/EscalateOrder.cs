@@ -31,7 +31,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
                     thing.OutletId,
                     thing.EnterpriseId!,
                     thing.Division,
-                    $"督办单{thing.Number}（{thing.Title}）应于{BeijingTime.ClockOf(thing.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈。{thing.Summary}",
+                    $"督办单{thing.Number}（{thing.Title}）应于{BeijingTime.ClockOf(thing.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈。{thing.Summary}{Recovery(thing)}",
                     thing.DueAt,
                     [.. thing.Standing.Select(each => each.VerdictId)]
                 )
@@ -47,6 +47,10 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
         var level = rule.LevelAt(now - order.DueAt);
         return level.Level > order.Level ? new(level, level.Level == rule.Levels.Max(each => each.Level)) : null;
     }
+
+    /// <summary>The summary of an order tells only how a silence began. This sentence tells its end; empty while there is none.</summary>
+    internal static string Recovery(SupervisionOrder order) =>
+        order is { Trigger: "silence", Ongoing: false } ? $"数据传输已于{BeijingTime.ClockOf(order.ToAt):yyyy年M月d日HH:mm}恢复。" : "";
 
     private static string? WordOf(int level) =>
         level switch

@@ -66,6 +66,9 @@ public class OrderDecisionTests
         gone.Occurrences = [gone.Occurrences[0] with { Withdrawn = "达标" }];
         UpholdOrder.Blocked(gone, Issued)!.Code.ShouldBe("verdicts-gone");
         UpholdOrder.Blocked(Order(OrderState.Answered, "silence"), Issued)!.Code.ShouldBe("silence-not-upheld");
+        var restored = Order(OrderState.Issued, "silence");
+        restored.Ongoing = false;
+        EscalateOrder.Recovery(restored).ShouldEndWith("恢复。");
     }
 
     [Theory]
