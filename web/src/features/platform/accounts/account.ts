@@ -48,4 +48,6 @@ export const personLabel = (one: Schemas['ListPeopleRow']) => `${one.name}（${o
 
 /** New first passwords for accounts whose slips were lost; undefined when the person turns back. */
 export const reissue = async (accountIds: string[]) =>
-  await confirmAct(`为 ${accountIds.length} 个账号生成新的初始口令，原来的口令条作废。`, '重发') ? call('POST', '/api/accounts/first-passwords', { accountIds, forgotten: false }) : undefined
+  await confirmAct(`为 ${accountIds.length} 个账号生成新的初始口令，原来的口令条作废。`, '重发')
+    ? call('POST', '/api/accounts/first-passwords', { accountIds, forgotten: false })
+    : undefined
