@@ -74,7 +74,7 @@ async function enter() {
 async function join() {
   const { id, number } = (await ask(await desk('zhidui'), `/api/complaints?q=${encodeURIComponent('厂区北门外的料场')}`)).items[0]
   Object.assign(line, { complaint: `/complaints/${id}`, number })
-  const page = await fromInbox('zhidui', line.complaint, '受理', { says: ['<script>alert(1)</script>', '照片和录像', '并入正在核查的'] })
+  const page = await fromInbox('zhidui', line.complaint, '受理', { says: ['<script>alert(1)</script>', '照片和录像', '并入正在办理的'] })
   if ((await page.innerText('main')).includes('13900007777')) throw new Error('the informant\'s telephone is shown unasked')
   await fill(page, '核查事项', '料场未遮盖，扬尘。')
   await press(page, '受理并入')
