@@ -23,8 +23,9 @@ const between = computed(() => tops.value.slice(1).map((to, at) => {
     <div v-for="step in steps" :key="step.word">
       <p><TallyLink v-if="step.reached" class="big" :tally="step.reached" /><span v-else class="unknown quiet">未知</span> {{ step.word }}</p>
       <p class="notes">
-        <span v-if="step.stuck.some(([one]) => count(one))" class="quiet" title="含以前各月留下的">累计 </span>
-        <TallyLink v-for="[tally, tone] in step.stuck.filter(([one]) => count(one)).slice(0, 1)" :key="tone" :class="tone" :tally="tally!" says />
+        <span v-for="[tally, tone] in step.stuck.filter(([one]) => count(one)).slice(0, 1)" :key="tone" :class="tone">
+          累计<TallyLink :class="tone" :tally="tally!" says />
+        </span>
       </p>
     </div>
   </div>
