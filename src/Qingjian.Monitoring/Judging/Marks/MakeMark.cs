@@ -27,7 +27,7 @@ internal static class MakeMark
         [Called("自")] DateTimeOffset From,
         [Called("至")] DateTimeOffset To,
         [Called("说明")] string Reason,
-        string? OutletId = null,
+        [Called("排放口")] string? OutletId = null,
         string? Mn = null,
         IReadOnlyList<string>? Factors = null,
         [Called("附件")] IReadOnlyList<string>? FileIds = null,
@@ -66,6 +66,7 @@ internal static class MakeMark
 
         if (!(await place.Rows(outlet, wish, key, null, stop)).Try(out var rows, out var why))
             return why.ToProblem();
+        db.NameForSigner(rows[0].OutletId, rows[0].OutletName);
         var work = desk.Begin(rows[0], "make", Line(rows[0]), stop).Because(rows[0].Note).Keep(rows[0].Kept());
         foreach (var row in rows.Skip(1))
             work.Begins(row, "make", Line(row), row.Kept());

@@ -31,9 +31,9 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
     /// <param name="Note">Instrument, standard gas or sample, remarks; up to 500 characters.</param>
     /// <param name="FileIds">Records already uploaded.</param>
     internal sealed record Request(
-        string OutletId,
-        string Factor,
-        InstrumentCheckKind Kind,
+        [Called("排放口")] string OutletId,
+        [Called("因子")] string Factor,
+        [Called("种类")] InstrumentCheckKind Kind,
         [Called("时间")] DateTimeOffset MadeOn,
         [Called("零点漂移（%）")] decimal? ZeroDrift,
         [Called("量程漂移（%）")] decimal? SpanDrift,
@@ -108,6 +108,9 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             MadeAt = db.Now,
             AcceptedAt = own ? null : db.Now,
         };
+        db.NameForSigner(check.OutletId, check.OutletName);
+        db.NameForSigner(check.Factor, check.FactorName);
+        db.NameForSigner(check.Kind.ToString(), ListQualityChecks.WordOf(check.Kind, duties.Outlet.Medium));
         db.Add(check);
         var work = desk.Begin(check, "enter", $"登记质控记录：{say}", stop)
             .Keep(

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
+import { useSession } from '@/frame/session'
 import { usePage } from '@/frame/usePage'
 import LoadState from '@/ui/LoadState.vue'
 import SeriesChart from '@/ui/SeriesChart.vue'
@@ -37,6 +38,12 @@ const series = useLoad(
       : undefined,
   false,
 )
+
+const session = useSession()
+const unsigned = useLoad(async () => (session.may('answerOrders') ? (await get('/api/submissions', { state: 'waiting', size: 1 })).total : 0))
+useLive('submissions', () => void unsigned.reload())
+/** Each mark that is sent gets an empty form, also one whose times were typed. */
+const sent = ref(0)
 
 async function look(q: string) {
   choices.value = (await act(() => get('/api/marks/outlets', { q }))) ?? []
@@ -117,6 +124,7 @@ function clear() {
 }
 function step(days: number) { day.value = dateText(from.value + days * DAY) }
 async function done() {
+  sent.value++
   clear()
   if (page.route.query.change) await router.replace(`/marks/desk?outlet=${outlet.value}&day=${day.value}`)
   await reload()
@@ -163,8 +171,9 @@ async function done() {
                   :selectable="data.mayMark" :range="wholeDay" @select="draw" />
               </article>
             </div>
-            <MarkForm v-if="data.mayMark" :desk="data" :stretch="stretch" :changing="changing" @done="done" @clear="clear" />
+            <MarkForm v-if="data.mayMark" :key="sent" :desk="data" :stretch="stretch" :changing="changing" @done="done" @clear="clear" />
           </div>
+          <RouterLink v-if="unsigned.data.value" to="/submissions">{{ unsigned.data.value }} 件填报等企业负责人签署；其中的标记签署后才列在下面 ›</RouterLink>
           <DayMarks :marks="data.marks" @change="change" @done="done" />
         </template>
       </template>
