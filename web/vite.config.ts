@@ -14,11 +14,15 @@ const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 const specs = readdirSync(here('./src'), { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.spec.ts')).map(name => `src/${name}`)
 const apart = specs.filter(path => path.startsWith('src/field/') || readFileSync(here(path), 'utf8').includes('vi.mock('))
 
+const numberInput = (name: string) => (name === 'ElInputNumber'
+  ? { name, from: '@/ui/typing/numberInput', sideEffects: 'element-plus/es/components/input-number/style/css' }
+  : undefined)
+
 export default defineConfig({
   plugins: [
     vue(),
     // Only Element Plus comes in by tag name; our own parts are imported where they are used, so a reader can follow them.
-    components({ dirs: [], dts: false, resolvers: [ElementPlusResolver({ importStyle: 'css', directives: true })] }),
+    components({ dirs: [], dts: false, resolvers: [numberInput, ElementPlusResolver({ importStyle: 'css', directives: true })] }),
     tooOld(),
     fieldWorker(),
     manual(),

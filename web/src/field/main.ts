@@ -1,6 +1,7 @@
 import '@/frame/olderBrowsers'
 import './field.css'
 import { createApp } from 'vue'
+import { guardTyping } from '@/ui/typing/guardTyping'
 import App from './App.vue'
 import { install } from './link/install'
 import { watchLink } from './link/link'
@@ -9,6 +10,7 @@ import { complain } from './ui/say'
 import { restoreRescued } from './vault/rescue'
 import { wake } from './vault/vault'
 
+guardTyping()
 const app = createApp(App).use(router)
 app.config.errorHandler = complain
 addEventListener('unhandledrejection', event => complain(event.reason))

@@ -48,7 +48,7 @@ const take = () => run(async () => {
         <label v-for="field in shown" :key="field.key" class="field">
           {{ field.label }}{{ field.empty === undefined ? '' : '（可不填）' }}
           <textarea v-if="field.kind === 'area'" v-model="values[field.key]" rows="4" maxlength="8000" />
-          <input v-else-if="field.kind === 'money'" v-model="values[field.key]" type="number" inputmode="decimal" min="0" step="0.01">
+          <input v-else-if="field.kind === 'money'" v-model.number="values[field.key]" data-number inputmode="decimal" min="0">
           <input v-else v-model="values[field.key]" maxlength="200">
           <span v-if="field.hint">{{ plainText(field.hint) }}</span>
         </label>

@@ -10,7 +10,7 @@ const now = () => { value.value = isoText(Math.floor(Date.now() / 1000) * 1000) 
 <template>
   <div class="now-picker">
     <el-button size="large" :type="value ? 'default' : 'primary'" @click="now">{{ value ? '改为现在' : verb ?? '现在' }}</el-button>
-    <MomentPicker :id="id" v-model="value" format="MM-DD HH:mm" placeholder="或选择时间" :clearable="false" />
+    <MomentPicker :id="id" v-model="value" placeholder="或选择时间" :clearable="false" />
   </div>
 </template>
 

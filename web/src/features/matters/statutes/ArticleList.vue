@@ -27,7 +27,7 @@ watch([list, () => at], () => { if (list.value && at) show(articles.findIndex(on
 
 <template>
   <div v-if="articles.length > 10" class="jump no-print">
-    <el-input v-model="typed" placeholder="条号，回车跳到该条" aria-label="跳到第几条" class="number" @keyup.enter="find" />
+    <el-input v-model="typed" placeholder="条号，回车跳到该条" aria-label="跳到第几条" class="number" @keydown.enter="find" />
     <el-select v-if="headings.length > 1" placeholder="目录" aria-label="目录" filterable class="contents" @change="show">
       <el-option v-for="one in headings" :key="one.place" :value="one.place" :label="plainText(one.heading)" />
     </el-select>

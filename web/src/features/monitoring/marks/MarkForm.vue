@@ -86,10 +86,10 @@ async function save() {
       </FormField>
       <p v-if="rule" class="hint rule">{{ rule }}。</p>
       <FormField v-slot="{ id }" field="from" label="开始" required>
-        <el-date-picker :id="id" v-model="model.from" type="datetime" format="MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="开始" />
+        <el-date-picker :id="id" v-model="model.from" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="开始" />
       </FormField>
       <FormField v-slot="{ id }" field="to" label="结束" required :hint="minutes > 0 ? `共 ${lengthText(minutes)}` : ''">
-        <el-date-picker :id="id" v-model="model.to" type="datetime" format="MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="结束" />
+        <el-date-picker :id="id" v-model="model.to" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="结束" />
       </FormField>
       <FormField v-if="chosen?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="不选为全部因子。">
         <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子">

@@ -120,7 +120,8 @@ const copied = () => copyText(location.href, '已复制此视图的网址')
           @click="go({ hours: one.hours, selection: undefined })">{{
           one.word }}</button>
       </div>
-      <el-date-picker v-model="range" type="datetimerange" value-format="YYYY-MM-DD HH:mm:ss" format="MM-DD HH:mm" start-placeholder="开始" end-placeholder="结束"
+      <el-date-picker v-model="range" type="datetimerange" value-format="YYYY-MM-DD HH:mm:ss" format="YYYY-MM-DD HH:mm"
+        start-placeholder="开始" end-placeholder="结束"
         range-separator="–" aria-label="起止时间" class="range" />
       <el-button v-if="!view.hours" @click="go({ hours: 168, selection: undefined })">还原时段</el-button>
       <div class="switch" role="group" aria-label="周期">
@@ -202,7 +203,7 @@ h1 { margin-right: 2px; } h2 { font-size: 14px; }
 .switch button:first-child { border-left: 0; }
 .switch button[aria-pressed=true] { background: var(--accent); color: #fff; font-weight: 600; }
 .switch :focus-visible { outline-offset: -3px; }
-.head :deep(.range) { flex: none; width: 230px; }
+.head :deep(.range) { flex: none; width: 320px; }
 .el-button + .el-button { margin-left: 0; }
 .chip {
   display: inline-flex; align-items: center; gap: 6px; padding: 0 8px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface);
