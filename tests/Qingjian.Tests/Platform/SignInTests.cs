@@ -91,6 +91,14 @@ public abstract class SignInTests(HostFixture host)
             .GetString()
             .ShouldBe(other.GetProperty("role").GetString());
 
+        // Another tab still shows the first post.
+        foreach (var (shown, status) in new[] { (session.GetProperty("post"), HttpStatusCode.Unauthorized), (other, HttpStatusCode.OK) })
+        {
+            browser.DefaultRequestHeaders.Add("X-Post", shown.GetProperty("id").GetString());
+            (await browser.GetAsync("/api/inbox/counts")).StatusCode.ShouldBe(status);
+            browser.DefaultRequestHeaders.Remove("X-Post");
+        }
+
         (await browser.DeleteAsync("/api/session")).StatusCode.ShouldBe(HttpStatusCode.NoContent);
         (await browser.GetAsync("/api/session")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
     }

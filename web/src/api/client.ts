@@ -8,6 +8,11 @@ let signedOut: () => void = () => {}
 /** Called once by the frame: what to do when the server no longer knows this session. */
 export function onSignedOut(act: () => void) { signedOut = act }
 
+let shownPost: string | undefined
+
+/** Names the post that the page shows. All tabs share one session, and the server refuses this one's requests once that belongs to another post. */
+export function showPost(id: string | undefined) { shownPost = id }
+
 let confirmed = () => Promise.resolve(false)
 
 /** Called once by the frame: asks for a password or code, and says whether the server took it. What was refused for want of it is then sent again. */
@@ -52,11 +57,13 @@ const reads = new Set(['GET', 'HEAD', 'OPTIONS'])
 async function send(request: Request): Promise<Response> {
   if (!reads.has(request.method)) request.headers.set('X-Requested-With', 'qingjian')
   request.headers.set('X-Strict', '1')
+  const sentAs = shownPost
+  if (sentAs && !/^\/api\/session(\/post)?$/.test(new URL(request.url).pathname)) request.headers.set('X-Post', sentAs)
   const coming = fetch(request)
   unasked?.push(coming)
   const answer = await coming
   if (!reads.has(request.method)) wroteAt = Date.now()
-  if (answer.status === 401 && !new URL(request.url).pathname.startsWith('/api/session')) signedOut()
+  if (answer.status === 401 && sentAs === shownPost && !new URL(request.url).pathname.startsWith('/api/session')) signedOut()
   return answer
 }
 

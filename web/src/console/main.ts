@@ -6,13 +6,16 @@ import { createPinia } from 'pinia'
 import { createApp } from 'vue'
 import { onConfirmWanted, onSignedOut } from '@/api/client'
 import { Problem } from '@/api/problem'
+import { lockPage } from '@/frame/lockPage'
 import { useSession } from '@/frame/session'
 import { watchDatabase } from '@/frame/watchDatabase'
 import { guardMarkup } from '@/ui/guardMarkup'
+import { guardTyping } from '@/ui/typing/guardTyping'
 import App from './App.vue'
 import { makeRouter } from './router'
 
 guardMarkup()
+guardTyping()
 watchDatabase()
 
 const app = createApp(App)
@@ -26,8 +29,9 @@ app.config.errorHandler = sayProblem
 addEventListener('unhandledrejection', event => { sayProblem(event.reason); event.preventDefault() })
 
 onSignedOut(() => {
-  useSession().forget()
   const here = router.currentRoute.value
+  if (useSession().post && !here.meta.bare) return void lockPage()
+  useSession().forget()
   if (!here.meta.bare) void router.push({ path: '/sign-in', query: { then: here.fullPath } })
 })
 

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef } from 'vue'
-import { call, get } from '@/api/client'
+import { call, get, showPost } from '@/api/client'
 import { Problem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import { rememberFor } from '@/ui/remembered'
@@ -24,6 +24,7 @@ export const useSession = defineStore('session', () => {
 
   function take(now: Session | undefined) {
     session.value = now
+    showPost(post.value?.id)
     rememberFor(now?.name ?? 'nobody')
   }
 
@@ -54,9 +55,14 @@ export const useSession = defineStore('session', () => {
     (together.value ? plants.value.find(one => one.enterpriseId === enterpriseId)?.enterprise : undefined)
 
   async function switchPost(postId: string, all = false) {
-    await call('POST', '/api/session/post', { postId, together: all })
-    reopenLive()
-    await refresh()
+    // While the post changes, the page cannot know in which of the two a request arrives.
+    showPost(undefined)
+    try {
+      await call('POST', '/api/session/post', { postId, together: all })
+      reopenLive()
+      await refresh()
+    }
+    finally { showPost(post.value?.id) }
   }
 
   async function signOut() {
