@@ -59,6 +59,7 @@ internal static class OrdinaryModule
         foreach (var outline in CaseOutlines.All)
             services.AddSingleton(outline);
         services.AddRecurring<PutCaseLabels>(TimeSpan.FromHours(1)).Hears<LabelRenamed, FollowSourceLabel>();
+        services.Hears<PersonRenamed, FollowPersonName>();
         services.AddScoped<Matters.Complaints.ICaseCourse, CourseOfCase>();
         services.AddScoped<IRunningDeadlines, RecountClocks>().AddScoped<IDecisions, Decisions>().AddScoped<ICasePublicity, CasePublicity>();
         services.AddScoped<IReportable, ReportableCases>();

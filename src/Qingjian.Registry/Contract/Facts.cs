@@ -26,6 +26,13 @@ public sealed record SourcesMerged(string EnterpriseId);
 [StoredName("LabelRenamed")]
 public sealed record LabelRenamed(string From, string To);
 
+/// <summary>The name in a person's file was changed; open matters follow.</summary>
+/// <param name="PersonId">Who.</param>
+/// <param name="From">His name until now.</param>
+/// <param name="To">His name from now on.</param>
+[StoredName("PersonRenamed")]
+public sealed record PersonRenamed(string PersonId, string From, string To);
+
 /// <summary>A survey or a sighting found a source that has no file yet; the registry opens one.</summary>
 /// <param name="Id">The id its file is to have.</param>
 /// <param name="Kind">Kind of source, as <c>law/source-entries</c> names them.</param>

@@ -67,7 +67,7 @@ internal static class PersonActs
         if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
             return Problems.NotFound();
         var check = new FormCheck();
-        var (before, was) = (await Facts(person, db, stop), person.LeftOn);
+        var (before, was, name) = (await Facts(person, db, stop), person.LeftOn, person.Name);
         await Put(form, person, db, check, stop);
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
@@ -85,7 +85,8 @@ internal static class PersonActs
             .Zip(await Facts(person, db, stop))
             .Where(pair => pair.First != pair.Second)
             .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
-        await db.Commit(new Act("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}"), stop);
+        var act = new Act("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}");
+        await db.Commit(name == person.Name ? act : act.Tell(new PersonRenamed(id, name, person.Name)), stop);
         await RenameAccounts(person, signIn, stop);
         live.Raise("people");
         return TypedResults.Ok(new Saved(id, person.Version, check.Notes));

@@ -287,7 +287,7 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     }
 }
 
-/// <summary>An officer on a task or a record, as he was on the day: name and certificate stay when the archive changes.</summary>
+/// <summary>An officer on a task or a record, as he was on the day. Only an open task follows a change of his name.</summary>
 /// <param name="PersonId">Person.</param>
 /// <param name="Name">Name.</param>
 /// <param name="Certificate">Certificate number.</param>

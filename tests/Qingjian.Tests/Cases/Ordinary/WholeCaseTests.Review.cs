@@ -73,6 +73,12 @@ public sealed partial class WholeCaseTests
         (await story.Words("DOC23")).ShouldContain("已取得法律职业资格（A20196110020001）");
         (await Lacking(story)).ShouldNotContain(sentence => sentence.Contains("第五十八条"));
 
+        // A corrected name reaches the open case, and no paper that is issued.
+        (await Register(null, null, "辛法制")).ShouldBe(HttpStatusCode.OK);
+        await host.TellFacts();
+        (await story.Officer.GetStringAsync($"/api/cases/{story.Case}")).ShouldContain("\"name\":\"辛法制\"");
+        (await story.Words("DOC23")).ShouldNotContain("辛法制");
+
         static object Review(bool strict) =>
             new
             {
@@ -81,12 +87,12 @@ public sealed partial class WholeCaseTests
                 strict,
             };
 
-        async Task<HttpStatusCode> Register(string? legalStanding, string? legalProof)
+        async Task<HttpStatusCode> Register(string? legalStanding, string? legalProof, string name = "新法制")
         {
             var now = (await keeper.GetFromJsonAsync<JsonNode>($"/api/people/{id}"))!;
             var form = new
             {
-                name = "新法制",
+                name,
                 organisationId = now["organisationId"],
                 version = now["version"],
                 legalStanding,
