@@ -124,6 +124,16 @@ internal static class ReportPeriod
             _ => $"{area}污染源自动监控月通报（{from.Year}年{from.Month}月）",
         };
 
-    public static string Number(ReportKind kind, string prefix, DateOnly from) =>
-        $"{prefix}{Report.WordOf(kind)}〔{from.Year}〕{(kind == ReportKind.Monthly ? from.Month : kind == ReportKind.Weekly ? System.Globalization.ISOWeek.GetWeekOfYear(from.ToDateTime(TimeOnly.MinValue)) : from.DayOfYear)}号";
+    public static string Number(ReportKind kind, string prefix, DateOnly from)
+    {
+        // A week belongs to the year of its Thursday (ISO 8601).
+        var thursday = from.AddDays(3);
+        var (year, count) = kind switch
+        {
+            ReportKind.Daily => (from.Year, from.DayOfYear),
+            ReportKind.Weekly => (thursday.Year, (thursday.DayOfYear + 6) / 7),
+            _ => (from.Year, from.Month),
+        };
+        return $"{prefix}{Report.WordOf(kind)}〔{year}〕{count}号";
+    }
 }
