@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
@@ -33,6 +34,9 @@ public sealed record ListQuery(
 
     /// <summary>It is asked for an export: its one page holds every row, and what only a page shows need not be worked out.</summary>
     public bool Whole { get; internal init; }
+
+    /// <summary>Ids of the enterprises that the free text finds by a new name, which their older matters do not bear.</summary>
+    internal List<string>? Renamed { get; init; }
 
     internal int Skip => Whole ? 0 : (Math.Clamp(Page, 1, 1_000_000) - 1) * Take;
     internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
@@ -193,9 +197,29 @@ public static class Listing
         if (!orders.TryGetValue(name, out var order))
             order = orders.Values.First();
         var filled = Lacking(order) is { } lacking ? rows.OrderBy(lacking) : null;
-        order = AsNumber(order);
-        var sorted = descending ? filled?.ThenByDescending(order) ?? rows.OrderByDescending(order) : filled?.ThenBy(order) ?? rows.OrderBy(order);
+        // The order of a list that nobody has sorted stays as its index has it.
+        var chosen = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
+        var keys = chosen && name.EndsWith("number", StringComparison.OrdinalIgnoreCase) ? SeriesAndLength(order) : [];
+        keys.Add(AsNumber(order));
+        var sorted = descending ? filled?.ThenByDescending(keys[0]) ?? rows.OrderByDescending(keys[0]) : filled?.ThenBy(keys[0]) ?? rows.OrderBy(keys[0]);
+        foreach (var key in keys.Skip(1))
+            sorted = descending ? sorted.ThenByDescending(key) : sorted.ThenBy(key);
         return Ties<T>.ById is { } id ? sorted.ThenBy(id) : sorted;
+    }
+
+    // As text, 〔2026〕10号 stands before 〔2026〕9号. Within a series the shorter number comes first; numbers of other forms stay texts.
+    private static List<Expression<Func<T, object?>>> SeriesAndLength<T>(Expression<Func<T, object?>> order)
+    {
+        var key = order.Body is UnaryExpression { NodeType: ExpressionType.Convert } widened ? widened.Operand : order.Body;
+        if (key.Type != typeof(string))
+            return [];
+        var filled = Expression.Coalesce(key, Expression.Constant(""));
+#pragma warning disable CA1307, CA1310, CA1847, CA1866 // Both databases translate these overloads.
+        return [Of(text => text.Substring(0, text.IndexOf("〕") + 1)), Of(text => text.Contains("〕") ? text.Length : 0)];
+#pragma warning restore CA1307, CA1310, CA1847, CA1866
+
+        Expression<Func<T, object?>> Of(Expression<Func<string, object?>> part) =>
+            Expression.Lambda<Func<T, object?>>(ReplacingExpressionVisitor.Replace(part.Parameters[0], filled, part.Body), order.Parameters);
     }
 
     // A decimal is stored as text, in which 10.5 stands before 9.2.

@@ -62,6 +62,22 @@ public abstract class ListFiltersTests(HostFixture host)
     }
 
     [Fact]
+    public async Task Written_numbers_sort_by_series_and_then_by_count()
+    {
+        string[] numbers = ["演〔2026〕1号", "演〔2026〕9号", "演〔2026〕10号", "演〔2027〕1号"];
+        var list = NewId.Make();
+        var sorted = await host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<PlatformDb>();
+            db.Messages.AddRange(numbers.Select(number => Message(list, number, "611002", MessageState.Sent, 0)));
+            await db.Commit(new Act("test.list", "list", list, "试列表"), default);
+            var orders = new Orders<OutsideMessage> { ["number"] = m => m.Number };
+            return await db.Messages.Being(m => m.ChannelId, list).Sorted(new ListQuery(Sort: "number"), orders).Select(m => m.Number).ToListAsync();
+        });
+        string.Join(' ', sorted).ShouldBe(string.Join(' ', numbers));
+    }
+
+    [Fact]
     public async Task Decimals_sort_as_numbers_although_they_are_stored_as_text()
     {
         var outlet = NewId.Make();
