@@ -43,12 +43,22 @@ public static class ListFilters
         if (exactly is not null)
             said = said.Append(text.Any(char.IsLower) ? exactly.Is(value => value!.ToLower() == text) : exactly.Is(value => value == text));
 #pragma warning restore CA1304, CA1311, CA1862
-        if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
+        if (query.Renamed is { Count: > 0 } renamed && HasEnterprise<T>())
+        {
+            var row = Expression.Parameter(typeof(T));
+            var enterprise = Expression.Lambda<Func<T, string>>(Expression.Property(row, nameof(IOfEnterprise.EnterpriseId)), row);
+            said = said.Append(enterprise.Is(id => renamed.Contains(id)));
+        }
+        else if (SearchIndex.Covers<T>(exactly is null ? fields : [.. fields, exactly]))
             rows = rows.BySearchIndex(text);
         return rows.Where(
             said.Aggregate((one, other) => Expression.Lambda<Func<T, bool>>(Expression.OrElse(one.Body, other.On(one.Parameters[0])), one.Parameters))
         );
     }
+
+    /// <summary>Whether such rows store the id of their enterprise.</summary>
+    internal static bool HasEnterprise<T>() =>
+        typeof(T).IsAssignableTo(typeof(IOfEnterprise)) && typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId)) is { CanWrite: true };
 
     /// <summary>Speeds up a condition of the caller's own that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not take
     /// the place of that condition.</summary>

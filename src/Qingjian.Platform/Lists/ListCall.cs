@@ -1,6 +1,7 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Submissions;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Lists;
@@ -9,8 +10,15 @@ namespace Qingjian.Platform.Lists;
 /// is the query, the filter, the cancellation token, or a service.</summary>
 internal sealed class ListCall(ListQuery query, object filter, IServiceProvider services, CancellationToken stop)
 {
-    public ListQuery Query => query;
+    public ListQuery Query { get; private set; } = query;
     public CancellationToken Stop => stop;
+
+    /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
+    public async Task FindRenamed()
+    {
+        if (Query.Text is { } text && services.GetService<IEnterpriseNames>() is { } names)
+            Query = Query with { Renamed = [.. await names.RenamedTo(text, stop)] };
+    }
 
     /// <summary>Calls a method and waits for its result.</summary>
     /// <param name="method">It answers a value, or a task of one.</param>
@@ -46,7 +54,7 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
             : result;
 
     private object Argument(Type type) =>
-        type == typeof(ListQuery) ? query
+        type == typeof(ListQuery) ? Query
         : type == typeof(CancellationToken) ? stop
         : type == filter.GetType() ? filter
         : services.GetRequiredService(type);

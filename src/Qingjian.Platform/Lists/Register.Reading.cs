@@ -43,6 +43,8 @@ public sealed partial class Register<T, TRow>
 
     private static async Task<(object? Found, Tabs<T> Tabs, ListQuery Query)> Find(Delegate from, Tabs<T> declared, ListCall call)
     {
+        if (ListFilters.HasEnterprise<T>())
+            await call.FindRenamed();
         var found = ListCall.Opened(await call.Call(from));
         return found is Tabbed<T> own ? (own.Rows, own.Tabs, call.Query with { State = own.Under ?? call.Query.State }) : (found, declared, call.Query);
     }

@@ -5,4 +5,7 @@ public interface IEnterpriseNames
 {
     /// <summary>Name of an enterprise, or null.</summary>
     Task<string?> Of(string enterpriseId, CancellationToken stop);
+
+    /// <summary>Ids of the renamed or merged enterprises whose present name holds a text that their former names do not.</summary>
+    Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken stop);
 }

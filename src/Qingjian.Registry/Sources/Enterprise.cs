@@ -58,7 +58,7 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
     public Refusal? Merged() =>
         MergedInto is null ? null : Refusal.Of("source-merged", $"“{Name}”的档案已经并入另一家，不能再更改；请刷新页面，打开留下的档案。");
 
-    /// <summary>What found the files that were merged into it, each after a blank.</summary>
+    /// <summary>Its former names and what found the files that were merged into it, each after a blank.</summary>
     [JsonIgnore]
     public string AlsoFoundBy { get; set; } = "";
 

@@ -117,6 +117,8 @@ internal static class EnterpriseActs
 
     private static void Put(EnterpriseForm form, Enterprise row)
     {
+        if (row.Name.Length > 0 && row.Name != form.Name)
+            row.AlsoFoundBy += $" {row.Name.ToLowerInvariant()}";
         (row.Name, row.CreditCode, row.PermitNo, row.Division, row.Industry) = (form.Name, form.CreditCode, form.PermitNo, form.Division, form.Industry);
         (row.Address, row.LegalRepresentative, row.ContactName) = (form.Address!, form.LegalRepresentative!, form.ContactName!);
         (row.Longitude, row.Latitude, row.Datum) = (form.Longitude, form.Latitude, form.Datum);

@@ -1,4 +1,6 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Submissions;
 
 namespace Qingjian.Registry.Sources;
@@ -6,6 +8,20 @@ namespace Qingjian.Registry.Sources;
 /// <summary>Names for what enterprises state.</summary>
 internal sealed class EnterpriseNames(RegistryDb db) : IEnterpriseNames
 {
+    // The one search asks for each of its lists.
+    private readonly Dictionary<string, List<string>> renamed = [];
+
     public Task<string?> Of(string enterpriseId, CancellationToken stop) =>
         db.Enterprises.Where(e => e.Id == enterpriseId).Select(e => (string?)e.Name).FirstOrDefaultAsync(stop);
+
+    public async Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken stop)
+    {
+        if (!db.Caller.May(Duty.ReadSources))
+            return [];
+        if (renamed.TryGetValue(text, out var known))
+            return known;
+        var pattern = Listing.Contains(text.ToLowerInvariant());
+        var found = db.Enterprises.Where(e => e.AlsoFoundBy != "" && !EF.Functions.Like(e.AlsoFoundBy, pattern, "\\"));
+        return renamed[text] = await found.Saying(new ListQuery(text), e => e.Name).Select(e => e.Id).ToListAsync(stop);
+    }
 }

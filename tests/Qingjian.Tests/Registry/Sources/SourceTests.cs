@@ -269,6 +269,8 @@ public abstract class SourceTests(HostFixture host)
         await engineer.PutAsJsonAsync($"/api/sources/{one}", RegistryHosts.Enterprise("改了名的厂", version: 1)).Done();
 
         stations.Find(one.AsSpan(0, 24))!.EnterpriseName.ShouldBe("改了名的厂");
+        (await engineer.GetStringAsync("/api/sources?q=改名的厂")).ShouldContain(one);
+        (await host.InScope(all => all.GetRequiredService<Qingjian.Platform.Submissions.IEnterpriseNames>().RenamedTo("改了名", default))).ShouldContain(one);
         await stations.Refresh(default);
         stations.Find(untouched.Mn).ShouldBeSameAs(untouched);
         await engineer.PostAsJsonAsync($"/api/sources/{one}/merge", new { intoId = other, reason = "同一家" }).Done();
