@@ -90,6 +90,6 @@ internal sealed class Binding
 
     /// <summary>Whether this logger's values are the ones of record (of two loggers at one outlet one is).</summary>
     public bool Record { get; set; } = true;
-    public DateOnly From { get; init; }
+    public DateOnly From { get; set; }
     public DateOnly? Until { get; set; }
 }

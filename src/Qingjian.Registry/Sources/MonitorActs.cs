@@ -108,9 +108,20 @@ internal static class MonitorActs
         Put(form, row);
         if (form.Password is { } password)
             row.SealedPassword = secrets.Seal(password);
+        var lastDay = row.State == MonitorState.Active ? null : form.LastDay;
+        if (lastDay is { } last)
+        {
+            var bindings = await db.Bindings.Where(b => b.MonitorId == id).ToListAsync(stop);
+            var latest = bindings.Exists(b => b.Until is null) ? null : bindings.Max(b => b.Until);
+            foreach (var binding in bindings.FindAll(b => b.Until == latest || b.Until > last))
+                await EndOn(last, binding, row, "lastDay", db, check, stop);
+            if (!check.IsGood)
+                return check.ToRefusal().ToProblem();
+        }
         keys.Enter(row, form.Key);
         db.Entry(row).State = EntityState.Modified;
-        var act = new Act("monitor.edit", "monitor", id, $"修改数采仪{row.Mn}").Tell(new SourceChanged(row.EnterpriseId!, null, id));
+        var ended = lastDay is null ? "" : $"，绑定至{lastDay:yyyy-MM-dd}";
+        var act = new Act("monitor.edit", "monitor", id, $"修改数采仪{row.Mn}{ended}").Tell(new SourceChanged(row.EnterpriseId!, null, id));
         if (registered)
             act.Tell(new MonitorRegistered(id, row.Mn));
         await db.Commit(act, stop);
@@ -173,9 +184,12 @@ internal static class MonitorActs
             return Problems.NotFound();
         if (request.Until < binding.From)
             return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。").ToProblem();
+        var check = new FormCheck();
+        await EndOn(request.Until, binding, monitor, "until", db, check, stop);
+        if (!check.IsGood)
+            return check.ToRefusal().ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
         db.Entry(monitor).State = EntityState.Modified;
-        binding.Until = request.Until;
         await db.Commit(
             new Act("monitor.unbind", "monitor", id, $"数采仪{monitor.Mn}于{request.Until:yyyy-MM-dd}终止绑定").Tell(
                 new SourceChanged(monitor.EnterpriseId!, binding.OutletId, id)
@@ -184,7 +198,47 @@ internal static class MonitorActs
         );
         await stations.RefreshOf(monitor.EnterpriseId!, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(bindingId, monitor.Version, []));
+        return TypedResults.Ok(new Saved(bindingId, monitor.Version, check.Notes));
+    }
+
+    /// <summary>Sets or corrects the last day of a binding. If the logger has a successor, its binding begins on the next day.</summary>
+    private static async Task EndOn(DateOnly last, Binding binding, Monitor monitor, string field, RegistryDb db, FormCheck check, CancellationToken stop)
+    {
+        if (last < binding.From)
+        {
+            check.Fault(field, $"日期早于绑定起始日期（{binding.From:yyyy-MM-dd}），请核对。");
+            return;
+        }
+        var later = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(stop);
+        var next = later.Where(b => b.MonitorId == monitor.SuccessorId && b.Codes.SequenceEqual(binding.Codes)).MinBy(b => b.From);
+        var longer = last > binding.Until;
+        binding.Until = last;
+        // A binding that the same logger has left for another one is not the successor's.
+        var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, stop);
+        var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, stop);
+        if (longer)
+            await CheckBinding(binding, monitor, db, check, stop, field, successor is null ? null : next?.Id);
+        if (successor is null || (next is null && later.Count > 0))
+        {
+            if (binding.Record && later.Count == 0)
+                check.Note(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。");
+            return;
+        }
+        var taken =
+            next
+            ?? new Binding
+            {
+                Id = NewId.Make(),
+                MonitorId = successor.Id,
+                OutletId = binding.OutletId,
+                Codes = binding.Codes,
+                Record = binding.Record,
+            };
+        taken.From = last.AddDays(1);
+        await CheckBinding(taken, successor, db, check, stop, field, binding.Id);
+        if (next is null && check.IsGood)
+            db.Bindings.Add(taken);
+        check.Note(field, $"数采仪{successor.Mn}自{taken.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。");
     }
 
     /// <summary>An MN stands once, over all areas.</summary>
@@ -202,7 +256,15 @@ internal static class MonitorActs
     }
 
     /// <summary>Two loggers of record never speak for one factor of an outlet on one day; a second one is kept beside it.</summary>
-    internal static async Task CheckBinding(Binding binding, Monitor monitor, RegistryDb db, FormCheck check, CancellationToken stop)
+    internal static async Task CheckBinding(
+        Binding binding,
+        Monitor monitor,
+        RegistryDb db,
+        FormCheck check,
+        CancellationToken stop,
+        string field = "from",
+        string? exceptId = null
+    )
     {
         if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == binding.OutletId && o.EnterpriseId == monitor.EnterpriseId, stop) is not { } outlet)
         {
@@ -221,12 +283,12 @@ internal static class MonitorActs
         foreach (var other in others.Where(o => o.From <= (binding.Until ?? DateOnly.MaxValue) && binding.From <= (o.Until ?? DateOnly.MaxValue)))
         {
             var shares = other.Codes.Count == 0 || binding.Codes.Count == 0 || other.Codes.Intersect(binding.Codes).Any();
-            if (!shares)
+            if (!shares || other.Id == exceptId)
                 continue;
             if (other.MonitorId == binding.MonitorId)
-                check.Fault("from", $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
+                check.Fault(field, $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
             else if (binding.Record)
-                check.Fault("from", $"{outlet.Code}在这段时间已有主用数采仪（自{other.From:yyyy-MM-dd}起），请先终止前一绑定，或者登记为备用。");
+                check.Fault(field, $"{outlet.Code}在这段时间已有主用数采仪（自{other.From:yyyy-MM-dd}起），请先终止前一绑定，或者登记为备用。");
         }
     }
 

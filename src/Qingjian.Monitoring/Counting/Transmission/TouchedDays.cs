@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
@@ -12,7 +13,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>Which closed days of which outlets were touched since a daily count last ran: by hour values that came or changed, by accepted marks, by
-/// reviews.</summary>
+/// reviews, by a logger that was bound afterwards.</summary>
 internal sealed class TouchedDays(MonitoringDb db, IReadings readings, IStations stations)
 {
     private const int ChangesAtOnce = 20_000,
@@ -112,7 +113,13 @@ internal sealed class TouchedDays(MonitoringDb db, IReadings readings, IStations
         )
             if (BeijingTime.DayOf(review.StartAt) is var day && day <= closed)
                 Put(day, review.OutletId);
+        foreach (var state in states.Where(each => each.Value > after.ToUnixTimeMilliseconds()))
+            if (state.Key.Split(' ') is [JudgementState.BoundLate, var outletId, var firstBound, var lastBound])
+                for (var day = DayOf(firstBound); day <= closed && day <= DayOf(lastBound); day = day.AddDays(1))
+                    Put(day, outletId);
         return new(days, closed, first, cursor);
+
+        static DateOnly DayOf(string number) => DateOnly.FromDayNumber(int.Parse(number, CultureInfo.InvariantCulture));
 
         void Put(DateOnly day, string outlet)
         {

@@ -6,6 +6,10 @@ internal sealed class JudgementState
     public const string Cursor = "cursor";
     public const string ClosedDay = "closed-day";
 
+    /// <summary>Begins a key that goes on with an outlet and the numbers of a first and a last day, separated by blanks. The value is the instant at which
+    /// the outlet got the readings of those days from a logger that was bound later.</summary>
+    public const string BoundLate = "bound-late";
+
     public required string Key { get; init; }
     public long Value { get; set; }
 }

@@ -152,6 +152,8 @@ internal sealed class JudgeWaiting(
                     continue;
                 var first = binding.From > row.FirstDay ? binding.From : row.FirstDay;
                 note.Widen(await db.Set<UnjudgedFactor>().FindAsync([binding.OutletId, row.Code], stop), binding.OutletId, row.Code, first, row.LastDay);
+                var days = $"{JudgementState.BoundLate} {binding.OutletId} {first.DayNumber} {row.LastDay.DayNumber}";
+                await db.MoveTo(days, db.Now.ToUnixTimeMilliseconds(), stop);
                 Shorten(row, first.AddDays(-1));
             }
             await Commit($"数采仪{logger.Mn}绑定前收到的数据转给排放口", stop);

@@ -24,6 +24,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Version">The version shown; 0 for a new one.</param>
 /// <param name="Key">SM4 key of HJ 212-2025: 32 hexadecimal digits or 16 letters and digits; null leaves the stored one as it is, empty
 /// takes it away.</param>
+/// <param name="LastDay">Of a logger that is no longer active: its latest bindings end on this day. Null leaves them as they are.</param>
 internal sealed record MonitorForm(
     string Mn,
     string Name,
@@ -42,7 +43,8 @@ internal sealed record MonitorForm(
     string? Maker,
     string? Model,
     long Version,
-    string? Key = null
+    string? Key = null,
+    DateOnly? LastDay = null
 );
 
 /// <summary>Checks what was entered about a logger.</summary>

@@ -349,6 +349,21 @@ public abstract class SourceTests(HostFixture host)
         var old = file.GetProperty("monitors").EnumerateArray().Single(m => m.GetProperty("id").GetString() == first).GetProperty("bindings")[0].Id();
         await engineer.PostAsJsonAsync($"/api/monitors/{first}/bindings/{old}/end", new { until = "2026-06-30", version = 1 }).Done();
         await engineer.PostAsJsonAsync($"/api/monitors/{second}/bindings", bind).Done();
+
+        var end = $"/api/monitors/{first}/bindings/{old}/end";
+        (await engineer.PostAsJsonAsync(end, new { until = "2026-07-05", version = 2 }).Refused()).Status.ShouldBe(422);
+        var scrapped = System.Text.Json.JsonSerializer.SerializeToNode(RegistryHosts.Monitor("010000A8900016F000169D01"))!;
+        (scrapped["state"], scrapped["successorId"], scrapped["lastDay"], scrapped["version"]) = ("retired", second, "2026-06-20", 2);
+        await engineer.PutAsJsonAsync($"/api/monitors/{first}", scrapped).Done();
+        (await SuccessorFrom()).ShouldBe("2026-06-21");
+        await engineer.PostAsJsonAsync(end, new { until = "2026-07-05", version = 3 }).Done();
+        (await SuccessorFrom()).ShouldBe("2026-07-06");
+
+        async Task<string?> SuccessorFrom()
+        {
+            var monitors = (await engineer.GetAsync($"/api/sources/{id}").Done()).GetProperty("monitors").EnumerateArray();
+            return monitors.Single(m => m.Id() == second).GetProperty("bindings")[0].GetProperty("from").GetString();
+        }
     }
 
     [Fact]

@@ -20,6 +20,7 @@ const type = now?.systemType ?? (props.heard?.systemType || '31')
 const model = ref({
   outletId: '',
   from: today(),
+  lastDay: now?.bindings.map(one => one.until ?? today()).sort().at(-1) ?? '',
   monitor: {
     mn: now?.mn ?? props.heard?.mn ?? '', name: now?.name ?? '', password: props.heard?.password ?? null, edition: now?.edition ?? 'auto',
     medium: now?.medium ?? (['21', '32'].includes(type) ? 'water' : 'air'), systemType: type, crcMode: now?.crcMode ?? 'standard',
@@ -32,6 +33,12 @@ const model = ref({
 const form = () => model.value.monitor
 const medium = computed({ get: () => form().medium ?? 'air', set: now => { form().medium = now } })
 const follow = () => { form().systemType = form().medium === 'water' ? '32' : '31' }
+/** Scrapping a logger or naming its successor ends its bindings. Later corrections are made in the table of loggers. */
+const ends = computed(() => {
+  const { state, successorId } = form()
+  if (!now?.bindings.length || state === 'active' || (state !== 'retired' && !successorId)) return false
+  return now.bindings.some(one => !one.until) || Boolean(successorId && successorId !== now.successorId)
+})
 let kept = props.monitor?.id ?? ''
 
 // An outlet made while this form is open is the one it was made for.
@@ -42,7 +49,7 @@ watch(() => props.source.outlets, (outlets, before) => {
 
 async function save() {
   const saved = props.monitor
-    ? await call('PUT', `/api/monitors/${props.monitor.id}`, form())
+    ? await call('PUT', `/api/monitors/${props.monitor.id}`, { ...form(), lastDay: ends.value ? model.value.lastDay : null })
     : await call('POST', `/api/sources/${props.source.id}/monitors`, {
         monitor: form(),
         outletId: model.value.outletId || null,
@@ -115,11 +122,14 @@ async function save() {
         <el-radio v-for="(state, key) in monitorStates" :key="key" :value="key">{{ state.word }}</el-radio>
       </el-radio-group>
     </FormField>
-    <FormField v-if="monitor && model.monitor.state !== 'active'" v-slot="{ id }" field="successorId" label="接替设备" hint="由它延续本设备的数据序列。">
+    <FormField v-if="monitor && model.monitor.state !== 'active'" v-slot="{ id }" field="successorId" label="接替设备" hint="由它接着代表本设备的排放口；请先登记新设备。">
       <el-select :id="id" v-model="model.monitor.successorId" clearable placeholder="无">
         <el-option v-for="other in source.monitors.filter(one => one.id !== monitor!.id)" :key="other.id" :value="other.id"
           :label="`${other.mn} ${plainText(other.name)}`" />
       </el-select>
+    </FormField>
+    <FormField v-if="ends" v-slot="{ id }" field="lastDay" label="绑定终止日期" required hint="本设备代表排放口的最后一天，可以是过去的日期。接替设备自次日起绑定。">
+      <el-date-picker :id="id" v-model="model.lastDay" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
     <FormField v-slot="{ id }" field="maker" label="厂家"><el-input :id="id" v-model="model.monitor.maker" maxlength="100" /></FormField>
     <FormField v-slot="{ id }" field="model" label="型号"><el-input :id="id" v-model="model.monitor.model" maxlength="100" /></FormField>

@@ -1,23 +1,30 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { call } from '@/api/client'
+import ActDialog from '@/ui/ActDialog.vue'
 import FormDrawer from '@/ui/FormDrawer.vue'
+import FormField from '@/ui/FormField.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act, confirmAct } from '@/ui/say'
+import { sayDone } from '@/ui/say'
 import { plainText, today } from '@/ui/words'
 import BindingEdit from './BindingEdit.vue'
-import { days, editionWord, monitorStates, type Monitor, type Source } from './source'
+import { days, editionWord, monitorStates, savedText, type Monitor, type Source } from './source'
 
 const props = defineProps<{ source: Source, editable: boolean }>()
 const emit = defineEmits<{ edit: [monitor: Monitor], changed: [] }>()
 const binding = ref<Monitor>()
 
-async function end(monitor: Monitor, bindingId: string, outlet: string) {
-  const until = today()
-  if (!await confirmAct(`设备 ${monitor.mn} 自 ${until} 之后不再代表 ${outlet}，之前的数据不变。`, '终止绑定')) return
-  const done = await act(() => call('POST', `/api/monitors/${monitor.id}/bindings/${bindingId}/end`, { until, version: monitor.version }), '已终止绑定')
-  if (done) emit('changed')
+const ending = ref(false)
+const ended = ref({ monitorId: '', id: '', until: '', version: 0 })
+function end(monitor: Monitor, one: Monitor['bindings'][number]) {
+  ended.value = { monitorId: monitor.id, id: one.id, until: one.until ?? today(), version: monitor.version }
+  ending.value = true
+}
+async function saveEnd() {
+  const { monitorId, id, until, version } = ended.value
+  const saved = await call('POST', `/api/monitors/${monitorId}/bindings/${id}/end`, { until, version })
+  sayDone(savedText(saved, '已保存终止日期'))
 }
 
 function bound() {
@@ -37,7 +44,7 @@ const mayBind = () => props.source.outlets.some(outlet => !outlet.closed)
     <TableColumn v-slot="{ row }" :of="source.monitors" label="代表的排放口" min-width="180">
       <p v-for="one in row.bindings" :key="one.id" class="bound">
         <span class="code">{{ one.outletCode }}</span> {{ days(one.from, one.until) }}<small v-if="!one.record">（备用）</small>
-        <button v-if="editable && !one.until" type="button" class="as-link no-print" @click="end(row, one.id, one.outletCode)">终止</button>
+        <el-button v-if="editable" size="small" class="no-print" @click="end(row, one)">{{ one.until ? '更正终止日期' : '终止绑定' }}</el-button>
       </p>
       <span v-if="row.bindings.length === 0" class="hint">未绑定</span>
     </TableColumn>
@@ -51,9 +58,14 @@ const mayBind = () => props.source.outlets.some(outlet => !outlet.closed)
   <FormDrawer v-slot="{ close }" :model-value="binding !== undefined" title="绑定排放口" @update:model-value="binding = undefined">
     <BindingEdit v-if="binding" :monitor="binding" :outlets="source.outlets" @saved="bound" @cancel="close" />
   </FormDrawer>
+  <ActDialog v-model="ended" v-model:open="ending" title="终止绑定" verb="保存" next="指定了接替设备的，它自次日起代表该排放口。" :save="saveEnd" @done="emit('changed')">
+    <FormField v-slot="{ id }" field="until" label="终止日期" required hint="该设备代表排放口的最后一天，可以是过去的日期。">
+      <el-date-picker :id="id" v-model="ended.until" value-format="YYYY-MM-DD" :clearable="false" />
+    </FormField>
+  </ActDialog>
 </template>
 
 <style scoped>
-.bound .as-link { margin-left: var(--gap-2); }
+.bound .el-button { margin-left: var(--gap-2); }
 .bound { margin: 0; }
 </style>
