@@ -79,6 +79,7 @@ public static class JudgingModule
             .AddScoped<LayMarks>()
             .AddScoped<LayOutOfControl>()
             .AddScoped<QualityEffect>()
+            .AddScoped<IInboxSource, DueChecksInbox>()
             .AddScoped<EnterCheck>()
             .AddScoped<FurnaceYears>()
             .AddScoped<FurnaceSlots>()

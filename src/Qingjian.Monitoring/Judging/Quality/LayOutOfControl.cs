@@ -13,7 +13,7 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
     public const string Name = "失控时段";
 
     // The longest time between checks, and as much again: an older one bears on nothing.
-    private const int HistoryDays = 400;
+    public const int HistoryDays = 400;
 
     /// <summary>Adds the periods of a day to what lies over it, by the rules of a book as they stand on a day.</summary>
     public async Task Over(

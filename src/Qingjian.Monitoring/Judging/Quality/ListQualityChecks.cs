@@ -55,7 +55,11 @@ internal static class ListQualityChecks
         string? ReviewReason,
         long Version,
         IReadOnlyList<NextAct> Next
-    );
+    )
+    {
+        /// <summary>When the check after this one is due. Only the list gives it.</summary>
+        public DateTimeOffset? NextDue { get; init; }
+    }
 
     /// <param name="To">Null while it goes on.</param>
     internal sealed record Period(string Factor, string FactorName, DateTimeOffset From, DateTimeOffset? To, string Because, string CheckId);
@@ -96,6 +100,7 @@ internal static class ListQualityChecks
         ["factorName"] = new("因子", 16),
         ["kindWord"] = new("类型", 17),
         ["madeOn"] = new("时间"),
+        ["nextDue"] = new("下次期限"),
         ["result"] = new("结果") { As = CellKind.State },
         ["say"] = new("说明", 37),
         ["zeroDrift"] = new("零点漂移（%）", 14),
@@ -114,11 +119,17 @@ internal static class ListQualityChecks
         checks.MapFile<QualityCheck, Row>(Duty.ReadReadings, View);
     }
 
-    private static async Task<List<Row>> WithNextActs(IReadOnlyList<QualityCheck> checks, ListQuery query, Desk<QualityCheck> desk, CancellationToken stop)
+    private static async Task<List<Row>> WithNextActs(
+        IReadOnlyList<QualityCheck> checks,
+        ListQuery query,
+        Desk<QualityCheck> desk,
+        Rulebook book,
+        CancellationToken stop
+    )
     {
         var rows = new List<Row>();
         foreach (var check in checks)
-            rows.Add(query.Whole ? View(check) : View(check) with { Next = await desk.Next(check, stop) });
+            rows.Add(View(check) with { NextDue = check.NextDue(book), Next = query.Whole ? [] : await desk.Next(check, stop) });
         return rows;
     }
 

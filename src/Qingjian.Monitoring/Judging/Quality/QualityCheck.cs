@@ -73,6 +73,12 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
             Matter = Headline.Of($"{FactorName}{Say}"),
         };
 
+    /// <summary>When the next check of its kind is due; null where the rule sets no interval, or the record was refused.</summary>
+    public DateTimeOffset? NextDue(Rulebook book) =>
+        State != QualityState.Refused && book.InstrumentsOn(LayOutOfControl.MediumOf(Factor), BeijingTime.DayOf(MadeOn))?.DueDays(Kind, Factor) is { } days
+            ? MadeOn.AddDays(days)
+            : null;
+
     /// <summary>As the rule reads it.</summary>
     public InstrumentCheck Check => new(Id, Kind, Factor, BeijingTime.ClockOf(MadeOn), Figures(ZeroDrift, SpanDrift, RelativeError));
 

@@ -78,6 +78,18 @@ public abstract class QualityCheckTests(HostFixture host)
         file.GetProperty("thing").GetProperty("say").GetString()!.ShouldContain("失控");
         file.GetProperty("steps").GetArrayLength().ShouldBe(1);
         (await engineer.GetStringAsync($"/api/quality-checks/export?outletId={scene.OutletId}&format=csv")).ShouldContain("失控");
+
+        (await Row(engineer, scene)).GetProperty("nextDue").GetDateTimeOffset().ShouldBe(new DateTimeOffset(2026, 12, 3, 8, 0, 0, TimeSpan.FromHours(8)));
+        using var enterprise = await scene.Enterprise();
+        foreach (var (day, state) in new[] { (2, "即将到期"), (30, "已逾期") })
+        {
+            host.Clock.SetBeijing(2026, 12, day, 9);
+            foreach (var client in new[] { engineer, enterprise })
+            {
+                var items = (await client.GetFromJsonAsync<JsonElement>("/api/inbox?kind=质控到期")).GetProperty("items").EnumerateArray();
+                items.Single(item => item.GetProperty("id").GetString() == scene.OutletId).GetProperty("state").GetString().ShouldBe(state);
+            }
+        }
     }
 
     [Fact]

@@ -41,7 +41,7 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
 <template>
   <ListPage ref="list" name="quality-checks" title="质控记录" path="/api/quality-checks" :states="stateTabs" search-for="企业、排放口、因子、操作人员"
     :row-title="row => `${row.outletName} ${row.factorName}${row.kindWord}`" :initial="{ kind: '' }"
-    :shows="['enterpriseName', 'outletName', 'factorName', 'kindWord', 'madeOn', 'result', 'say', 'state', 'worker']"
+    :shows="['enterpriseName', 'outletName', 'factorName', 'kindWord', 'madeOn', 'result', 'nextDue', 'say', 'state', 'worker']"
     :empty="{ title: '暂无质控记录', detail: '登记校准、校验（废水为标样核查、比对）的结果；不合格或者逾期未做的，自动形成失控时段。' }">
     <template #above><p class="hint note">废气按HJ 75、废水按HJ 355和HJ 356：不合格自该时刻（废水自上次合格）起、逾期未做自到期起，至下次合格为失控时段，数据无效，排放量按失控替代。企业登记的须经审核采纳。</p></template>
     <template #filters="{ filter }">

@@ -1,0 +1,65 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Judgement;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
+
+namespace Qingjian.Monitoring.Judging.Quality;
+
+/// <summary>Outlets with a check that is nearly due, overdue or failed, in the inbox of all who may enter the next one. The line stays until they do,
+/// because the data of an instrument out of control are not judged.</summary>
+internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources sources) : IInboxSource
+{
+    private const string Kind = "质控到期";
+
+    // A line appears for the last seventh of the interval, which is one day for a weekly check.
+    private const int PartAhead = 7;
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !(db.Caller.May(Duty.ManageMonitors) || db.Caller.May(Duty.MarkData)))
+            return InboxSlice.Empty;
+        var since = db.Now.AddDays(-LayOutOfControl.HistoryDays);
+        var entered = db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since);
+        var latest = await entered
+            .Where(a => !entered.Any(b => b.OutletId == a.OutletId && b.Factor == a.Factor && b.Kind == a.Kind && b.MadeOn > a.MadeOn))
+            .ToListAsync(stop);
+        var due = latest.Select(ItemOf).OfType<InboxItem>().OrderBy(item => item.DueAt).ThenBy(item => item.Path, StringComparer.Ordinal).ToList();
+        if (due.Count == 0)
+            return InboxSlice.Empty;
+        var outlets = await sources.Outlets([.. due.Select(item => item.Id).Distinct()], stop);
+        var firms = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], stop);
+        var items = due.GroupBy(item => item.Id)
+            .Where(same =>
+                outlets.GetValueOrDefault(same.Key) is { Closed: false } open && firms.GetValueOrDefault(open.EnterpriseId)?.State == EnterpriseState.Operating
+            )
+            .Select(same => same.First() with { Matter = string.Join('；', same.Select(item => item.Matter)) })
+            .ToList();
+        return new([.. items.Take(most)], items.Count);
+    }
+
+    private InboxItem? ItemOf(QualityCheck check)
+    {
+        var failed = check.Result != InstrumentCheckResult.Passed;
+        if ((failed ? check.MadeOn : check.NextDue(book)) is not { } due)
+            return null;
+        var shown = due - (due - check.MadeOn) / PartAhead;
+        if (db.Now < shown)
+            return null;
+        var state =
+            failed ? "不合格"
+            : due < db.Now ? "已逾期"
+            : "即将到期";
+        var unjudged = check.State == QualityState.Standing && (check.Result == InstrumentCheckResult.Out || check.NextDue(book) < db.Now);
+        var word = ListQualityChecks.WordOf(check.Kind, LayOutOfControl.MediumOf(check.Factor));
+        var path = $"/quality-checks?q={Uri.EscapeDataString(check.EnterpriseName)}";
+        return new(Kind, check.OutletId, $"{check.EnterpriseName} {check.OutletName}", "登记记录", "自动监测", shown, due, state, path)
+        {
+            EnterpriseId = check.EnterpriseId,
+            Matter = $"{check.FactorName}{word}{state}{(unjudged ? "，数据不参与判定" : "")}",
+        };
+    }
+}
