@@ -118,8 +118,9 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                 Month = group.Sum(row => row.Day >= month ? row.Measured + row.Substituted : 0),
                 Recent = group.Sum(row => row.Day >= recent ? row.Measured + row.Substituted : 0),
                 RecentDays = group.Sum(row => row.Day >= recent ? 1 : 0),
+                RecentLost = group.Sum(row => row.Day >= recent ? row.Invalid + row.Missing - row.SubstitutedHours : 0),
             })
-            .ToDictionaryAsync(sum => sum.Key, sum => (sum.Day, sum.Month, sum.Recent, sum.RecentDays), stop);
+            .ToDictionaryAsync(sum => sum.Key, sum => (sum.Day, sum.Month, sum.Recent, sum.RecentDays, sum.RecentLost), stop);
         var sums = (
             await rows.GroupBy(row => new
                 {
@@ -181,7 +182,13 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                     var one = group.First();
                     var outlet = outlets.GetValueOrDefault(one.OutletId);
                     var (measured, substituted) = (Kilograms(group.Sum(sum => sum.Measured)), Kilograms(group.Sum(sum => sum.Substituted)));
-                    var pace = group.Sum(sum => sum.Lately.RecentDays == 0 ? 0m : Kilograms(sum.Lately.Recent) / sum.Lately.RecentDays);
+                    var pace = group.Sum(sum =>
+                        sum.Lately.RecentDays == 0
+                            ? 0m
+                            : PerDay(sum.Lately.Recent, sum.Lately.RecentDays, sum.Lately.RecentLost)
+                                ?? PerDay(sum.Measured + sum.Substituted, sum.Days, sum.Lost - sum.SubstitutedHours)
+                                ?? 0m
+                    );
                     var expected = measured + substituted + pace * rest;
                     // A permit counts only where every outlet of the sum has one.
                     var permit = group.All(sum => permits.ContainsKey((sum.OutletId, sum.Factor)))
@@ -228,6 +235,10 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                 .ThenBy(row => row.Factor, StringComparer.Ordinal),
         ];
     }
+
+    /// <summary>Kilograms a day. An hour that is neither measured nor substituted is unknown and left out; null if all are.</summary>
+    internal static decimal? PerDay(long milligrams, int days, int unknownHours) =>
+        days * 24 > unknownHours ? Kilograms(milligrams) * 24 / (days * 24 - unknownHours) : null;
 
     public static decimal Kilograms(long milligrams) => milligrams / DayAmount.Scale;
 }

@@ -31,12 +31,16 @@ const open = (day: string) => { if (!byMonth.value && props.row.outletId) chosen
   <div class="amount-card">
     <ul class="working">
       <li>
-        本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{ row.firstDay ? `自 ${row.firstDay} 起，` : '' }}有结果
+        本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{ row.firstDay ? `自 ${row.firstDay} 起，` : '' }}统计了
         {{ row.days }} 天）
       </li>
       <li>
         替代 {{ row.substitutedHours }} 小时<span v-if="row.unreplaced">；另有 {{ row.unreplaced }} 小时无法自动替代</span>
         <span v-if="row.differing">；{{ row.differing }} 小时的上报排放量与浓度×流量复算不一致</span>
+      </li>
+      <li v-if="row.unreplaced">
+        这些小时缺失、无效或者处于失控时段，有效数据又太少，按规则不能替代。它们没有计入累计和日均，实际排放量可能更大。
+        请企业补传数据、补登<RouterLink to="/quality-checks">质控记录</RouterLink>，系统会重新统计；补不了的须另行核算。
       </li>
       <li v-if="row.permitTonnes">
         许可量 {{ numberText(row.permitTonnes) }} t/a，已占 {{ percent(row.share) }}；按近30日日均推算年末 {{ weight(row.expected) }}，占 {{ percent(row.expectedShare) }}

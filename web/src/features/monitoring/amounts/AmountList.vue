@@ -12,7 +12,7 @@ import { leftText, usedUpText, weight, type AmountRow } from './amount'
 /** The year's amounts against the permit, with the expected end of the year. */
 const looks = {
   name: { includes: ['owner'] },
-  total: { label: '本年累计', text: row => weight(row.total) },
+  total: { label: '本年累计', minWidth: 150, text: row => `${weight(row.total)}${row.unreplaced ? '（不全）' : ''}` },
   substituted: { label: '其中替代', text: row => weight(row.substituted) },
   share: { label: '已占许可量', text: row => percent(row.share, '未登记') },
   expected: { label: '预计年末', text: row => weight(row.expected) },
@@ -53,7 +53,7 @@ const list = ref<{ filter: Filter }>()
         :tone="row.expectedShare > 1 ? 'bad' : row.expectedShare > 0.9 ? 'near' : 'good'" />
       <span v-else class="hint">未登记</span>
     </template>
-    <template #foot><span class="hint">累计 = 实测 + 替代，两者分别保存；预计年末 = 累计 + 近30日日均 × 剩余天数</span></template>
+    <template #foot><span class="hint">累计 = 实测 + 替代，“不全”表示有些小时两者都没有；预计年末 = 累计 + 近30日日均 × 剩余天数</span></template>
     <template #drawer="{ row }"><AmountCard :key="row.id" :row="row" :year="Number(list?.filter.year ?? thisYear())" /></template>
   </ListPage>
 </template>
