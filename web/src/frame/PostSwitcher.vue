@@ -62,4 +62,5 @@ async function command(what: string) {
 .post { color: var(--ink-2); }
 .tick { display: inline-block; width: 1.4em; color: var(--accent); }
 @media (max-width: 1100px) { .post { display: none; } }
+@media (max-width: 480px) { .who { max-width: 20vw; } }
 </style>

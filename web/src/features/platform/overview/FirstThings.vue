@@ -30,7 +30,7 @@ const title = computed(() => (load.data.value?.total ? `全部待办 ${load.data
       <ol v-if="data.items.length">
         <li v-for="(item, at) in data.items" :key="item.kind + item.id" :class="clockOf(item, now).state">
           <span class="clock">{{ clockOf(item, now).word }}</span>
-          <b :title="leadOf(item)">{{ leadOf(item) }}</b>
+          <b :title="leadOf(item)" @click="$router.push(item.path)">{{ leadOf(item) }}</b>
           <span class="who" :title="plainText(item.title)">{{ aboutOf(item) }}</span>
           <RouterLink :to="item.path" class="act" :class="{ filled: at === 0 }">{{ single(item).word }}</RouterLink>
         </li>
@@ -51,7 +51,7 @@ li {
 }
 li > * { overflow: hidden; text-overflow: ellipsis; }
 .clock { font-weight: 600; color: var(--paused-text); font-size: 13px; }
-b { font-size: 14px; font-weight: 600; }
+b { cursor: pointer; font-size: 14px; font-weight: 600; }
 .who { color: var(--ink-2); }
 .overdue { border-left-color: var(--overdue); background: #fdf5f4; } .overdue .clock { color: var(--overdue-text); }
 .near { border-left-color: var(--near); } .near .clock { color: var(--near-text); }

@@ -91,4 +91,8 @@ small { color: var(--ink-2); font-size: 12px; }
 .last { color: var(--ink-2); text-align: right; font-variant-numeric: tabular-nums; }
 .last b { color: var(--ink); } .last .bad { color: var(--overdue-text); }
 .none { padding: 0 14px; color: var(--ink-2); }
+@media (max-width: 700px) {
+  .scale, li { grid-template-columns: minmax(0, 1fr) 66px minmax(0, 1fr) 76px; gap: var(--gap-2); }
+  .axis i:not(.limit) { display: none; }
+}
 </style>
