@@ -18,8 +18,8 @@ internal enum LatestState
     [Says("缺失", Tone.Paused)]
     Missing,
 
-    /// <summary>Values came that do not count: marked by the enterprise, or flagged by the logger.</summary>
-    [Says("标记", Tone.Blue)]
+    /// <summary>Values came that do not count: marked by the enterprise, flagged by the logger, or invalid. Other factors may count.</summary>
+    [Says("标记或无效", Tone.Blue)]
     Marked,
 
     [Says("正常", Tone.Good)]

@@ -126,7 +126,7 @@ internal static class ShowOutlets
             In(LatestState.Near, "最近一小时的数值达到限值八成的"),
             In(LatestState.Over, "最近一小时的数值超过限值的"),
             In(LatestState.Missing, "该到的小时值还没有到的"),
-            In(LatestState.Marked, "最近一小时的数值带标记、不计入的"),
+            In(LatestState.Marked, "最近一小时有数值带标记或者无效、不计入的"),
             In(LatestState.NoLimit, "小时值没有可比较的限值的"),
             In(LatestState.Stopped, "停产或者没有排放的"),
             In(LatestState.Unjudged, "有数据因为缺少因子、标准或者限值而没有判定的")

@@ -117,7 +117,7 @@ internal static class CompareToday
                 ],
                 days,
                 ListUnjudged.Figure((await unjudged.Open(division, stop)).Count, area),
-                latest.Count(row => row.IsWithin || row.State == LatestState.Over)
+                latest.Count(row => row.State != LatestState.Stopped && row.Values.Any(value => value.Share is not null))
             )
         );
 

@@ -54,6 +54,12 @@ public abstract class LatestTests(HostFixture host)
         row = await Row(officer, kiln);
         (Text(row, "state"), Value(row, "a34013").GetProperty("share").ValueKind).ShouldBe(("marked", JsonValueKind.Null));
         Value(row, "a34013").GetProperty("word").GetString()!.ShouldContain("校准");
+
+        var mixed = await SupervisionScene.Kiln(host);
+        mixed.Hour(9, "a34013:Avg=90,ZsAvg=90,Flag=C;a21026:Avg=20,ZsAvg=20;a19001:Avg=10");
+        await mixed.Judge();
+        using var enterprise = await mixed.Enterprise();
+        (await enterprise.GetFromJsonAsync<JsonElement>("/api/overview/today")).GetProperty("compared").GetInt32().ShouldBe(1);
     }
 
     [Fact]
