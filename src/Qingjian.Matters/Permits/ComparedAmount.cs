@@ -69,5 +69,6 @@ internal sealed record ComparedAmount(
     }
 
     public string InWords() =>
-        $"{Place}{FactorName}报告{Shown(Reported)}吨，自动监测有效数据累计{Shown(Measured)}吨（有效数据占{ValidPercent:0.#}%），少{Shown(Measured - Reported)}吨";
+        $"{Place}{FactorName}报告{Shown(Reported)}吨，自动监测有效数据累计{Shown(Measured)}吨"
+        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{Shown(Measured - Reported)}吨";
 }

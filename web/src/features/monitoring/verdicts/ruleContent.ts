@@ -41,7 +41,7 @@ export function contentOf(text: string, factors: ReadonlyMap<string, string> = n
     const plain = String(value)
     if (field === 'code' || field === 'id') return plain
     if (field === 'successor') return plain === 'none' ? '不再处罚' : plain.split('/')[0]!
-    if (value !== null && (field === 'day_valid_share' || field === 'flag_normal_share')) return percent(plain)
+    if (value !== null && ['day_valid_share', 'flag_normal_share', 'yellow_share'].includes(field)) return percent(plain)
     if (field === 'over' && kind === 'persistence') return Number(plain) === 0 ? '限值' : `限值${percent(plain)}以上`
     if (field === 'least' && kind === 'persistence') return `${plain}次`
     return factors.get(plain) ?? wordOfValue(field, plain) ?? names.get(plain) ?? citedInChinese(plain)
