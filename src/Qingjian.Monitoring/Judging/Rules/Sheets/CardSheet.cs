@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Sheets;
 /// <summary>黄红牌办法 as a sheet of one row.</summary>
 internal sealed class CardSheet(FactorWords words, ISourceRules factors) : IRuleSheet
 {
-    private const string Share = "超标天数比例（%）",
+    private const string Share = "超标日均值比例（%）",
         Join = "与超总量的关系",
         Air = "废气因子",
         Water = "废水因子",
@@ -22,7 +22,10 @@ internal sealed class CardSheet(FactorWords words, ISourceRules factors) : IRule
 
     public IReadOnlyList<TemplateColumn> Columns { get; } =
     [
-        new(Share, "一个季度的有效日均值中超标的达到这个比例，就列为黄牌。", Required: true, Example: "20"),
+        new(Share, "一个季度的有效日均值中超标的达到这个比例，就列为黄牌。每个排放口的每个因子每天算一个日均值，不是按天数计。", Required: true, Example: "20")
+        {
+            Also = ["超标天数比例（%）"],
+        },
         new(Join, "超标比例和年排放量超过许可量，这两个条件的关系。", Required: true, Choices: Cells.Words(Joins)),
         new(Air, "计入的因子，用顿号隔开。", Example: "二氧化硫、氮氧化物、颗粒物", Width: 28),
         new(Water, "计入的因子，用顿号隔开。", Example: "化学需氧量、氨氮", Width: 24),

@@ -68,7 +68,7 @@ export const ruleWords: Readonly<Record<string, string>> = {
   indicators: '指标', first_year: '起始年份', plan_years: '规划期（年）', binding: '约束性', dataset: '取自', where: '条件', forecast: '年底预计', uncounted: '不能统计的原因',
   span: '统计时段',
   air: '废气', water: '废水', yes_no_na: '是、否、不适用',
-  status: '状态', weekend: '周末', fixed_days: '固定日期的节日', yellow_share: '黄牌比例', yellow_join: '黄牌条件之间', air_factors: '废气因子', water_factors: '废水因子',
+  status: '状态', weekend: '周末', fixed_days: '固定日期的节日', yellow_share: '超标日均值比例', yellow_join: '黄牌条件之间', air_factors: '废气因子', water_factors: '废水因子',
   correction_days: '整改天数', element: '要素', regime: '新旧法', valid_from: '施行', valid_to: '失效', fine_min: '罚款下限', fine_max: '罚款上限', fine_basis: '罚款基数',
   aggravated: '加重情形', person_fine_min: '个人罚款下限', person_fine_max: '个人罚款上限', hearing_possible: '可以听证', day_penalty: '可以按日连续处罚', limit_or_stop: '可以限产停产',
   detention: '可以行政拘留', crime_link: '涉嫌犯罪', successor_code: '法典中的对应项', trust: '可信度', law_article: '违反的条款', penalty_article: '处罚的条款',
