@@ -110,9 +110,13 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
                         && o.From <= (limit.Until ?? DateOnly.MaxValue)
                         && limit.From <= (o.Until ?? DateOnly.MaxValue)
                     ) is
-                    { Where: { } other }
+                    { Where: { } other } overlapping
                 )
-                    cells.Fault("起始日期", $"与{other}（自{all.First(o => o.Where == other).From:yyyy-MM-dd}起）在时间上重叠。");
+                    cells.Fault(
+                        "起始日期",
+                        $"与{other}（自{overlapping.From:yyyy-MM-dd}起）在时间上重叠。"
+                            + "请先把旧限值的终止日期填为新限值起始的前一天；已登记的，在企业档案中点“修改因子、标准与限值”。"
+                    );
                 seen.Add((outlet.Id, limit, row.Place()));
             }
             return cells.Close(Titles, () => Take(outlet!, limit, stop));
