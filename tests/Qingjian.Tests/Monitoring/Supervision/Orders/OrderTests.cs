@@ -305,6 +305,10 @@ public abstract class OrderTests(HostFixture host)
         order.GetProperty("deliveries").EnumerateArray().Select(each => each.GetProperty("to").GetString()).ShouldContain("province");
         var province = order.GetProperty("deliveries").EnumerateArray().Single(each => each.GetProperty("to").GetString() == "province");
         province.GetProperty("inSystem").GetBoolean().ShouldBeFalse();
+        var conditions = await host.InScope(all =>
+            ActivatorUtilities.CreateInstance<Qingjian.Monitoring.Supervision.Sources.OrderConditions>(all).Of([scene.EnterpriseId], default)
+        );
+        conditions[scene.EnterpriseId].Word.ShouldBe("督办逾期", "the exceedance is eight days old");
         using var lead = await host.As(Role.EnforcementLead);
         (await lead.GetFromJsonAsync<JsonElement>($"/api/clues?enterpriseId={scene.EnterpriseId}")).GetProperty("total").GetInt32().ShouldBe(1);
     }
