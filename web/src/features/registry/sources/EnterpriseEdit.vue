@@ -47,7 +47,8 @@ async function save() {
   const saved = props.source
     ? await call('PUT', `/api/sources/${props.source.id}`, model.value)
     : await call('POST', '/api/sources', model.value)
-  sayDone(savedText(saved, '已保存'))
+  const samePlace = now && (['longitude', 'latitude', 'division'] as const).every(key => now[key] === model.value[key]) && model.value.datum === 'cgcs2000'
+  sayDone(savedText({ ...saved, notes: saved.notes.filter(note => !samePlace || note.field !== 'longitude') }, '已保存'))
   emit('saved', saved.id)
 }
 </script>
