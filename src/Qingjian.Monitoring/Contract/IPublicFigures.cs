@@ -41,7 +41,7 @@ public sealed record PublicOutlet(string Name, DateTimeOffset? At, string? Note,
 public sealed record PublicValue(string Name, decimal? Value, string Unit, decimal? Lower, decimal? Limit, string? Word);
 
 /// <param name="State">over, good, stopped or none.</param>
-/// <param name="Say">What was over its limit: factor, highest value and limit.</param>
+/// <param name="Say">What was over its limit: factor, highest value and limit. On other days, which factors had no valid data.</param>
 public sealed record PublicDay(DateOnly Day, string State, string Say);
 
 /// <param name="Name">Factor in Chinese.</param>

@@ -10,6 +10,7 @@ using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
+using Medium = Qingjian.Vocabulary.Medium;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
@@ -71,7 +72,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                         ]
                     )),
             ],
-            await Days(enterpriseId, [.. rows.Select(row => row.Id)], stop),
+            await Days(enterpriseId, rows, stop),
             [.. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 2), row.PermitTonnes!.Value))],
             sums.Count == 0 ? null : await amounts.LastDay(year, stop)
         );
@@ -107,21 +108,15 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         ];
     }
 
-    private async Task<IReadOnlyList<PublicDay>> Days(string enterpriseId, IReadOnlyCollection<string> outlets, CancellationToken stop)
+    private async Task<IReadOnlyList<PublicDay>> Days(string enterpriseId, List<LatestRow> shown, CancellationToken stop)
     {
+        var outlets = shown.ConvertAll(row => row.Id);
         var today = db.Today;
         var from = today.AddDays(-Back);
         var since = BeijingTime.StartOf(from);
         var over = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), stop)).ToLookup(v => BeijingTime.DayOf(v.StartAt));
-        var judged = (
-            await new JudgedRows(db).Read(
-                LimitPeriod.Day,
-                outlets,
-                JudgedRow.SlotOf(LimitPeriod.Day, from.ToDateTime(TimeOnly.MinValue)),
-                JudgedRow.SlotOf(LimitPeriod.Day, today.ToDateTime(TimeOnly.MinValue)),
-                stop
-            )
-        ).Values.ToLookup(row => DateOnly.FromDateTime(row.Start), row => row.Factors);
+        var days = await Judged(LimitPeriod.Day, outlets, from, stop);
+        var hours = await Judged(LimitPeriod.Hour, [.. shown.Where(row => row.Medium == Medium.Air).Select(row => row.Id)], from, stop);
         var unjudged = await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => outlets.Contains(row.SubjectId) && row.WaivedBy == null).ToListAsync(stop);
         return [.. Enumerable.Range(0, Back).Select(at => Day(from.AddDays(at)))];
 
@@ -131,15 +126,38 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                 return new(day, "over", Highest(over[day]));
             if (unjudged.Exists(row => row.FirstDay <= day && day <= row.LastDay))
                 return new(day, "none", "有的监测数据还没有判定");
-            var factors = judged[day].SelectMany(each => each).ToList();
+            // Most waste gas has hourly limits only, and so no verdict on its day.
+            var ofDay = days[day].Select(each => (each.OutletId, each.Factor)).ToHashSet();
+            var factors = days[day].Concat(hours[day].Where(each => !ofDay.Contains((each.OutletId, each.Factor)))).ToList();
+            var lacking = factors
+                .Where(each => UnjudgedFactor.IsPollutant(each.Factor))
+                .GroupBy(each => (each.OutletId, each.Factor), each => each.Reason)
+                .Where(same => same.All(why => why is { Outcome: VerdictOutcome.NotJudged, Code: not ("no-limit" or "exempt") } && !Stopped.Contains(why.Code)))
+                .Select(same => $"{shown.First(row => row.Id == same.Key.OutletId).Code}{ReadSource.NameOf(same.Key.Factor)}")
+                .Order(StringComparer.Ordinal)
+                .ToList();
             return new(
                 day,
                 factors.Exists(each => each.Reason.Outcome == VerdictOutcome.Compliant) ? "good"
                     : factors.Count > 0 && factors.TrueForAll(each => Stopped.Contains(each.Reason.Code)) ? "stopped"
                     : "none",
-                ""
+                lacking.Count == 0 ? "" : $"{string.Join('、', lacking)}没有有效数据"
             );
         }
+    }
+
+    private async Task<ILookup<DateOnly, (string OutletId, string Factor, JudgedReason Reason)>> Judged(
+        LimitPeriod period,
+        List<string> outlets,
+        DateOnly first,
+        CancellationToken stop
+    )
+    {
+        var start = first.ToDateTime(TimeOnly.MinValue);
+        var rows = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, start), JudgedRow.SlotOf(period, start.AddDays(Back)), stop);
+        return rows
+            .Values.SelectMany(row => row.Factors.Select(each => (row.Start, Verdict: (row.OutletId, each.Factor, each.Reason))))
+            .ToLookup(each => DateOnly.FromDateTime(each.Start), each => each.Verdict);
     }
 
     private static Task<List<Excess>> Over(IQueryable<VerdictRecord> verdicts, CancellationToken stop) =>

@@ -122,6 +122,14 @@ public abstract class PublicSourceTests(HostFixture host)
         host.Clock.SetBeijing(2026, 12, 1, 11);
         (await nobody.GetAsync("/api/public/exceedances").Done()).Each("enterprises", "say").ShouldContain("pH值最低3.2，限值6-9");
 
+        // Gas without a limit for the day complies by its hours.
+        var clean = await SupervisionScene.Kiln(host);
+        clean.Hour(9, "a34013:Avg=90,ZsAvg=90,Flag=C;a21026:Avg=20,ZsAvg=20;a19001:Avg=10");
+        await clean.Judge();
+        host.Clock.SetBeijing(2026, 12, 1, 12);
+        var days = (await nobody.GetAsync($"/api/public/sources/{clean.EnterpriseId}").Done()).GetProperty("figures").GetProperty("days");
+        days.EnumerateArray().Single(each => each.Text("state") == "good").Text("say").ShouldEndWith("烟尘没有有效数据");
+
         PublicDecision Decision(string result, int day, DateTimeOffset? withdrawn = null) =>
             new()
             {

@@ -9,6 +9,11 @@ const kinds = [
   { state: 'good', word: '达标' }, { state: 'over', word: '高于限值' }, { state: 'stopped', word: '停产' }, { state: 'none', word: '没有有效数据' },
 ]
 const counted = computed(() => kinds.map(kind => ({ ...kind, days: props.days.filter(day => day.state === kind.state).length })).filter(kind => kind.days > 0))
+/** A day can comply in some factors and lack valid data of others. */
+const lacks = computed(() => {
+  const said = props.days.filter(day => day.state !== 'over' && day.say).map(day => day.say)
+  return [...new Set(said)].map(say => `${said.filter(one => one === say).length} 天${say}`)
+})
 const wordOf = (state: string) => kinds.find(kind => kind.state === state)?.word
 </script>
 
@@ -19,6 +24,7 @@ const wordOf = (state: string) => kinds.find(kind => kind.state === state)?.word
   </div>
   <p class="legend"><span>{{ days.length ? dayName(days[0]!.day) : '' }}</span><span>{{ days.length ? dayName(days.at(-1)!.day) : '' }}</span></p>
   <p class="legend kinds"><span v-for="kind in counted" :key="kind.state"><i :class="kind.state" /> {{ kind.word }} {{ kind.days }} 天</span></p>
+  <p v-if="lacks.length" class="legend">其中 {{ lacks.join('；') }}。“达标”只就有效数据而言。</p>
 </template>
 
 <style scoped>
