@@ -18,6 +18,7 @@ using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Files;
+using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Overview;
@@ -40,7 +41,7 @@ public static class SupervisionModule
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Duty.ReadOrders);
         services.AddSingleton<ListeningSince>();
         services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
-        services.AddScoped<IOrders, Orders>();
+        services.AddScoped<IOrders, Orders>().AddScoped<IInboxSource, LateExceedanceInbox>();
         services.AddRecurring<WithdrawExcused>(TimeSpan.FromMinutes(5));
         services
             .AddScoped<ISourceSearch, OrderSearch>()

@@ -367,6 +367,7 @@ public abstract class OrderTests(HostFixture host)
         using var officer = await scene.Officer();
         (await officer.GetFromJsonAsync<JsonElement>($"/api/verdicts?outletId={scene.OutletId}&state=exceeded")).GetProperty("total").GetInt32().ShouldBe(1);
         (await scene.Orders(officer)).GetProperty("total").GetInt32().ShouldBe(0);
+        (await officer.GetFromJsonAsync<JsonElement>("/api/inbox?kind=补判超标")).GetProperty("total").GetInt32().ShouldBe(1);
     }
 
     [Fact]

@@ -1,0 +1,52 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Options;
+using Qingjian.Judgement;
+using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Monitoring.Supervision.Orders;
+
+/// <summary>One line for the exceedances that were judged in the last week, too late for an order, in the inbox of whoever reviews data.</summary>
+internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOptions> options) : IInboxSource
+{
+    private const string Kind = "补判超标";
+    private const int DaysShown = 7;
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReviewData))
+            return InboxSlice.Empty;
+        var within = options.Value.OrderWithin;
+        var (since, before) = (db.Now.AddDays(-DaysShown), db.Now - within);
+        var late = await db
+            .Verdicts.Where(v => v.Reason == "exceeded" && v.JudgedAt > since && v.SupersededAt == null && v.StartAt < before)
+            .Where(v => !db.Orders.Any(o => o.OutletId == v.OutletId && o.Factor == v.Factor && o.FromAt <= v.StartAt && v.StartAt < o.ToAt))
+            .OrderBy(v => v.StartAt)
+            .ThenBy(v => v.Id)
+            .Select(v => new
+            {
+                v.Id,
+                v.EnterpriseName,
+                v.Period,
+                v.StartAt,
+                v.JudgedAt,
+            })
+            .ToListAsync(stop);
+        late.RemoveAll(v => v.JudgedAt - v.StartAt.AddHours(v.Period == LimitPeriod.Day ? 24 : 1) <= within);
+        if (late.Count == 0)
+            return InboxSlice.Empty;
+        var firms = late.Select(v => v.EnterpriseName).Distinct().ToList();
+        var title = string.Join('、', firms.Take(3)) + (firms.Count > 3 ? $"等{firms.Count}家" : "");
+        var path = $"/verdicts?state=exceeded&from={BeijingTime.DayOf(late[0].StartAt):yyyy-MM-dd}&to={BeijingTime.DayOf(late[^1].StartAt):yyyy-MM-dd}";
+        var item = new InboxItem(Kind, late[0].Id, title, "查看判定", "自动监测", late.Max(v => v.JudgedAt), null, "没有督办单", path)
+        {
+            Matter = $"近{DaysShown}天补判出{late.Count}次超标，没有下发督办单",
+        };
+        return new(most > 0 ? [item] : [], 1);
+    }
+}
