@@ -15,7 +15,11 @@ internal static class DecideEach
 
     internal sealed record Left(string Key, string Why);
 
-    internal sealed record Answer(int Done, IReadOnlyList<Left> Refused);
+    internal sealed record Answer(int Done, IReadOnlyList<Left> Refused)
+    {
+        /// <summary>What the caller still has to do himself, in Chinese; null for nothing.</summary>
+        public string? Note { get; init; }
+    }
 
     /// <summary>Where none could be decided, the answer is the refusal of the first.</summary>
     public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)

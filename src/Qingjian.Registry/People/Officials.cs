@@ -36,6 +36,14 @@ internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials
         return (await held.AsNoTracking().ToListAsync(stop)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
     }
 
+    public async Task<bool> HasStaff(string organisationId, CancellationToken stop)
+    {
+        var named = registry.Organisations.IgnoreQueryFilters().Where(each => each.Id == organisationId);
+        var division = await named.Select(each => each.Division).FirstOrDefaultAsync(stop);
+        var posts = db.Serving().Where(post => post.EnterpriseId == null && (post.OrganisationId == organisationId || post.Division == division));
+        return (await posts.Select(post => post.Role).Distinct().ToListAsync(stop)).Exists(role => Duties.Of(role).Contains(Duty.ReadOrders));
+    }
+
     public Task<bool> HasAccount(string enterpriseId, CancellationToken stop) =>
         db.Serving().AnyAsync(post => post.EnterpriseId == enterpriseId && post.Role == Role.Enterprise, stop);
 }

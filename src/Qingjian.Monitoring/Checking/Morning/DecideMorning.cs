@@ -9,6 +9,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.OfficialSeals;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -21,11 +22,14 @@ internal sealed class DecideMorning(
     GatherMorning gather,
     DraftQuestion draft,
     ISources sources,
+    IOfficials officials,
     RaiseSuspicions raise,
     Desk<DataQuestion> desk,
     LiveSignals live
 )
 {
+    private readonly HashSet<string> withoutAccount = [];
+
     /// <param name="Text">Null sends each enterprise the question that was drafted for it.</param>
     internal sealed record Ask(IReadOnlyList<string> Keys, [Asks("问题", Most = 1000, Optional = true)] string? Text);
 
@@ -71,7 +75,10 @@ internal sealed class DecideMorning(
         if (AskedFields.Fault(request, db.Today) is { } unfit)
             return unfit.ToProblem();
         var (today, stored) = await MorningDay.Of(db, await gather.Of(null, stop), stop);
-        return await DecideEach.Of(keys, Decide);
+        var result = await DecideEach.Of(keys, Decide);
+        if (withoutAccount.Count > 0 && result.Result is Ok<DecideEach.Answer> { Value: { } answer })
+            return TypedResults.Ok(answer with { Note = $"{string.Join('、', withoutAccount)}的负责人没有账号，请电话通知，并为其开通账号。" });
+        return result;
 
         async Task<Refusal?> Decide(string key)
         {
@@ -123,6 +130,8 @@ internal sealed class DecideMorning(
             DueAt = now.AddHours(draft.AnswerHours),
         };
         await desk.Keep(question, desk.Begin(question, "ask", $"问询：{question.Subject}", stop).Because(question.Text));
+        if (!await officials.HasAccount(outlet.EnterpriseId, stop))
+            withoutAccount.Add(outlet.EnterpriseName);
         return null;
     }
 

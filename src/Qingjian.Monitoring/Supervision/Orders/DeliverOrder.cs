@@ -1,10 +1,11 @@
+using Qingjian.Platform.OfficialSeals;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>Delivers an order: to the enterprise's account and to the levels that the rules name, later to those it climbs to.</summary>
-internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers)
+internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficials officials)
 {
     public async Task To(SupervisionOrder order, SourceOutlet outlet, IReadOnlyList<string> levels, CancellationToken stop)
     {
@@ -32,6 +33,20 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers)
             }
         Add(order, level, word, null);
     }
+
+    /// <summary>Whether anybody can see the order here for an addressee. If not, nothing may say that it was sent to him.</summary>
+    public async Task<bool> Reaches(SupervisionOrder order, OrderDelivery to, CancellationToken stop)
+    {
+        if (to.ReceivedAt is not null)
+            return true;
+        return to.To == "enterprise"
+            ? await officials.HasAccount(order.EnterpriseId!, stop)
+            : to.OrganisationId is { } id && await officials.HasStaff(id, stop);
+    }
+
+    /// <summary>The same for a level to which the order has just climbed.</summary>
+    public async Task<bool> Reaches(SupervisionOrder order, string? level, CancellationToken stop) =>
+        db.Deliveries.Local.FirstOrDefault(each => each.OrderId == order.Id && each.To == level) is { } to && await Reaches(order, to, stop);
 
     private void Add(SupervisionOrder order, string to, string name, string? organisation)
     {

@@ -20,7 +20,8 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
             if (WordOf(step) is { } word)
                 await deliver.Climb(thing, word, work.Stop);
         (thing.Level, thing.UnansweredTold) = (ask.Level.Level, ask.Last);
-        work.Say($"逾期未反馈，升级至{ask.Level.Name}")
+        var reached = await deliver.Reaches(thing, WordOf(ask.Level.Level), work.Stop);
+        work.Say(reached ? $"逾期未反馈，升级至{ask.Level.Name}" : $"逾期未反馈；{ask.Level.Name}没有人使用本系统，需要时请另行报告")
             .Because($"应于{BeijingTime.ClockOf(thing.DueAt):M月d日HH:mm}前反馈")
             .Inform("order.overdue", thing, "enterprise", WordOf(ask.Level.Level) ?? "county");
         if (ask.Last && thing.Standing.Count > 0)
@@ -52,7 +53,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
     internal static string Recovery(SupervisionOrder order) =>
         order is { Trigger: "silence", Ongoing: false } ? $"数据传输已于{BeijingTime.ClockOf(order.ToAt):yyyy年M月d日HH:mm}恢复。" : "";
 
-    private static string? WordOf(int level) =>
+    internal static string? WordOf(int level) =>
         level switch
         {
             1 => "county",

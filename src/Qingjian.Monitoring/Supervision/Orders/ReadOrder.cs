@@ -8,7 +8,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Lives;
-using Qingjian.Platform.OfficialSeals;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
@@ -115,7 +114,7 @@ internal static class ReadOrder
         MonitoringDb db,
         Rulebook book,
         IDivisions divisions,
-        IOfficials officials,
+        DeliverOrder deliver,
         FileStore files,
         Desk<SupervisionOrder> desk,
         CancellationToken stop
@@ -128,7 +127,11 @@ internal static class ReadOrder
         var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == id).OrderByDescending(s => s.Position).ToListAsync(stop);
         var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], stop)).ToDictionary(f => f.Id);
         var rule = book.SupervisionOn(BeijingTime.DayOf(o.IssuedAt));
-        var hasAccount = await officials.HasAccount(o.EnterpriseId!, stop);
+        var reached = new HashSet<string?>();
+        foreach (var delivery in deliveries)
+            if (await deliver.Reaches(o, delivery, stop))
+                reached.Add(delivery.To);
+        var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reached.Contains(EscalateOrder.WordOf(l.Level)))).MaxBy(l => l.Level);
         var next = await desk.Next(o, stop);
         return TypedResults.Ok(
             new OrderFile(
@@ -167,7 +170,7 @@ internal static class ReadOrder
                 o.CheckDueAt,
                 o.DueProvisional,
                 o.Level,
-                rule?.Levels.FirstOrDefault(l => l.Level == o.Level)?.Name ?? "",
+                level?.Name ?? "",
                 o.ReceivedAt,
                 o.AnsweredAt,
                 o.CheckedAt,
@@ -197,7 +200,7 @@ internal static class ReadOrder
                         a.OutcomeBy
                     )),
                 ],
-                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, InSystem(d)))],
+                [.. deliveries.Select(d => new DeliveryView(d.To, d.Name, d.At, d.ReceivedAt, d.ReceivedBy, reached.Contains(d.To)))],
                 [
                     .. steps.Select(s => new StepView(
                         s.Id,
@@ -216,8 +219,6 @@ internal static class ReadOrder
                 next
             )
         );
-
-        bool InSystem(OrderDelivery to) => to.ReceivedAt is not null || (to.To == "enterprise" ? hasAccount : to.OrganisationId is not null);
     }
 
     // The last 30 days include today (ruling M45).

@@ -12,6 +12,9 @@ public interface IOfficials
     /// <summary>The posts of the bureau's own staff who read papers, as far as somebody can sign in to them today.</summary>
     Task<IReadOnlyList<Caller>> Posts(CancellationToken stop);
 
+    /// <summary>Whether somebody who reads supervision orders can sign in today for an organisation, or for exactly its division.</summary>
+    Task<bool> HasStaff(string organisationId, CancellationToken stop);
+
     /// <summary>Whether somebody can sign in for an enterprise today.</summary>
     Task<bool> HasAccount(string enterpriseId, CancellationToken stop);
 }

@@ -305,6 +305,8 @@ public abstract class OrderTests(HostFixture host)
         order.GetProperty("deliveries").EnumerateArray().Select(each => each.GetProperty("to").GetString()).ShouldContain("province");
         var province = order.GetProperty("deliveries").EnumerateArray().Single(each => each.GetProperty("to").GetString() == "province");
         province.GetProperty("inSystem").GetBoolean().ShouldBeFalse();
+        order.GetProperty("levelName").GetString().ShouldNotBe("省厅");
+        order.GetProperty("steps").EnumerateArray().Select(step => step.GetProperty("title").GetString()).ShouldNotContain("逾期未反馈，升级至省厅");
         var conditions = await host.InScope(all =>
             ActivatorUtilities.CreateInstance<Qingjian.Monitoring.Supervision.Sources.OrderConditions>(all).Of([scene.EnterpriseId], default)
         );

@@ -22,7 +22,7 @@ const given = computed(() => ({
 })[props.decision])
 function done(sent: unknown) {
   const answer = sent as Schemas['DecideEachAnswer']
-  sayEach(doneWords[props.decision], answer)
+  sayEach(answer.note ? '问题已登记' : doneWords[props.decision], answer)
   emit('done', answer.refused.map(one => one.key))
 }
 </script>

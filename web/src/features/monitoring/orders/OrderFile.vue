@@ -133,8 +133,8 @@ function press(key: string) {
                 <td>{{ places[one.to] ?? '单位' }}</td>
                 <td>{{ plainText(one.name) }}</td>
                 <td v-if="one.inSystem">{{ fullText(one.at) }}</td>
-                <td v-else>{{ one.to === 'enterprise' ? '企业负责人没有账号，请电话通知' : '该单位不在本系统内，需要时请另行报告' }}</td>
-                <td>{{ one.receivedAt ? `${fullText(one.receivedAt)} ${one.receivedBy}` : '未签收' }}</td>
+                <td v-else>未发出：{{ one.to === 'enterprise' ? '企业负责人没有账号，请电话通知' : '该单位没有人使用本系统，需要时请另行报告' }}</td>
+                <td>{{ one.receivedAt ? `${fullText(one.receivedAt)} ${one.receivedBy}` : one.inSystem ? '未签收' : '不适用' }}</td>
               </tr>
             </tbody>
           </table>
