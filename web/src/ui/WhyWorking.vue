@@ -15,6 +15,7 @@ defineProps<{ why: Why }>()
       <article v-for="(rule, index) in why.rules" :key="index" class="rule">
         <p><b>{{ rule.name }}</b><template v-if="rule.clause"> {{ rule.clause }}</template>
           <StateTag v-if="rule.setting" word="项目默认设定" />
+          <StateTag v-else-if="rule.version?.startsWith('permit/')" word="按企业档案登记" />
           <StateTag v-else-if="rule.trust" :word="trustWords[rule.trust].word" :tone="rule.confirmedBy ? 'good' : trustWords[rule.trust].tone" /></p>
         <p v-if="rule.trust && rule.trust !== 'text'" class="hint">
           <template v-if="rule.confirmedBy">已由 {{ rule.confirmedBy }}

@@ -89,7 +89,8 @@ internal static class ListVerdicts
         ["limitName"] = new("依据", 37),
         ["sentence"] = new("说明", 70),
         ["awaitsReview"] = new("人工审核", r => r.AwaitsReview ? "待审核" : "", 14),
-        ["trust"] = new("规则可信度", r => r.Trust.InChinese(), 17) { As = CellKind.State },
+        // A limit from the file of an enterprise is stored with full trust, though nobody has checked it against the permit.
+        ["trust"] = new("规则可信度", r => r.Trust == Trust.Text ? "据原文或档案" : r.Trust.InChinese(), 17) { As = CellKind.State },
     };
 
     public static void Map(RouteGroupBuilder verdicts) => Register.Map<Filter>(verdicts);

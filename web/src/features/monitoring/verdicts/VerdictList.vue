@@ -19,7 +19,7 @@ import { figure, meanText, outcomeTabs, titleText, trusts } from './verdict'
       unit: { text: row => unitText(row.unit) },
       multiple: { text: row => row.multiple && figure(row.multiple) },
       awaitsReview: { text: row => (row.awaitsReview && !row.supersededAt ? '待审核' : '不需要') },
-      trust: { kind: 'state', words: trusts, text: row => row.trust },
+      trust: { kind: 'state', words: { ...trusts, text: { ...trusts.text, word: '据原文或档案' } }, text: row => row.trust },
     }"
     :empty="{ title: '没有判定为超标或者预警的数据', detail: '小时数据到达即判定，自然日结束后判定日均值；超标、预警和有效数据不足的日子列在这里，达标的在排放口的“逐时判定”里看。' }">
     <template #filters="{ filter }">
