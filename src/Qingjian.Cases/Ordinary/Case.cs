@@ -252,7 +252,7 @@ internal sealed class Case : ILiving<CaseState>, IOfEnterprise
     /// <summary>Keeps what its inbox lines tell of its running clocks.</summary>
     public void Watch(IReadOnlyCollection<DeadlineInstance> running)
     {
-        DueOn = running.Where(clock => clock.Watched).Min(clock => clock.DueOn);
+        DueOn = running.Where(clock => clock.Watched && clock.Key is not ("statement" or "hearing_request")).Min(clock => clock.DueOn);
         WorkDueOn = running
             .Where(clock => clock.Key is "case_filing" or "decision" or "service" or "daily_reinspection" or "court_enforcement")
             .Min(clock => clock.UnshiftedOn);

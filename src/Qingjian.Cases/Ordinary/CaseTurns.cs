@@ -210,7 +210,7 @@ internal static class CaseTurns
         {
             Of = Duty.StateDefence,
             Path = $"/my-cases/{file.Id}",
-            Due = file.Due(),
+            Due = file is { Decision: null, HeardUntil: { } heard } ? BeijingTime.EndOf(heard) : file.Due(),
         };
         yield return party with
         {

@@ -122,6 +122,9 @@ internal sealed class DeadlineInstance : IScoped
     [JsonIgnore]
     public bool Watched => !Remedies.Contains(Key) && Key is not ("disclosure" or "disclosure_withdraw" or "crime_supplement" or "detention_supplement");
 
+    /// <summary>Whether it is one of the <see cref="Windows"/> and has run out before a Beijing day.</summary>
+    public bool Lapsed(DateOnly today) => Windows.Contains(Key) && DueOn < today;
+
     /// <summary>Whether it runs on when its case is closed on a Beijing day: closing takes no time from the party, and nothing off the public site.</summary>
     public bool Outlasts(DateOnly closedOn) => Key is "disclosure" or "disclosure_withdraw" || (Remedies.Contains(Key) && !(DueOn < closedOn));
 

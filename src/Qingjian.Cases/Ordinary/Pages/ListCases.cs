@@ -114,7 +114,7 @@ internal static class ListCases
         [
             .. files.Select(c =>
             {
-                var clock = Nearest(clocks[c.Id]);
+                var clock = Nearest(clocks[c.Id], db.Today);
                 return new Row(
                     c.Id,
                     c.Number,
@@ -142,6 +142,6 @@ internal static class ListCases
     }
 
     /// <summary>The clock that ends first among those the agency watches.</summary>
-    public static DeadlineInstance? Nearest(IEnumerable<DeadlineInstance> clocks) =>
-        clocks.Where(c => c.Watched).OrderBy(c => c.DueOn ?? c.NotBefore ?? DateOnly.MaxValue).FirstOrDefault();
+    public static DeadlineInstance? Nearest(IEnumerable<DeadlineInstance> clocks, DateOnly today) =>
+        clocks.Where(c => c.Watched && !c.Lapsed(today)).OrderBy(c => c.DueOn ?? c.NotBefore ?? DateOnly.MaxValue).FirstOrDefault();
 }

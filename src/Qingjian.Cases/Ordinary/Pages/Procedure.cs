@@ -50,7 +50,7 @@ internal sealed record Procedure(
             stages,
             [
                 .. running
-                    .Where(clock => clock != limit && (clock.DueOn ?? clock.NotBefore) is not null)
+                    .Where(clock => clock != limit && !clock.Lapsed(today) && (clock.DueOn ?? clock.NotBefore) is not null)
                     .GroupBy(clock => (clock.StartOn, Due: clock.DueOn ?? clock.NotBefore))
                     .Select(same => new ProcedureClock(string.Join("、", same.Select(clock => clock.Name)), same.Key.StartOn, same.Key.Due!.Value)),
             ]

@@ -252,7 +252,7 @@ internal static partial class ReadCase
         string[] origins = [.. owners, file.ClueId, file.InspectionId ?? "", .. (await advice.On([id], stop)).Select(each => each.Id)];
         var tracks = await sideTracks.Of(file, stop);
         var line = await db.KnownSteps().Of(origins).ToListAsync(stop);
-        var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null));
+        var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null), today);
         var threshold = law.Threshold(file.Division, today);
         var debt = await debts.Of(file, today, stop);
         var discussion = (file.Notice?.Penalty ?? file.Report?.Proposed) is { } penalty ? CaseGuards.DiscussionNeeded(file, penalty, threshold) : null;

@@ -174,6 +174,9 @@ public abstract class PartyWindowTests(HostFixture host)
         defence["statement"]!.GetValue<string>().ShouldBe("已整改\n2026年10月20日补充：另附检修记录");
         story.Day(10, 21);
         await story.Refused(story.Party, "statement", Statement, "window-closed");
+        var page = await story.Read(story.Officer);
+        ((string?)page["clockName"]).ShouldNotBe("陈述申辩");
+        page["procedure"]!["clocks"]!.AsArray().Select(clock => (string?)clock!["to"]).ShouldNotContain("2026-10-20");
         await story.Refused(story.Leader, "decide", new { }, "statement-unanswered");
         await story.Act(
             story.Officer,

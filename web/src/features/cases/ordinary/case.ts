@@ -9,6 +9,12 @@ export type CaseFileView = Schemas['ReadCaseCaseFile']
 export type Choices = Schemas['ReadCaseChoices']
 export type Evidence = Schemas['ReadCaseEvidenceView']
 export type PaperRow = Schemas['ReadCasePaperView']
+/** Nobody is late when one of these ends; the server has them as `DeadlineInstance.Windows`. */
+const windows = [
+  'statement', 'hearing_request', 'review_apply', 'litigation', 'suit_after_review', 'demand', 'crime_supplement', 'crime_reconsider', 'detention_supplement',
+  'detention_return',
+]
+
 /** The party sees less of a clock than the office. */
 export type Clock = Schemas['PartyCasesClockView'] & Partial<Schemas['ClockLine']>
 
@@ -47,7 +53,7 @@ export const harms: Record<Schemas['HarmDone'], string> = {
 
 /** A time that the party had for a right is over; nobody is late by that. */
 export const lapsed = (clock: Clock) =>
-  !clock.doneOn && ['statement', 'hearing_request', 'review_apply', 'litigation'].includes(clock.key) && !!clock.dueOn && clock.dueOn < today()
+  !clock.doneOn && windows.includes(clock.key) && !!clock.dueOn && clock.dueOn < today()
 
 /** The pause in which a running clock stands on a Beijing day. */
 export const pauseOf = (clock: Clock, day: string) =>
