@@ -19,6 +19,9 @@ internal sealed record Defence
     public string? Statement { get; init; }
     public IReadOnlyList<string> FileIds { get; init; } = [];
     public DateTimeOffset? StatedAt { get; init; }
+
+    /// <summary>Beijing day on which a statement on paper was handed in or posted; null where it was entered on that day.</summary>
+    public DateOnly? StatedOn { get; init; }
     public string? StatedByName { get; init; }
     public DateTimeOffset? WaivedAt { get; init; }
     public string? WaivedByName { get; init; }

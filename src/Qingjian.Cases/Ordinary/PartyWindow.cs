@@ -15,6 +15,27 @@ internal sealed record PartyWindow(DeadlineInstance? Statement, DeadlineInstance
     public static async Task<PartyWindow> Of(CaseWork work) =>
         new(await work.Clocks.Latest(work.Case.Id, "statement", work.Stop), await work.Clocks.Latest(work.Case.Id, "hearing_request", work.Stop), work.Today);
 
+    /// <summary>The window for whoever enters something. A letter may arrive after the last day, so it stays open for an officer.</summary>
+    public static async Task<PartyWindow> ToEnter(CaseWork work) => (await Of(work)) with { OnPaper = work.Caller.EnterpriseId is null };
+
+    private bool OnPaper { get; init; }
+
+    /// <summary>The Beijing day on which the party handed in or posted what is entered now. Only an officer can name an earlier one.</summary>
+    public Outcome<DateOnly> MadeOn(DateOnly? typed)
+    {
+        if (!OnPaper || typed is not { } day || day == Today)
+            return Today;
+        if (day > Today || day < Statement?.StartOn)
+            return Refusal.OfField("made-on", "on", "提出日期应在告知书送达之日到今天之间，请核对。");
+        return day;
+    }
+
+    /// <summary>Why a request for a hearing that was made on a Beijing day is too late; null when it is in time.</summary>
+    public Refusal? AskedLate(DateOnly day) =>
+        Ended(Hearing!, "申请听证", day) is { } late
+            ? Refusal.OfField(late.Code, "on", $"{late.Message}期满前交邮的，请填写邮戳日期；逾期提出的意见可以登记为陈述申辩。")
+            : null;
+
     /// <summary>Why a statement is not taken now; null when it is.</summary>
     public Refusal? ToState() => Statement is null ? NotServed("陈述申辩") : Over(Statement, "陈述申辩");
 
@@ -39,6 +60,8 @@ internal sealed record PartyWindow(DeadlineInstance? Statement, DeadlineInstance
     private static Refusal NotServed(string what) =>
         Refusal.Of("case-state", $"事先告知书尚未送达，不能{what}（生态环境行政处罚办法第四十四条）。请在告知书送达后办理。");
 
-    private Refusal? Over(DeadlineInstance clock, string what) =>
-        clock.DueOn is { } due && Today > due ? Refusal.Of("window-closed", $"{what}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。") : null;
+    private Refusal? Over(DeadlineInstance clock, string what) => OnPaper ? null : Ended(clock, what, Today);
+
+    private static Refusal? Ended(DeadlineInstance clock, string what, DateOnly day) =>
+        clock.DueOn is { } due && day > due ? Refusal.Of("window-closed", $"{what}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。") : null;
 }

@@ -11,17 +11,21 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
     /// <param name="Text">What the party says.</param>
     /// <param name="FileIds">What it hands in.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request([Called("陈述申辩")] string Text, [Called("附件")] IReadOnlyList<string> FileIds, long Version) : IAsk;
+    /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
+    internal sealed record Request([Called("陈述申辩")] string Text, [Called("附件")] IReadOnlyList<string> FileIds, long Version, DateOnly? On = null)
+        : IAsk;
 
     protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
 
-    protected override async Task<Refusal?> Not(CaseWork work) => (await PartyWindow.Of(work)).ToState();
+    protected override async Task<Refusal?> Not(CaseWork work) => (await PartyWindow.ToEnter(work)).ToState();
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
         if (CaseGuards.Blank(request.Text, "text", "陈述申辩的内容") is { } blank)
             return blank;
+        if (!(await PartyWindow.ToEnter(work)).MadeOn(request.On).Try(out var day, out var why))
+            return why;
         var sheets = await files.Find([.. request.FileIds], work.Stop);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
@@ -30,9 +34,10 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
         var before = file.Defence ?? new Defence();
         file.Defence = before with
         {
-            Statement = before.Statement is { } said ? $"{said}\n{BeijingTime.InChinese(work.Today)}补充：{request.Text.Trim()}" : request.Text.Trim(),
+            Statement = before.Statement is { } said ? $"{said}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}" : request.Text.Trim(),
             FileIds = [.. before.FileIds.Union(request.FileIds)],
             StatedAt = work.Now,
+            StatedOn = day == work.Today ? null : day,
             StatedByName = work.Caller.EnterpriseId is null ? file.Party.Name : work.Caller.Name,
             WaivedAt = null,
             WaivedByName = null,

@@ -18,7 +18,7 @@ internal static class CourseMaterials
         if (file.Notice is { } notice)
             yield return new("事先告知书", notice.PaperId, Text: Served(notice.ReceivedOn));
         if (file.Defence?.Statement is { } statement)
-            yield return new("陈述申辩", Text: file.Defence.StatedAt is { } at ? $"{InChinese(DayOf(at))}：{statement}" : statement);
+            yield return new("陈述申辩", Text: file.Defence.StatedAt is { } at ? $"{InChinese(file.Defence.StatedOn ?? DayOf(at))}：{statement}" : statement);
         if (file.Hearing is { } hearing)
             yield return new("听证", Text: $"{PaperWords.Of(hearing.At)}{(hearing.RecordedAt is null ? "，尚无笔录" : "")}");
         if (file.Discussion is { } talk)

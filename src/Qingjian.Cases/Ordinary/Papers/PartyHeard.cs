@@ -62,7 +62,7 @@ internal static class PartyHeard
         {
             { Defence: { Statement: { } statement } defence } =>
             [
-                Body($"你（单位）于{PaperWords.Of(BeijingTime.DayOf(defence.StatedAt!.Value))}提出陈述申辩：{Ended(statement)}"),
+                Body($"你（单位）于{PaperWords.Of(defence.StatedOn ?? BeijingTime.DayOf(defence.StatedAt!.Value))}提出陈述申辩：{Ended(statement)}"),
                 .. defence.Findings.Select(Answer),
             ],
             // Who came to the hearing has stated his case there.

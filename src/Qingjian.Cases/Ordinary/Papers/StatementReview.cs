@@ -12,7 +12,7 @@ internal static class StatementReview
                 new([new("案由", file.Heading())], 2),
                 new([
                     new("陈述人", file.Defence!.StatedByName ?? file.Party.Name),
-                    new("陈述日期", PaperWords.Of(BeijingTime.DayOf(file.Defence.StatedAt!.Value))),
+                    new("陈述日期", PaperWords.Of(file.Defence.StatedOn ?? BeijingTime.DayOf(file.Defence.StatedAt!.Value))),
                 ]),
                 new([new("陈述内容", file.Defence.Statement!)], 6),
                 new([new("提交证据", file.Defence.FileIds.Count > 0 ? $"{file.Defence.FileIds.Count}份，附卷" : "未提交")]),

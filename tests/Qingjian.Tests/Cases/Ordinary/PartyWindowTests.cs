@@ -231,6 +231,25 @@ public abstract class PartyWindowTests(HostFixture host)
     }
 
     [Fact]
+    public async Task An_officer_enters_a_letter_that_arrives_after_the_last_day()
+    {
+        var story = await Noticed();
+        story.Day(10, 23);
+        await story.Refused(story.Party, "hearing-request", new { reason = "", on = "2026-10-20" }, "window-closed");
+        await story.Refused(story.Officer, "hearing-request", new { reason = "", on = "2026-10-21" }, "window-closed");
+        await story.Refused(story.Officer, "hearing-request", new { reason = "", on = "2026-10-12" }, "made-on");
+        await story.Act(story.Officer, "hearing-request", new { reason = "", on = "2026-10-20" });
+        var letter = new
+        {
+            text = "已整改",
+            fileIds = Array.Empty<string>(),
+            on = "2026-10-19",
+        };
+        await story.Act(story.Officer, "statement", letter);
+        ((string?)(await story.Read(story.Leader))["case"]!["defence"]!["statedOn"]).ShouldBe("2026-10-19");
+    }
+
+    [Fact]
     public async Task Nothing_is_stated_before_a_notice_was_served()
     {
         var story = await CaseStory.Begin(host);

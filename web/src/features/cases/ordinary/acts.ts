@@ -14,6 +14,7 @@ import { reportForm } from './report'
 import { ordinalOf, violationOf, type Violation } from './violations'
 
 const reason = (label: string, hint?: string) => ({ reason: area(label, { hint }) })
+const madeOn = () => date('提出日期', { start: today(), hint: '当面提交的填收到的日期，邮寄的填邮戳日期。' })
 const discussion = (conclusion: string) => ({
   on: date('讨论日期', { start: today() }),
   place: text('地点', { start: '局会议室' }),
@@ -188,13 +189,15 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
         '回到调查阶段，审查、告知等后续步骤须重新办理，已制作的文书留存。',
       ),
     issueNotice: () => form({}, body => send('POST', `${at}/notice`, body), '按审查通过的调查报告制作事先告知书，达到听证门槛的一并告知听证权利；请随后登记送达。'),
-    recordStatement: () => form({ text: area('当事人陈述申辩的内容'), fileIds: files('当事人提交的材料') }, body => send('POST', `${at}/statement`, body)),
+    recordStatement: () =>
+      form({ on: madeOn(), text: area('当事人陈述申辩的内容'), fileIds: files('当事人提交的材料') }, body => send('POST', `${at}/statement`, body)),
     waiveStatement: () =>
       form({
         fileId: file('当事人签名的放弃声明'), hearing: onlyHearingLeft(it.defence) ? given(true) : check('一并放弃听证'),
         confirmed: confirm('声明由当事人本人或者受委托人签名'),
       }, body => send('POST', `${at}/waiver`, body)),
-    requestHearing: () => form(reason('当事人申请听证的理由'), body => send('POST', `${at}/hearing-request`, body)),
+    requestHearing: () =>
+      form({ on: madeOn(), ...reason('当事人申请听证的理由'), fileId: optional(file('听证申请书')) }, body => send('POST', `${at}/hearing-request`, body)),
     noticeHearing: () =>
       form(
         {
