@@ -19,7 +19,7 @@ const found = computed(() => load.data.value)
     <h2>涉嫌犯罪提示 <small class="hint">{{ found.source }} · 仅供参考</small></h2>
     <p v-if="!found.hints.length" class="hint">已录入的情况不涉及任何一项入罪标准。</p>
     <p v-for="hint in found.hints" :key="hint.code">
-      <StateTag v-bind="words.HintStanding[hint.standing]" /> <b>{{ hint.name }}</b>（{{ hint.clause }}）：{{ plainText(hint.working) }}
+      <StateTag v-bind="words.HintStanding[hint.standing]" /> <b>{{ hint.name }}</b>{{ hint.clause && `（${hint.clause}）` }}：{{ plainText(hint.working) }}
     </p>
     <p v-if="found.open.length" class="ask">请承办人决定：移送涉嫌犯罪，或者写明理由认定不涉嫌犯罪。</p>
     <p v-else-if="found.dismissal">{{ plainText(`${found.dismissal.byName} ${found.dismissal.on} 认定不涉嫌犯罪：${found.dismissal.reason}`) }}</p>
