@@ -36,6 +36,9 @@ internal sealed class DecideOnSpot(
 {
     private const string Steps = "生态环境行政处罚办法第六十八条";
 
+    // A visit late in the evening may be decided after midnight. This project set the number.
+    private const int NightHours = 6;
+
     /// <param name="SecondOfficerId">The officer beside the caller.</param>
     /// <param name="Facts">The act, as it was found on the spot.</param>
     /// <param name="Warning">警告.</param>
@@ -86,12 +89,14 @@ internal sealed class DecideOnSpot(
     /// <param name="Bases">Those of the catalogue whose range reaches down to a fine on the spot.</param>
     /// <param name="Colleagues">Who may be the second officer.</param>
     /// <param name="PenaltyId">The penalty on the spot that the clue has had; null before.</param>
+    /// <param name="TooLate">Why the time for it has passed; null while it has not.</param>
     internal sealed record Draft(
         CaseDraft Clue,
         SummaryLimits Limits,
         IReadOnlyList<LawCandidate> Bases,
         IReadOnlyList<DraftOfficer> Colleagues,
-        string? PenaltyId
+        string? PenaltyId,
+        string? TooLate
     );
 
     internal sealed record Decided(string Id, string Number);
@@ -137,9 +142,21 @@ internal sealed class DecideOnSpot(
                 limits,
                 [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation)],
                 [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
-                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(stop)
+                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(stop),
+                (await VisitOver(draft, stop))?.Message
             )
         );
+    }
+
+    private async Task<Refusal?> VisitOver(CaseDraft draft, CancellationToken stop)
+    {
+        if (draft.InspectionId is not { } id)
+            return null;
+        var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var day = BeijingTime.DayOf(record.EndedAt ?? record.StartedAt);
+        return day < BeijingTime.DayOf(db.Now.AddHours(-NightHours))
+            ? Refusal.Of("spot-late", $"检查已于{BeijingTime.InChinese(day)}结束，不能再当场处罚（行政处罚法第五十一条、第五十二条）。请提请立案。")
+            : null;
     }
 
     // Nobody can have a rule confirmed on the spot, nor work out a cost or an investment there.
@@ -166,6 +183,8 @@ internal sealed class DecideOnSpot(
         var limits = summary.On(today);
         if (draft.Agency is null)
             return SpotCases.NoAgency;
+        if (db.Strict && await VisitOver(draft, stop) is { } over)
+            return over;
         if ((AskedFields.Fault(ask) ?? TooHeavy(ask, party, limits) ?? StepMissing(ask) ?? CashBarred(ask, limits, today)) is { } unfit)
             return unfit;
         if (db.Strict && (await Nameless(party, source, stop) ?? await office.Unfit(draft.Agency, stop)) is { } incomplete)

@@ -56,6 +56,7 @@ async function show() {
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="data.penaltyId" class="card">这条线索已经当场处罚。<RouterLink :to="`/spot-penalties/${data.penaltyId}`">打开决定</RouterLink></p>
+      <p v-else-if="data.tooLate" class="card">{{ data.tooLate }}<RouterLink :to="`/clues/${data.clue.clueId}`">打开线索</RouterLink></p>
       <FormPage v-else v-model="model" :name="`on-spot-${data.clue.clueId}`" :title="`当场处罚：${plainText(data.clue.party.name)}`" verb="作出决定"
         next="生成有编号的决定书和笔录，请当场打印、签名并交付。" :save="save" :check="check" @saved="show" @cancel="page.close()">
         <FormField v-slot="{ id }" field="secondOfficerId" label="另一名执法人员" required>
