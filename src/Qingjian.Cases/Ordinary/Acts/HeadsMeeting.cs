@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.OfficialSeals;
 using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
@@ -8,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>The heads meet and vote (办法30 art 52): on a penalty, or on more time to decide.</summary>
 [Issues("DOC24")]
-internal sealed class HeadsMeeting(IOfficers people, Heads heads)
+internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials officials)
 {
     /// <summary>Refuses a Beijing day of a discussion that lies before any of the steps that it has to follow.</summary>
     public static Refusal? Before(DateOnly day, IEnumerable<(string Step, DateOnly On)> steps)
@@ -40,15 +41,18 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads)
         )
             return blank;
         var votes = new List<Vote>();
+        var leaders = (await officials.Posts(work.Stop)).Where(each => each.Role == Role.BureauLeader).ToList();
         foreach (var given in request.Votes.DistinctBy(v => v.PersonId))
         {
             if (await people.Person(given.PersonId, work.Stop) is not { } person)
                 return Refusal.OfField("no-person", "votes", "没有找到参加讨论的人员，请重新选择。");
-            if ((request.Strict || work.Strict) && !heads.Include(person, request.On) && person.PersonId != work.Caller.PersonId)
+            var post = leaders.Find(each => each.PersonId == person.PersonId);
+            var title = person.JobTitle.Length == 0 && post is not null ? post.PostTitle : person.JobTitle;
+            if ((request.Strict || work.Strict) && post is null && !heads.Include(person, request.On) && person.PersonId != work.Caller.PersonId)
                 return Refusal.OfField(
                     "not-a-head",
                     "votes",
-                    $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。职务登记有误的，请先更正人员档案。"
+                    $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。确是负责人的，请安全管理员在人员名录中写明职务（如副局长），或者授予局领导岗位。"
                 );
             if ((request.Strict || work.Strict) && !work.Case.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal))
                 return Refusal.OfField(
@@ -56,9 +60,9 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads)
                     "votes",
                     $"{person.Name}是{person.Organisation.ShortName}的负责人，本案不在其辖区，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。"
                 );
-            if (work.Enter(person.PersonId, person.Name, CaseRoleKind.Voter, person.JobTitle) is { } same)
+            if (work.Enter(person.PersonId, person.Name, CaseRoleKind.Voter, title) is { } same)
                 return same;
-            votes.Add(new Vote(person.PersonId, person.Name, person.JobTitle, given.Agrees, (given.Opinion ?? "").Trim()));
+            votes.Add(new Vote(person.PersonId, person.Name, title, given.Agrees, (given.Opinion ?? "").Trim()));
         }
         var (place, recorder, conclusion) = (request.Place.Trim(), request.RecorderName.Trim(), request.Conclusion.Trim());
         var paper = await work.Issue("DOC24", _ => DiscussionRecord.Blocks(work.Case, request.On, place, votes, recorder, proposed, conclusion));

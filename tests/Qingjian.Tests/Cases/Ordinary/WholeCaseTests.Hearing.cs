@@ -167,7 +167,9 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("第五十二条", story.Leader, "discussion", meeting, "not-a-head");
         meeting["votes"]![1]!["personId"] = await HeadOfAnotherCounty();
         await story.RefusedUnder("不在其辖区", story.Leader, "discussion", meeting, "head-elsewhere");
-        meeting["votes"]![1]!["personId"] = story.DeputyId;
+        // The post makes a head, whatever the personnel file calls him.
+        using var promoted = await host.As(Role.BureauLeader, "611000", personId: clerk);
+        meeting["votes"]![1]!["personId"] = clerk;
         await story.Act(story.Leader, "discussion", meeting);
 
         await story.Refused(story.Leader, "decide", Answering(" "), "required");
