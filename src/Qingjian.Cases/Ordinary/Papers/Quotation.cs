@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
 using Qingjian.Platform.Papers;
@@ -94,6 +95,9 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
 
     private static IEnumerable<Citation> Places(string cited) => cited.Split('；').SelectMany(part => Citation.Read(part) ?? []);
 
+    // Some texts of laws were published with an ASCII colon before their items.
+    private static string WideColons(string words) => Regex.Replace(words, @"(?<=\p{IsCJKUnifiedIdeographs}):", "：");
+
     // Further places of the same article go on with their 款 and 项 alone.
     private static Paragraph Quote(List<Passage> passages) =>
         new(
@@ -102,7 +106,7 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
                     (passage, at) =>
                     {
                         var place = CaseText.Article(passage.Place.ToString());
-                        return $"{(at == 0 ? place : place[(place.LastIndexOf('条') + 1)..])}{Says}{passage.Words}”";
+                        return $"{(at == 0 ? place : place[(place.LastIndexOf('条') + 1)..])}{Says}{WideColons(passage.Words)}”";
                     }
                 )
             )
