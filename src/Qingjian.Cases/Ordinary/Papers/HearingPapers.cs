@@ -57,7 +57,7 @@ internal static class HearingPapers
                 new("当事人", $"{file.Party.Name}{(hearing.PartyAbsent ? "（无正当理由未到场）" : "")}"),
                 new("调查人员", string.Join('\n', file.Investigators.Select(o => $"{o.Name} {o.Certificate}"))),
             ]),
-            new([new("代理人", file.Defence?.Agents is [_, ..] agents ? string.Join('\n', agents.Select(Agent)) : "未委托")]),
+            new([new("代理人", file.Defence?.Agents is [_, ..] agents ? string.Join('\n', agents.Select(Agent)) : "未登记")]),
         ];
 
     private static IEnumerable<string> Signers(HearingRecord hearing) =>

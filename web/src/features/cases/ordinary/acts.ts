@@ -209,8 +209,10 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
         body => send('POST', `${at}/hearing/notice`, { ...body, secret: body.secret === 'open' ? null : body.secret }),
         '制作听证通知书；听证期间不计入办案期限。',
       ),
-    recordHearing: () =>
-      form({ course: area('听证经过'), opinion: area('主持人意见'), partyAbsent: check('当事人无正当理由未到场') }, body => send('POST', `${at}/hearing/record`, body)),
+    recordHearing: () => ({
+      ...form({ course: area('听证经过'), opinion: area('主持人意见'), partyAbsent: check('当事人无正当理由未到场') }, body => send('POST', `${at}/hearing/record`, body)),
+      about: [['代理人', it.defence?.agents?.map(one => one.name).join('、') || '未登记。有代理人到场的，请承办人先“登记听证代理人”，再登记笔录。']],
+    }),
     answerStatement: () => ({
       ...form(
         { findings: findings('逐条复核', { caseId: it.id, field: 'finding' }) },
