@@ -10,6 +10,7 @@ using Qingjian.Platform.Files;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Mending;
@@ -22,6 +23,7 @@ internal static class MendingModule
             .AddRows(Map)
             .AddSingleton<ProblemLaw>()
             .AddScoped<ListProblem>()
+            .AddScoped<IConduct, ProblemConduct>()
             .AddScoped<IDataset, ProblemSet>()
             .AddScoped<IImportKind, ImportProblems>()
             .AddScoped<IAfterVisit, AfterVisit>()

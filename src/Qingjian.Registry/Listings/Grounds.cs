@@ -1,11 +1,37 @@
+using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
 /// <summary>Asks all rooms what keeps sources off a list.</summary>
-internal sealed class Grounds(IEnumerable<IConduct> rooms)
+internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
 {
+    /// <summary>The code of the list that nobody is on together with this one; null where there is none.</summary>
+    public static string? Opposite(SourceList list) =>
+        list.Code switch
+        {
+            "positive" => "special",
+            "special" => "positive",
+            _ => null,
+        };
+
+    /// <summary>Why an enterprise cannot be put on a list today; null when it can. Only the grounds also remove those who are on it.</summary>
+    public async Task<string?> Barring(SourceList list, string enterprise, CancellationToken stop)
+    {
+        var (today, opposite) = (db.Today, Opposite(list));
+        if ((await Against(list, [enterprise], today, stop)).TryGetValue(enterprise, out var ground) || !db.Strict)
+            return ground;
+        var others = db.Listings.Where(l => l.EnterpriseId == enterprise && l.List == opposite && l.State == ListingState.Listed && l.Until >= today);
+        if (opposite is not null && await others.Select(l => l.ListName).FirstOrDefaultAsync(stop) is { } other)
+            return $"已在{other}中，须先移出";
+        if (list.ExemptsVisit)
+            foreach (var room in rooms)
+                if (await room.Of("open-problem", [enterprise], today, today, stop) is [var first, ..])
+                    return $"查出的问题还没有处理完（{first.What}）";
+        return null;
+    }
+
     /// <summary>Each ground of a list with what stands against one enterprise; also those with nothing.</summary>
     public async Task<IReadOnlyList<(ListGround Ground, IReadOnlyList<Deed> Deeds)>> Of(
         SourceList list,

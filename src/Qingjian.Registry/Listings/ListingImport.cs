@@ -86,6 +86,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             .. lists.SelectMany(list => list.CategoryWords().Select(each => (list.NameWith(each.Word), ((SourceList?)list, (string?)each.Category)))),
         ];
         var seen = new Dictionary<(string, string, string, int?), string>();
+        var placed = new HashSet<string>();
         return Check;
 
         async ValueTask<CheckedRow> Check(ImportRow row)
@@ -128,8 +129,10 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 return Skipped(cells);
             if (LeftTo(list, db.Caller) is { } others)
                 cells.Fault(List, $"{list.Name}请由{others}导入。{(list.Yearly ? "" : "要提请他审核的，请不填列入日期和截止日期。")}");
-            else if (term.Until >= db.Today && (await grounds.Against(list, [owner.Id], db.Today, stop)).TryGetValue(owner.Id, out var ground))
+            else if (term.Until >= db.Today && await grounds.Barring(list, owner.Id, stop) is { } ground)
                 cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
+            else if (db.Strict && term.Until >= db.Today && Grounds.Opposite(list) is not null && !placed.Add(owner.Id))
+                cells.Fault(Firm, $"“{owner.Name}”不能同时列入正面清单和特殊监管名单，请删去一行。");
             return cells.Close(Same, () => Take(owner, list, fresh, term, document));
         }
 
@@ -141,7 +144,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 return Skipped(cells);
             foreach (var category in fresh.Where(category => !seen.TryAdd((owner.Id, list.Code, category, null), row.Place())))
                 cells.Fault(Firm, $"“{owner.Name}”与{seen[(owner.Id, list.Code, category, null)]}重复。");
-            if ((await grounds.Against(list, [owner.Id], db.Today, stop)).TryGetValue(owner.Id, out var ground))
+            if (await grounds.Barring(list, owner.Id, stop) is { } ground)
                 cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
             cells.Fills(From, "待审核", "导入后由执法机构负责人审核，从审核通过当天起算。");
             return cells.Close(Same, () => Take(owner, list, fresh, null, reason));

@@ -51,7 +51,7 @@ internal static class ProposeListing
             )
         )
             return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或者正在审核。").ToProblem();
-        if ((await grounds.Against(list, [source.Id], db.Today, stop)).TryGetValue(source.Id, out var why))
+        if (await grounds.Barring(list, source.Id, stop) is { } why)
             return Refusal.OfField("listing-ground", "enterpriseId", $"“{source.Name}”不符合{list.Name}的条件：{why}。").ToProblem();
         var listing = new Listing
         {

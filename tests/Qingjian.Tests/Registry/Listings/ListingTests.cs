@@ -30,11 +30,14 @@ public abstract class ListingTests(HostFixture host)
         );
         await lead.PostAsJsonAsync($"/api/listings/{id}/admit", new { version = 1, reason = "核对无误" }).Done();
         (await Exempt(firm)).ShouldBe("监督执法正面清单");
+        engineer.DefaultRequestHeaders.Add("X-Strict", "1");
+        (await engineer.PostAsJsonAsync("/api/listings", Form(firm, "special")).Refused()).Problem.GetProperty("code").GetString().ShouldBe("listing-ground");
 
         (await lead.PostAsJsonAsync($"/api/listings/{id}/remove", new { version = 2, reason = "" }).Refused()).Status.ShouldBe(422);
         await lead.PostAsJsonAsync($"/api/listings/{id}/remove", new { version = 2, reason = "举报经查实" }).Done();
         (await Exempt(firm)).ShouldBeNull();
         (await lead.GetAsync($"/api/listings/{id}").Done()).GetProperty("thing").GetProperty("removedFor").GetString().ShouldBe("举报经查实");
+        await Propose(engineer, firm, "positive");
     }
 
     [Fact]
