@@ -7,7 +7,7 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Lays before the heads what still waits for somebody who has left, is about to, or can no longer sign in; and before the security
+/// <summary>Lays before the heads what still waits for somebody who has left, is about to, is away, or can no longer sign in; and before the security
 /// administrator the accounts of those who have left.</summary>
 internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSource
 {
@@ -52,6 +52,12 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
             )
             .Select(person => person.Id)
             .ToListAsync(stop);
+        var absences = await db.Absences.AsNoTracking().Where(each => each.From <= today && each.Until >= today).ToListAsync(stop);
+        var away = absences
+            .Where(each => !gone.Contains(each.PersonId))
+            .GroupBy(each => each.PersonId)
+            .ToDictionary(same => same.Key, same => same.Max(each => each.Until));
+        gone.AddRange(away.Keys);
         if (gone.Count == 0 || await db.WaitingFor(gone, stop) is not { Count: > 0 } turns)
             return [];
         var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(person => gone.Contains(person.Id)).ToDictionaryAsync(person => person.Id, stop);
@@ -59,9 +65,16 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
         [
             .. from turn in turns
             where !Personal.Any(path => turn.Path.StartsWith(path, StringComparison.Ordinal))
-            let who = string.Join('，', turn.People.Where(people.ContainsKey).Select(id => Said(people[id], today)))
+            let who = string.Join('，', turn.People.Where(people.ContainsKey).Select(id => Missing(people[id], turn.DueAt)).OfType<string>())
+            where who.Length > 0
             select new InboxItem(Kind, turn.Id, $"{turn.Kind} {turn.Title}", $"另行安排人员（{turn.Step}）", who, turn.Since, turn.DueAt, "待交接", turn.Path),
         ];
+
+        // What is due after his return can wait for him.
+        string? Missing(Person person, DateTimeOffset? due) =>
+            !away.TryGetValue(person.Id, out var last) ? Said(person, today)
+            : due <= BeijingTime.EndOf(last) ? $"{person.Name}到{BeijingTime.InChinese(last)}不在岗"
+            : null;
     }
 
     private static string Said(Person person, DateOnly today) =>

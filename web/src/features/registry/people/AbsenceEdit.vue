@@ -17,7 +17,7 @@ async function save() {
 </script>
 
 <template>
-  <FormPage v-model="model" name="" :save="save" verb="登记" next="这些天派任务时不会列出此人。" @saved="emit('saved')" @cancel="emit('cancel')">
+  <FormPage v-model="model" name="" :save="save" verb="登记" next="这些天派任务时不会列出此人。其间到期的事项列入负责人待办的“交接”。" @saved="emit('saved')" @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="reason" label="事由" required>
       <el-input :id="id" v-model="model.reason" maxlength="100" placeholder="如休假、培训、借调" />
     </FormField>

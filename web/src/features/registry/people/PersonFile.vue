@@ -91,6 +91,7 @@ async function remove(absenceId: string) {
         </template>
         <template v-for="{ key, part } in besidePerson" #[`section-${key}`] :key="key"><component :is="part" :person="id" /></template>
         <template #section-absences>
+          <p v-if="!may" class="hint">请假、生病或者外出的，请安全管理员在本页“登记不在岗”。</p>
           <p v-if="data.absences.length === 0" class="hint">没有不在岗的登记。</p>
           <ul v-else>
             <li v-for="absence in data.absences" :key="absence.id">
