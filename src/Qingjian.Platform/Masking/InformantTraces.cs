@@ -25,6 +25,7 @@ internal static partial class InformantTraces
             .. Pieces(Nickname(), text, "网络账号"),
             .. Pieces(Homes(), text, Home),
             .. Pieces(OwnDoor(), text, Door),
+            .. Pieces(DoorNearby(), text, Door),
             .. Pieces(Signature(), text, Name).Where(piece => IsName(text[piece.Start..piece.End], told: false)),
         ];
         if (found.Count > 0 || MayName().IsMatch(text))
@@ -163,6 +164,16 @@ internal static partial class InformantTraces
             + "{2,40}?(?<!该|本)(?=的?(?:住户|业主|居民|村民|租户))"
     )]
     private static partial Regex Homes();
+
+    // 住隔壁3栋502 tells the home by the place that is complained of. That place stays, and the door goes.
+    [GeneratedRegex(
+        @"(?=[\d一二三四五六七八九十A-Z])"
+            + "(?<=(?:(?<![多几两各这那每一商厂农人])家住|住址|我家(?:就?在|位于|是)"
+            + "|(?:^|[,;。()、 ]|本人|我们?|其|人|市民|某|先生|女士)(?:现|就|目前|一直|长期)?(?:居住|租住|暂住|住))(?![地户宅宿院房建得着了])"
+            + @"[^,。;*\r\n]{0,20}(?:附近|旁边|周边|对面|隔壁|楼下|楼上|的)(?:[^,。;*\d]{0,10}[区村路街巷弄苑园院楼])?)"
+            + @"(?:(?:[\d一二三四五六七八九十A-Z]{1,4}(?:号楼|[栋幢号组室楼]|单元|[座-](?=\d))){1,5}\d{0,4}室?|\d{3,4}(?=[,。;]|$))"
+    )]
+    private static partial Regex DoorNearby();
 
     // Whoever tells the place by a flat beside it lives in that flat.
     [GeneratedRegex(

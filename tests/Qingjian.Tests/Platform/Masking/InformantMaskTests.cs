@@ -52,6 +52,9 @@ public sealed class InformantMaskTests
     [InlineData("诉求人：李秀兰，砂场扬尘。李先生要求回复", "诉求人：***，砂场扬尘。***要求回复")]
     [InlineData("写信人祁连海，手机13900000001，称该厂偷排", "写信人***，手机***，称该厂偷排")]
     [InlineData("杏园小区9号楼702室（我家）", "杏园小区***（我家）")]
+    [InlineData("我叫李秀兰，住隔壁3栋502。", "我叫***，住隔壁***。")]
+    [InlineData("家住水泥厂对面的幸福小区2-1-301，每晚有噪声", "家住水泥厂对面的幸福小区***，每晚有噪声")]
+    [InlineData("我住楼上502，饭馆油烟很大", "我住楼上***，饭馆油烟很大")]
     public void He_is_hidden(string text, string shown)
     {
         Hide(text).ShouldBe(shown);
