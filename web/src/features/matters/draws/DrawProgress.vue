@@ -74,7 +74,7 @@ async function publishFinished(count: number) {
       <div class="draw-progress">
         <header>
           <div>
-            <h1>{{ situation(data) }}<template v-if="stuck(data)">；<em>{{ stuck(data) }} 家无法派发</em></template></h1>
+            <h1>{{ situation(data) }}<template v-if="stuck(data)">；<em>{{ stuck(data) }} 家要另行安排</em></template></h1>
             <p class="hint">
               {{ draw.year }}年第{{ draw.quarter }}季度{{ draw.scope ? `定向抽查（${plainText(draw.scope)}）` : '双随机抽查' }} · {{ draw.number }} · {{ classes }}
             </p>
