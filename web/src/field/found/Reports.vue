@@ -20,6 +20,7 @@ findPlace()
       <p class="hint">没有信号也能记，有信号时打开本应用就会上报。不要进厂检查，那须由执法人员来做。</p>
       <Sightings open />
       <Sightings />
+      <a v-if="online" href="/grids" class="plain">网格巡查：我的网格和该巡查的日期</a>
       <a v-if="online" href="/clues" class="plain">我报过的线索和办理结果</a>
       <p v-if="area" class="with-icon hint"><Icon name="check" />资料在手机里，{{ shortText(area.madeAt) }} 更新</p>
     </div>
