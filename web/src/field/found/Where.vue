@@ -15,7 +15,7 @@ const at = computed(() => pointOf(book.visit) ?? stillHere(book.visit))
 const around = computed(() => at.value && area.value ? byDistance(area.value.sources, at.value) : [])
 const near = computed(() => around.value.filter(one => one.away <= nearMetres))
 const picked = computed(() => area.value?.sources.find(one => one.id === book.visit.sighted!.enterpriseId))
-const county = computed(() => book.visit.sighted!.division.slice(0, 6) || countyAt(area.value?.counties ?? [], at.value))
+const county = computed(() => book.visit.sighted!.division.slice(0, 6) || countyAt(area.value?.counties ?? [], at.value, area.value?.sources))
 const moved = computed(() => !!here.value && (!at.value || metres(at.value, here.value) > 30))
 
 const headline = computed(() => {

@@ -12,6 +12,7 @@ describe('where a sighting is', () => {
     expect(byDistance(all, { longitude: 110, latitude: 33 }).map(one => [one.source.name, Math.round(one.away)])).toEqual([['近', 93], ['远', 9326]])
     expect(byName(all, '顺达 (商州)', '')).toEqual([all[1]])
     expect(byName(all, '', '')).toEqual([])
+    expect(countyAt([county('611021'), county('611002')], { longitude: 110, latitude: 33 }, all)).toBe('611002')
   })
 
   it.each([[1, 'county'], [3, ''], [7, 'zone'], [11, '']])('finds the county at %d, and guesses none', (degrees, code) => {

@@ -28,8 +28,12 @@ function crossings(ring: readonly number[][], { longitude: x, latitude: y }: Poi
   }).length
 }
 
-/** The code of the county in which a place lies; empty where the borders do not tell. Development zones come last, and lie within counties. */
-export function countyAt(counties: Area['counties'], at: Point | undefined) {
+/** The code of the county in which a place lies; empty where nothing tells. Development zones come last, and lie within counties. */
+export function countyAt(counties: Area['counties'], at: Point | undefined, sources: readonly Source[] = []) {
   if (counties.length === 1) return counties[0]!.code
-  return counties.filter(one => at && one.rings.reduce((sum, ring) => sum + crossings(ring, at), 0) % 2 === 1).pop()?.code ?? ''
+  const within = counties.filter(one => at && one.rings.reduce((sum, ring) => sum + crossings(ring, at), 0) % 2 === 1).pop()
+  if (within || !at) return within?.code ?? ''
+  // A county whose border is not loaded is known by a source close by.
+  const close = byDistance(sources, at).find(one => one.away <= nearMetres)
+  return counties.find(one => one.rings.length === 0 && close?.source.division.startsWith(one.code))?.code ?? ''
 }

@@ -73,7 +73,7 @@ export const stillHere = (visit: Visit) => now() - toMillis(visit.startedAt) < 5
 /** Notes a change. The first one that is made on site with a position also fixes position and county. */
 export const note = (book: Notebook, seen: Partial<Seen>, write: Partial<Content> = {}) => book.add(() => {
   const [sighted, at] = [{ ...book.visit.sighted!, ...seen }, pointOf(book.visit)]
-  sighted.division ||= countyAt(area.value?.counties ?? [], 'longitude' in write ? here.value : at ?? stillHere(book.visit))
+  sighted.division ||= countyAt(area.value?.counties ?? [], 'longitude' in write ? here.value : at ?? stillHere(book.visit), area.value?.sources)
   return { sighted, write: { ...!at && stillHere(book.visit) ? position() : {}, ...write } }
 })
 
