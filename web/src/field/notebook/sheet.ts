@@ -47,11 +47,16 @@ function head({ setting, visit, colleague }: Source, c: Content, endedAt: string
 }
 
 function door({ visit, colleague }: Source, c: Content) {
+  const { at, code } = visit.colleague!
+  const scanned = `${colleague.name}用本人手机扫码确认`
+  // A proof that was made after the inspection began does not tell when the two arrived.
+  const later = new Date(at) > new Date(c.certificateShownAt!)
   return [
-    `${clockText(visit.colleague!.at)}，两名检查人到场（${visit.colleague!.code ? `${colleague.name}用本人手机扫码确认` : '亮证照片附后'}）。`
+    (later ? '' : `${clockText(at)}，两名检查人到场（${code ? scanned : '亮证照片附后'}）。`)
     + `${clockText(c.certificateShownAt!)}，检查人出示执法证件；${clockText(c.rightsReadAt!)}，告知被检查人申请回避、陈述申辩的权利和配合检查的义务。`
     + (c.partyConfirmed ? '被检查人确认看过证件、听清权利义务。' : `被检查人没有确认：${ended(c.confirmationNote)}`),
     `${clockText(c.withdrawalOfferedAt!)}，询问是否申请回避。${c.withdrawalAsked ? `被检查人申请回避：${ended(c.withdrawalNote)}` : '被检查人未申请回避。'}`,
+    ...later ? [`${clockText(at)}，${code ? `${scanned}在场` : '拍摄两名检查人的亮证照片（附后）'}。`] : [],
   ]
 }
 
