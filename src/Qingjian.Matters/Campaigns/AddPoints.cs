@@ -26,7 +26,7 @@ internal static partial class AddPoints
 
     internal sealed record Request(
         [Asks("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或者“重点排污单位”")] string? Label = null,
-        [Asks("粘贴点位", Most = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制")] string? Places = null,
+        [Asks("粘贴点位", Most = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；写企业全称的，连到它的档案")] string? Places = null,
         [Asks("周边半径（米）", Optional = true, Hint = "把已有点位这个范围内的在产单位也加进来，例如考点周边500米的工地")] int? Around = null,
         [Asks("检查组", Most = 30, Optional = true)] string? Group = null
     );
@@ -75,23 +75,14 @@ internal static partial class AddPoints
         }
         if (!ReadPlaces(request.Places, db.Caller, divisions).Try(out var places, out var unread))
             return unread.ToProblem();
-        found.AddRange(
-            places.Select(place => new CampaignPoint
-            {
-                Id = NewId.Make(),
-                CampaignId = id,
-                Division = place.Division,
-                Name = place.Name,
-                Longitude = place.Longitude,
-                Latitude = place.Latitude,
-                Group = group,
-            })
-        );
+        var firms = (await sources.AllEnterprises(stop)).ToLookup(each => Typed.NameKey(each.Name));
+        var pasted = places.ConvertAll(Pasted);
+        found.AddRange(pasted);
         if (request.Around is { } metres)
         {
             if (metres is < 50 or > 20_000)
                 return Refusal.OfField("campaign-around", "around", "半径在50到20000米之间。").ToProblem();
-            var centres = there.Concat(found).Where(each => each is { EnterpriseId: null, Longitude: not null, Latitude: not null }).ToList();
+            var centres = there.Where(each => each is { EnterpriseId: null, Longitude: not null, Latitude: not null }).Concat(pasted).ToList();
             if (centres.Count == 0)
                 return Refusal.OfField("campaign-around", "around", "先添加有经纬度的地点，再查找它周边的单位。").ToProblem();
             found.AddRange(
@@ -121,6 +112,27 @@ internal static partial class AddPoints
         return TypedResults.Ok(new Answer(fresh.Count, found.Count - fresh.Count));
 
         CampaignPoint Of(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);
+
+        // A registered name means that enterprise. Of several, it is the nearest one in operation.
+        CampaignPoint Pasted(Place place)
+        {
+            var here = new Coordinates(place.Longitude, place.Latitude);
+            var meant = firms[Typed.NameKey(place.Name)]
+                .OrderBy(each => each.State != EnterpriseState.Operating)
+                .ThenBy(each => each is { Longitude: { } east, Latitude: { } north } ? here.MetresTo(new(east, north)) : double.MaxValue)
+                .FirstOrDefault();
+            return new()
+            {
+                Id = NewId.Make(),
+                CampaignId = id,
+                Division = meant?.Division ?? place.Division,
+                Name = meant?.Name ?? place.Name,
+                EnterpriseId = meant?.Id,
+                Longitude = place.Longitude,
+                Latitude = place.Latitude,
+                Group = group,
+            };
+        }
     }
 
     public static CampaignPoint PointOf(SourceEnterprise firm, string campaignId, string? near, string? group) =>

@@ -60,6 +60,7 @@ public abstract class CampaignTests(HostFixture host)
             .ToDictionary(point => point.Text("name"));
         var works = points.Values.Single(point => point.GetProperty("enterpriseId").ValueKind == JsonValueKind.String);
         works.Text("near").ShouldBe("一中");
+        (await Add(lead, at, $"{works.Text("name")},109.9401,33.8701").Done()).GetProperty("known").GetInt32().ShouldBe(1, "its name means the enterprise");
         (await Record(lead, points["一中"].Id(), "clean").Refused()).Problem.Text("code").ShouldBe("campaign-not-running");
         using var reviewer = await host.As(Role.LegalReviewer);
         (await Knows(lead), await Knows(wang), await Knows(reviewer)).ShouldBe((true, false, false));
