@@ -68,7 +68,7 @@ function visited(): Visited {
     place: c.place,
     evidence: [
       `《${recordTitle}》，证明上述事实`,
-      ...annexes ? [`该笔录所列的${annexes}，证明检查时的现场情况`] : [],
+      ...annexes ? [`该笔录所列的${annexes}${book.visit.colleague?.fileId ? '（不含亮证照片）' : ''}，证明检查时的现场情况`] : [],
       ...c.interviews.map(talk => `对${talk.person}的询问记录，证明其陈述的情况`),
     ],
   }
