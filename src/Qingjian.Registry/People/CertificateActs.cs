@@ -111,7 +111,7 @@ internal static class CertificateActs
     private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, FormCheck check, CancellationToken stop)
     {
         row.Number = CodeText.Normalise(check.Required("number", "证号", form.Number, 40), out _);
-        row.Issuer = check.Required("issuer", "发证机关", form.Issuer, 100);
+        row.Issuer = check.Optional("issuer", "发证机关", form.Issuer, 100);
         row.Area = CodeText.Normalise(form.Area, out _);
         if (divisions.Find(row.Area) is null)
             check.Fault("area", "请选择证件有效的区域。");

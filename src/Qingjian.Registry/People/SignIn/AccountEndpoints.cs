@@ -46,7 +46,7 @@ internal static class AccountEndpoints
         internal IReadOnlyList<PostView> Held { get; init; } = [];
     }
 
-    internal sealed record PostView(string Id, string Title, Role Role, string Organisation, string DivisionName, DateOnly Since, DateOnly? Until);
+    internal sealed record PostView(string Id, string Title, Role Role, string Organisation, string DivisionName, DateOnly Since, DateOnly? Until, string Division);
 
     internal sealed record NewAccount(string UserName, string Password, string Name, string? PersonId, NewPost Post);
 
@@ -329,5 +329,5 @@ internal static class AccountEndpoints
 
     private static DateOnly Today(TimeProvider clock) => BeijingTime.DayOf(clock.GetUtcNow());
 
-    private static PostView View(Post p) => new(p.Id, p.Title, p.Role, p.OrganisationName, p.DivisionName, p.Since, p.Until);
+    private static PostView View(Post p) => new(p.Id, p.Title, p.Role, p.OrganisationName, p.DivisionName, p.Since, p.Until, p.Division);
 }

@@ -22,6 +22,13 @@ const service = useLoad(() => get('/api/session/outside'))
 const giving = ref(false)
 const post = ref(emptyPost())
 
+// A further post is mostly in the same unit as the last one.
+function offer() {
+  const last = props.account.posts.at(-1)
+  post.value = { ...emptyPost(), organisation: last?.organisation ?? '', division: last?.division ?? '' }
+  giving.value = !giving.value
+}
+
 const give = () => call('POST', `/api/accounts/${props.account.id}/posts`, postRequest(post.value, divisions.nameOf(post.value.division) ?? ''))
 
 const joining = ref({ person: undefined as Schemas['ListPeopleRow'] | undefined })
@@ -35,7 +42,6 @@ async function part() {
 
 function given() {
   giving.value = false
-  post.value = emptyPost()
   emit('changed')
 }
 
@@ -110,7 +116,7 @@ async function newPassword() {
       </li>
     </ul>
     <div class="acts">
-      <el-button @click="giving = !giving">授予岗位</el-button>
+      <el-button @click="offer">授予岗位</el-button>
       <el-button @click="newPassword">重设口令</el-button>
       <el-button :type="account.disabled ? 'default' : 'danger'" plain @click="toggle">{{ account.disabled ? '启用' : '停用' }}</el-button>
     </div>

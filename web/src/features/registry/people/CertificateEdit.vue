@@ -6,13 +6,14 @@ import FormField from '@/ui/FormField.vue'
 import NamePicker from '@/ui/NamePicker.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { sayDone } from '@/ui/say'
+import { today } from '@/ui/words'
 import type { Certificate } from './person'
 
 const props = defineProps<{ person: string, division: string, certificate?: Certificate }>()
 const emit = defineEmits<{ saved: [], cancel: [] }>()
 const now = props.certificate
 const model = ref({
-  number: now?.number ?? '', issuer: now?.issuer ?? '', area: now?.area ?? props.division, validFrom: now?.validFrom ?? '', validTo: now?.validTo ?? '',
+  number: now?.number ?? '', issuer: now?.issuer ?? '', area: now?.area ?? props.division, validFrom: now?.validFrom ?? today(), validTo: now?.validTo ?? '',
   suspendedFrom: now?.suspendedFrom ?? null, suspendedTo: now?.suspendedTo ?? null, revokedOn: now?.revokedOn ?? null, reason: '', version: now?.version ?? 0,
 })
 const check = (form: typeof model.value) => ({ validFrom: form.validFrom ? undefined : ['请填写起日'], validTo: form.validTo ? undefined : ['请填写止日'] })
@@ -27,11 +28,11 @@ async function save() {
 <template>
   <FormPage v-model="model" name="" :save="save" :check="check" next="证件到期、暂扣或吊销期间，不能承办任务和案件。" @saved="emit('saved')" @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="number" label="证号" required><el-input :id="id" v-model="model.number" maxlength="40" /></FormField>
-    <FormField v-slot="{ id }" field="issuer" label="发证机关" required><NamePicker :id="id" v-model="model.issuer" picks="unit" /></FormField>
+    <FormField v-slot="{ id }" field="issuer" label="发证机关"><NamePicker :id="id" v-model="model.issuer" picks="unit" /></FormField>
     <FormField v-slot="{ id }" field="area" label="有效区域" required>
       <DivisionSelect :id="id" v-model="model.area" above />
     </FormField>
-    <FormField v-slot="{ id }" field="validFrom" label="有效期起" required>
+    <FormField v-slot="{ id }" field="validFrom" label="有效期起" required hint="照证件填写；不清楚的，从今天起算。">
       <el-date-picker :id="id" v-model="model.validFrom" value-format="YYYY-MM-DD" />
     </FormField>
     <FormField v-slot="{ id }" field="validTo" label="有效期止" required hint="当日仍有效。">
