@@ -47,4 +47,8 @@ public sealed record PublicDay(DateOnly Day, string State, string Say);
 /// <param name="Name">Factor in Chinese.</param>
 /// <param name="Tonnes">Year so far.</param>
 /// <param name="Permit">Permitted in the year, t/a.</param>
-public sealed record PublicAmount(string Name, decimal Tonnes, decimal Permit);
+public sealed record PublicAmount(string Name, decimal Tonnes, decimal Permit)
+{
+    /// <summary>Some hours are neither measured nor substituted, so the sum may be too small.</summary>
+    public bool Incomplete { get; init; }
+}

@@ -10,7 +10,6 @@ using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
-using Medium = Qingjian.Vocabulary.Medium;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
@@ -73,7 +72,12 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                     )),
             ],
             await Days(enterpriseId, rows, stop),
-            [.. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 2), row.PermitTonnes!.Value))],
+            [
+                .. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 2), row.PermitTonnes!.Value)
+                {
+                    Incomplete = row.Unreplaced > 0,
+                }),
+            ],
             sums.Count == 0 ? null : await amounts.LastDay(year, stop)
         );
     }

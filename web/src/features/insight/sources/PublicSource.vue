@@ -78,7 +78,7 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
             <div class="title"><h2>今年排了多少</h2><span v-if="data.figures.yearUntil">截至 {{ dateText(data.figures.yearUntil) }}</span></div>
             <p v-if="!data.figures.year.length" class="none">没有核定许可排放量，或者今年暂无数据。</p>
             <div v-for="row in data.figures.year" :key="row.name" class="year">
-              <p><b>{{ shortNumber(row.tonnes) }}</b> 吨{{ row.name }}，许可 {{ shortNumber(row.permit) }} 吨</p>
+              <p><b>{{ shortNumber(row.tonnes) }}</b> 吨{{ row.name }}{{ row.incomplete ? '（数据不全）' : '' }}，许可 {{ shortNumber(row.permit) }} 吨</p>
               <span class="bar">
                 <i :class="{ high: Number(row.tonnes) > Number(row.permit) }" :style="{ width: width(Number(row.tonnes), Number(row.permit)) }" /><em />
               </span>
