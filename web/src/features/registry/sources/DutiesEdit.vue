@@ -19,7 +19,8 @@ const model = ref<DutiesForm>({
   limits: props.outlet.limits.map(one => ({ ...one })),
   version: props.outlet.version,
 })
-const offered = computed(() => factors.value.filter(one => one.medium === props.outlet.medium || one.medium == null))
+const offered = computed(() => factors.value.filter(one => one.medium === props.outlet.medium || one.medium == null)
+  .map(one => ({ value: one.code, label: `${one.name} ${one.code}` })))
 const categories = (no: string) => standards.value.find(one => one.standardNo === no)?.categories.filter(one => one.medium === props.outlet.medium) ?? []
 const nameOf = (code: string) => factors.value.find(one => one.code === code)?.name ?? code
 const fitting = computed(() => standards.value.filter(one => one.categories.some(category => category.medium === props.outlet.medium)))
@@ -58,9 +59,7 @@ async function save() {
     <section>
       <h3>因子</h3>
       <div v-for="(factor, at) in model.factors" :key="at" class="row">
-        <el-select v-model="factor.code" filterable allow-create placeholder="因子" aria-label="因子" class="factor" @change="fill(at)">
-          <el-option v-for="one in offered" :key="one.code" :value="one.code" :label="`${one.name} ${one.code}`" />
-        </el-select>
+        <el-select-v2 v-model="factor.code" :options="offered" filterable allow-create placeholder="因子" aria-label="因子" class="factor" @change="fill(at)" />
         <el-input v-model="factor.unit" placeholder="单位" aria-label="单位" class="unit" />
         <el-input-number v-model="factor.decimals" :min="0" :max="6" controls-position="right" aria-label="小数位数" class="small" />
         <el-input-number v-model="factor.yearlyTonnes" :controls="false" placeholder="许可年排放量（吨/年）" aria-label="许可年排放量（吨/年）" class="tonnes" />

@@ -108,7 +108,7 @@ async function save() {
         <el-option v-for="tag in ['重点排污单位', '排污许可重点管理', '正面清单']" :key="tag" :value="tag" :label="tag" />
       </el-select>
     </FormField>
-    <FormField v-if="firm || source" field="state" label="生产状态">
+    <FormField v-if="firm || source" field="state" label="生产状态" hint="自保存时起生效。此前已经停产的时段，请企业补做停运标记。">
       <el-radio-group aria-label="生产状态" v-model="model.state">
         <el-radio v-for="(state, key) in enterpriseStates" :key="key" :value="key">{{ state.word }}</el-radio>
       </el-radio-group>
