@@ -194,9 +194,11 @@ public sealed class SupervisionScene
         foreach (var item in text.Split(';'))
         {
             packer.Factor(Encoding.UTF8.GetBytes(item.Split(':')[0]));
-            foreach (var pair in item.Split(':')[1].Split(','))
+            var parts = item.Split(':')[1].Split(",Flag=");
+            foreach (var pair in parts[0].Split(','))
                 packer.Value(Encoding.UTF8.GetBytes(pair.Split('=')[0]), Encoding.UTF8.GetBytes(pair.Split('=')[1]));
-            packer.Flag(item.StartsWith("a19001", StringComparison.Ordinal) ? 'N' : flag);
+            var usual = item.StartsWith("a19001", StringComparison.Ordinal) ? 'N' : flag;
+            packer.Flag(parts.Length > 1 ? parts[1][0] : usual);
             if (suspect && !item.StartsWith("a19001", StringComparison.Ordinal))
                 packer.Mark(FactorMarks.Suspect);
         }
