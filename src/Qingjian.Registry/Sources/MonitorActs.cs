@@ -211,35 +211,48 @@ internal static class MonitorActs
         }
         var later = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(stop);
         var next = later.Where(b => b.MonitorId == monitor.SuccessorId && b.Codes.SequenceEqual(binding.Codes)).MinBy(b => b.From);
-        var longer = last > binding.Until;
+        var before = binding.Until;
         binding.Until = last;
         // A binding that the same logger has left for another one is not the successor's.
         var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, stop);
         var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, stop);
-        if (longer)
-            await CheckBinding(binding, monitor, db, check, stop, field, successor is null ? null : next?.Id);
+        if (last > before)
+            await CheckBinding(binding, monitor, db, check, stop, field, [successor is null ? null : next?.Id]);
         if (successor is null || (next is null && later.Count > 0))
         {
             if (binding.Record && later.Count == 0)
                 check.Note(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。");
             return;
         }
-        var taken =
-            next
-            ?? new Binding
-            {
-                Id = NewId.Make(),
-                MonitorId = successor.Id,
-                OutletId = binding.OutletId,
-                Codes = binding.Codes,
-                Record = binding.Record,
-            };
+        var spares = await db.Bindings.Where(b => b.MonitorId == successor.Id && b.OutletId == binding.OutletId && !b.Record).ToListAsync(stop);
+        var formerSpare = spares.Find(b => b.From == before && b.Until == before && b.Codes.SequenceEqual(binding.Codes));
+        var taken = next ?? Like(binding, successor, binding.Record);
         taken.From = last.AddDays(1);
-        await CheckBinding(taken, successor, db, check, stop, field, binding.Id);
-        if (next is null && check.IsGood)
+        await CheckBinding(taken, successor, db, check, stop, field, [binding.Id, formerSpare?.Id]);
+        if (!check.IsGood)
+            return;
+        if (next is null)
             db.Bindings.Add(taken);
+        if (formerSpare is not null)
+            db.Bindings.Remove(formerSpare);
+        // On the day of the change the successor is the spare logger, whose values count for the hours that the old one did not send.
+        var (spare, free) = (Like(binding, successor, ofRecord: false), new FormCheck());
+        (spare.From, spare.Until) = (last, last);
+        await CheckBinding(spare, successor, db, free, stop, field, [taken.Id, formerSpare?.Id]);
+        if (binding.Record && free.IsGood)
+            db.Bindings.Add(spare);
         check.Note(field, $"数采仪{successor.Mn}自{taken.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。");
     }
+
+    private static Binding Like(Binding binding, Monitor monitor, bool ofRecord) =>
+        new()
+        {
+            Id = NewId.Make(),
+            MonitorId = monitor.Id,
+            OutletId = binding.OutletId,
+            Codes = binding.Codes,
+            Record = ofRecord,
+        };
 
     /// <summary>An MN stands once, over all areas.</summary>
     internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, FormCheck check, CancellationToken stop)
@@ -263,7 +276,7 @@ internal static class MonitorActs
         FormCheck check,
         CancellationToken stop,
         string field = "from",
-        string? exceptId = null
+        List<string?>? exceptIds = null
     )
     {
         if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == binding.OutletId && o.EnterpriseId == monitor.EnterpriseId, stop) is not { } outlet)
@@ -283,7 +296,7 @@ internal static class MonitorActs
         foreach (var other in others.Where(o => o.From <= (binding.Until ?? DateOnly.MaxValue) && binding.From <= (o.Until ?? DateOnly.MaxValue)))
         {
             var shares = other.Codes.Count == 0 || binding.Codes.Count == 0 || other.Codes.Intersect(binding.Codes).Any();
-            if (!shares || other.Id == exceptId)
+            if (!shares || exceptIds?.Contains(other.Id) == true)
                 continue;
             if (other.MonitorId == binding.MonitorId)
                 check.Fault(field, $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");

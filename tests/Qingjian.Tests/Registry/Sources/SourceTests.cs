@@ -362,7 +362,9 @@ public abstract class SourceTests(HostFixture host)
         async Task<string?> SuccessorFrom()
         {
             var monitors = (await engineer.GetAsync($"/api/sources/{id}").Done()).GetProperty("monitors").EnumerateArray();
-            return monitors.Single(m => m.Id() == second).GetProperty("bindings")[0].GetProperty("from").GetString();
+            var bindings = monitors.Single(m => m.Id() == second).GetProperty("bindings").EnumerateArray().ToList();
+            bindings.Count.ShouldBe(2, "it is the spare logger on the day of the change");
+            return bindings.Single(b => b.GetProperty("record").GetBoolean()).GetProperty("from").GetString();
         }
     }
 

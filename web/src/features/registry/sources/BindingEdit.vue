@@ -30,7 +30,7 @@ const save = () =>
     <FormField field="record" label="用途">
       <el-radio-group aria-label="用途" v-model="model.record">
         <el-radio :value="true">主用（以它的数据为准）</el-radio>
-        <el-radio :value="false">备用（数据并存，不作判定）</el-radio>
+        <el-radio :value="false">备用（主用设备缺数时采用）</el-radio>
       </el-radio-group>
     </FormField>
   </FormPage>
