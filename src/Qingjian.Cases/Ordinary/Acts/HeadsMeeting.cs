@@ -52,7 +52,8 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
                 return Refusal.OfField(
                     "not-a-head",
                     "votes",
-                    $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。确是负责人的，请安全管理员在人员名录中写明职务（如副局长），或者授予局领导岗位。"
+                    $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决（生态环境行政处罚办法第五十二条）。"
+                        + "确是负责人的，请安全管理员在人员名录中写明职务（如副局长），或者授予局领导岗位。"
                 );
             if ((request.Strict || work.Strict) && !work.Case.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal))
                 return Refusal.OfField(

@@ -46,7 +46,16 @@ internal static class AccountEndpoints
         internal IReadOnlyList<PostView> Held { get; init; } = [];
     }
 
-    internal sealed record PostView(string Id, string Title, Role Role, string Organisation, string DivisionName, DateOnly Since, DateOnly? Until, string Division);
+    internal sealed record PostView(
+        string Id,
+        string Title,
+        Role Role,
+        string Organisation,
+        string DivisionName,
+        DateOnly Since,
+        DateOnly? Until,
+        string Division
+    );
 
     internal sealed record NewAccount(string UserName, string Password, string Name, string? PersonId, NewPost Post);
 
