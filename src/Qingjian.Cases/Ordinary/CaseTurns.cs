@@ -206,6 +206,7 @@ internal static class CaseTurns
     {
         if (!file.ToldParty)
             yield break;
+        DateTimeOffset? over = file.HeardUntil is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         var party = new Turn("查看文书、陈述申辩", file.ActedAt)
         {
             Of = Duty.StateDefence,
@@ -218,7 +219,10 @@ internal static class CaseTurns
             Box = InboxBox.Done,
         };
         if (file.State is CaseState.Notified)
-            yield return party;
+            yield return party with
+            {
+                ShowsUntil = over,
+            };
         // The time to ask the court runs for as long as something is owed.
         else if (file is { State: CaseState.Served or CaseState.InExecution or CaseState.Demanded, CourtBy: not null })
             yield return party with
@@ -234,7 +238,7 @@ internal static class CaseTurns
         else if (file is { State: CaseState.LegalReview or CaseState.Collective, Notice.ReceivedOn: not null, Defence: null or { WaivedAt: null } })
             yield return party with
             {
-                ShowsUntil = file.HeardUntil is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null,
+                ShowsUntil = over,
             };
     }
 

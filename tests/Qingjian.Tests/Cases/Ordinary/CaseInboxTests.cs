@@ -101,6 +101,8 @@ public abstract class CaseInboxTests(HostFixture host)
         );
         story.Day(10, 21);
         (await Step(story, story.Leader)).ShouldBe("期满后作出决定");
+        (await Line(story, story.Party)).ShouldBeNull();
+        (await Line(story, story.Officer))!["dueAt"]!.GetValue<DateTimeOffset>().ShouldBeGreaterThan(story.Host.Clock.GetUtcNow());
 
         // An extension that nobody answered before the decision waits no longer.
         await story.Act(story.Officer, "extension", new { reason = "等待结果" });
