@@ -106,6 +106,8 @@ describe('a record', () => {
     expect(lacksOf(source(...whole), Date.parse(at))).toEqual([])
     const text = sheetOf(source(...whole), at).parts.flatMap(part => [part.title, ...part.paragraphs]).join('\n')
     for (const words of ['2026年11月23日14时32分，询问是否申请回避', '五、违法情况\n阀门关着', '附二、照片和录像目录\n1．照片：喷枪']) expect(text).toContain(words)
+    const shownBefore = source(...whole, { write: { certificateShownAt: new Date(Date.parse(at) - 60_000).toISOString() } })
+    expect(sheetOf(shownBefore, at).parts.flatMap(part => part.paragraphs).join()).not.toContain('两名检查人到场')
   })
 
   it.each<[Said, string]>([
