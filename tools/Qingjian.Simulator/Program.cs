@@ -127,18 +127,19 @@ if (options.Command == "logger" && options.TextOrNull("enrol") is { } number)
 }
 
 var tally = new Tally();
-var loggers = plants.Select((plant, place) => new Logger(plant, place, host, port, clock, tally)).ToList();
+var phones = new Phones(options.Number("messages-port", port + 1), tally);
+var people = options.TextOrNull("pages") is { } pages
+    ? new Townspeople(new Uri(pages.TrimEnd('/') + '/'), options.Text("password", "Qingjian-Demo-2026"), phones, new(host, port), clock)
+    : null;
+// Judging weeks of data would take the processor from the offices.
+var firstRound = people?.FirstRound ?? Task.CompletedTask;
+var loggers = plants.Select((plant, place) => new Logger(plant, place, host, port, clock, tally) { HoldsOlderUntil = firstRound }).ToList();
 var running = loggers.Select(logger => logger.Run(options.Command == "city" ? options.Number("history-days", 0) : 0, stop.Token)).ToList();
-if (options.TextOrNull("pages") is { } pages)
+if (people is not null)
 {
-    var phones = new Phones(options.Number("messages-port", port + 1), tally);
+    var registered = loggers.Take(own).ToList();
     running.Add(phones.Run(stop.Token));
-    running.Add(
-        new Townspeople(new Uri(pages.TrimEnd('/') + '/'), options.Text("password", "Qingjian-Demo-2026"), phones, new(host, port), clock).Run(
-            Task.WhenAll(loggers.Take(own).Select(logger => logger.History)),
-            stop.Token
-        )
-    );
+    running.Add(people.Run(Task.WhenAll(registered.Select(each => each.LastDays)), Task.WhenAll(registered.Select(each => each.History)), stop.Token));
 }
 while (!stop.IsCancellationRequested)
 {

@@ -23,6 +23,8 @@ internal static class LiveDemo
             "--Gateway:Address=127.0.0.1",
             "--Gateway:Port=9212",
             "--Gateway:MostPerAddress=20000",
+            // A month of history would take minutes at the rate that is allowed to a real logger.
+            "--Gateway:PacketBurst=20000",
             "--Logging:LogLevel:Default=Warning",
         ];
 
@@ -48,6 +50,8 @@ internal static class LiveDemo
             账号都在登录页上，口令 Qingjian-Demo-2026。按 Ctrl-C 停止；数据留在 {folder}。
             """
         );
+        if (city is not null)
+            Console.WriteLine("正在导入演示城市过去一年的数据，现在就可以登录，数据会陆续出现。");
         // Before the house: its people would complain of closed doors.
         app.Lifetime.ApplicationStopping.Register(() => city?.Kill());
         await app.WaitForShutdownAsync();
@@ -86,6 +90,11 @@ internal static class LiveDemo
         var lines = TextWriter.Synchronized(new StreamWriter(log) { AutoFlush = true });
         city.OutputDataReceived += (_, line) => lines.WriteLine(line.Data);
         city.ErrorDataReceived += (_, line) => lines.WriteLine(line.Data);
+        city.OutputDataReceived += (_, line) =>
+        {
+            if (line.Data?.Contains("demo city is ready", StringComparison.Ordinal) == true)
+                Console.WriteLine($"演示城市已经准备好，请打开 {pages}");
+        };
         city.BeginOutputReadLine();
         city.BeginErrorReadLine();
         return city;

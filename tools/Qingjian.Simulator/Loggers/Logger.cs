@@ -33,6 +33,14 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
 
     private readonly TaskCompletionSource history = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private readonly TaskCompletionSource lastDays = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The history before the last two days is held back until this completes, and live data go on meanwhile.</summary>
+    public Task HoldsOlderUntil { get; init; } = Task.CompletedTask;
+
+    /// <summary>Completes when the last two days of the history have been sent.</summary>
+    public Task LastDays => lastDays.Task;
+
     /// <summary>Completes when the history has been sent.</summary>
     public Task History => history.Task;
 
@@ -40,7 +48,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
     {
         // History is sent while live data go on: it writes into a buffer of its own.
         var obey = new Obey(plant, new Uploads(plant, place), Now);
-        var filled = false;
+        var held = new List<(int Command, DateTime Start)>();
         while (!stop.IsCancellationRequested)
         {
             try
@@ -51,11 +59,14 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
                 {
                     if (plant.AsksKey)
                         await Count(link, Frames.Of(plant, 1014, Now(), new DataArea().Field("SKCreateTime", $"{Now():yyyyMMddHHmmssfff}")), stop);
-                    if (!filled && historyDays > 0)
-                        await Fill(link, historyDays, stop);
-                    filled = true;
-                    history.TrySetResult();
-                    await Live(link, obey, stop);
+                    if (!LastDays.IsCompleted && historyDays > 0)
+                    {
+                        var (sends, recent) = (Past(historyDays), Now().Date.AddDays(-2));
+                        held = HoldsOlderUntil.IsCompleted ? [] : sends.FindAll(send => send.Start < recent);
+                        await Fill(link, sends.Except(held), stop);
+                    }
+                    lastDays.TrySetResult();
+                    await Live(link, obey, held, stop);
                 }
                 finally
                 {
@@ -81,7 +92,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
     private DateTime Now() => clock.GetUtcNow().ToOffset(Beijing).DateTime;
 
     // Hours and days of the whole stretch, minutes of its last two days. Some hours come in reversed order, some never.
-    private async Task Fill(Link link, int days, CancellationToken stop)
+    private List<(int Command, DateTime Start)> Past(int days)
     {
         var now = Now();
         var hour = now.Date.AddHours(now.Hour);
@@ -109,7 +120,20 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         }
         if (place % 9 == 3)
             sends.Reverse();
+        return sends;
 
+        void Hours(DateTime from, DateTime to)
+        {
+            for (var at = from; at < to; at = at.AddHours(1))
+                if (!Script.Missing(plant, at))
+                    sends.Add((2061, at));
+            for (var day = from; day < to && day.AddDays(1) <= now; day = day.AddDays(1))
+                sends.Add((2031, day));
+        }
+    }
+
+    private async Task Fill(Link link, IEnumerable<(int Command, DateTime Start)> sends, CancellationToken stop)
+    {
         using var window = new SemaphoreSlim(Window);
         var running = new List<Task>();
         foreach (var (command, start) in sends)
@@ -129,15 +153,6 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         }
         await Task.WhenAll(running);
 
-        void Hours(DateTime from, DateTime to)
-        {
-            for (var at = from; at < to; at = at.AddHours(1))
-                if (!Script.Missing(plant, at))
-                    sends.Add((2061, at));
-            for (var day = from; day < to && day.AddDays(1) <= now; day = day.AddDays(1))
-                sends.Add((2031, day));
-        }
-
         async Task One(ReadOnlyMemory<byte> frame)
         {
             try
@@ -151,7 +166,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         }
     }
 
-    private async Task Live(Link link, Obey obey, CancellationToken stop)
+    private async Task Live(Link link, Obey obey, List<(int Command, DateTime Start)> held, CancellationToken stop)
     {
         var next = Now();
         var minutes = Floor(Now(), TimeSpan.FromMinutes(obey.MinuteInterval));
@@ -161,6 +176,11 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         var turn = 0;
         while (!link.IsClosed)
         {
+            if (!History.IsCompleted && HoldsOlderUntil.IsCompleted)
+            {
+                await Fill(link, held, stop);
+                history.TrySetResult();
+            }
             var now = Now();
             if (!SilentNow(now))
             {

@@ -7,7 +7,9 @@ internal enum Reach
 {
     OnSpot,
     Filed,
+    Ordered,
     Decided,
+    Published,
     Paid,
 }
 
@@ -28,7 +30,7 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             await PunishOnSpot(clue, offence, receiver, stop);
             return;
         }
-        await using var leader = await signIn("juzhang", stop);
+        var leader = await signIn("juzhang", stop);
         var conditions = new
         {
             primaFacie = true,
@@ -47,12 +49,18 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             stop
         );
         var file = $"api/cases/{begun.GetProperty("id")}";
-        await using var head = await signIn("zhidui", stop);
+        var head = await signIn("zhidui", stop);
         await head.Take(file, "endorse-filing", new { opinion = "同意承办人意见，报请审批。" }, stop);
         await leader.Take(file, "approve-filing", new { opinion = "同意立案。" }, stop);
         await officer.Take(file, "begin-investigation", new { noConflict = true }, stop);
         if (offence.Reach is Reach.Filed)
             return;
+        if (offence.Reach is Reach.Ordered)
+        {
+            var order = new { content = $"{offence.Facts}，责令限期改正。", due = Today.AddDays(15) };
+            await Serve(file, await officer.Take(file, "order-rectification", order, stop), receiver, stop);
+            return;
+        }
         await Report(file, offence, stop);
         await Review(file, stop);
         await Serve(file, await officer.Take(file, "notice", new { }, stop), receiver, stop);
@@ -82,6 +90,21 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 },
                 stop
             );
+        if (offence.Reach >= Reach.Published)
+            await Publish(begun.Text("id"), stop);
+    }
+
+    private async Task Publish(string caseId, CancellationToken stop)
+    {
+        var desk = await signIn("fagui", stop);
+        // The server prepares the public text in the background.
+        for (var tries = 0; tries < 120; tries++, await Task.Delay(TimeSpan.FromSeconds(1), clock, stop))
+            if ((await desk.Rows("api/publications?state=prepared", stop)).FindAll(row => row.Text("caseId") == caseId) is [var prepared])
+            {
+                await desk.Take($"api/publications/{prepared.Text("id")}", "publish", new { compared = true }, stop);
+                return;
+            }
+        throw new KeyNotFoundException($"No publication was prepared for the case {caseId}.");
     }
 
     private async Task PunishOnSpot(string clue, Offence offence, string receiver, CancellationToken stop)
@@ -136,7 +159,7 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
 
     private async Task Review(string file, CancellationToken stop)
     {
-        await using var reviewer = await signIn("anshen", stop);
+        var reviewer = await signIn("anshen", stop);
         var names = (await reviewer.Get($"{file}/choices", stop)).GetProperty("reviewItems").EnumerateArray();
         await reviewer.Take(
             file,

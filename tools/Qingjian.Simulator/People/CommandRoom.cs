@@ -10,7 +10,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
     /// <summary>Once in the life of the city.</summary>
     public async Task<bool> Command(CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
+        var lead = await signIn("zhidui", stop);
         if ((await lead.Get($"api/joint-sessions?q={Topic}", stop)).GetProperty("total").GetInt32() > 0)
             return true;
         var cement = await Source(lead, "611024", "水泥", stop);
@@ -36,7 +36,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
             },
             stop
         );
-        return $"api/joint-sessions/{Text(begun, "id")}";
+        return $"api/joint-sessions/{begun.Text("id")}";
     }
 
     private async Task Decide(Person lead, string session, CancellationToken stop)
@@ -83,8 +83,8 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                 stop
             );
         await Take(lead, session, "conclude", version => new { version }, stop);
-        var first = Text((await lead.Get(session, stop)).GetProperty("thing").GetProperty("motions")[0], "id");
-        await using var engineer = await signIn("jiankong", stop);
+        var first = (await lead.Get(session, stop)).GetProperty("thing").GetProperty("motions")[0].Text("id");
+        var engineer = await signIn("jiankong", stop);
         await Take(engineer, $"api/resolutions/{first}", "finish", version => new { version, result = "已导出，对不上的时段都在夜间，已交支队。" }, stop);
     }
 
@@ -112,8 +112,8 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
             },
             stop
         );
-        var verified = await Take(lead, $"api/clues/{Text(clue, "id")}", "verify", version => new { version, opinion = "立即现场核查。" }, stop);
-        var task = $"api/tasks/{Text(verified, "taskId")}";
+        var verified = await Take(lead, $"api/clues/{clue.Text("id")}", "verify", version => new { version, opinion = "立即现场核查。" }, stop);
+        var task = $"api/tasks/{verified.Text("taskId")}";
         await Take(
             lead,
             task,
@@ -138,7 +138,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
             },
             stop
         );
-        await using var officer = await signIn(crew.Account, stop);
+        var officer = await signIn(crew.Account, stop);
         await Take(officer, task, "accept", version => new { version }, stop);
         await lead.Post($"{task}/messages", new { id = Guid.NewGuid().ToString("N"), text = "先看中控室的历史曲线，再看设备。" }, stop);
         if (arrives)
@@ -149,13 +149,11 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
         await who.Post($"{thing}/{act}", body((await who.Get(thing, stop)).GetProperty("version").GetInt64()), stop);
 
     private static async Task<string> Source(Person lead, string division, string name, CancellationToken stop) =>
-        Text((await lead.Get($"api/readings/latest?division={division}&medium=air&q={name}", stop)).GetProperty("items")[0], "enterpriseId");
+        (await lead.Get($"api/readings/latest?division={division}&medium=air&q={name}", stop)).GetProperty("items")[0].Text("enterpriseId");
 
     private static async Task<Dictionary<string, string>> People(Person lead, CancellationToken stop) =>
         (await lead.Get("api/joint-sessions/people", stop))
             .EnumerateArray()
-            .DistinctBy(each => Text(each, "name"))
-            .ToDictionary(each => Text(each, "name"), each => Text(each, "personId"));
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
+            .DistinctBy(each => each.Text("name"))
+            .ToDictionary(each => each.Text("name"), each => each.Text("personId"));
 }

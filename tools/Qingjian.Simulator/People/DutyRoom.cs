@@ -30,10 +30,9 @@ internal sealed class DutyRoom(Func<string, CancellationToken, Task<Person>> sig
         {
             if (Account(shift.Leaving) is not { } leaves || Account(shift.Coming) is not { } comes)
                 continue;
-            JsonElement given;
-            await using (var leaving = await signIn(leaves, stop))
-                given = await leaving.Post("api/duty/handovers", new { shiftId = shift.Id, note = Notes.GetValueOrDefault(shift.Name, "无异常。") }, stop);
-            await using var coming = await signIn(comes, stop);
+            var leaving = await signIn(leaves, stop);
+            var given = await leaving.Post("api/duty/handovers", new { shiftId = shift.Id, note = Notes.GetValueOrDefault(shift.Name, "无异常。") }, stop);
+            var coming = await signIn(comes, stop);
             await coming.Post(
                 $"api/duty/handovers/{given.GetProperty("id").GetString()}/take",
                 new { version = given.GetProperty("version").GetInt64(), note = "已逐项核对移交清单，继续跟踪。" },
@@ -66,7 +65,7 @@ internal sealed class DutyRoom(Func<string, CancellationToken, Task<Person>> sig
 
     private async Task<List<Shift>> Ended(DateTimeOffset now, CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
+        var lead = await signIn("zhidui", stop);
         var given = (await lead.Get("api/duty/handovers?size=50", stop))
             .GetProperty("items")
             .EnumerateArray()

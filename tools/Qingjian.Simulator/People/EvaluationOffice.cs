@@ -9,7 +9,7 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
 
     public async Task Work(CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
+        var lead = await signIn("zhidui", stop);
         await Evaluate(lead, stop);
         await Drill(lead, stop);
     }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 
 namespace Qingjian.Simulator.People;
 
@@ -26,12 +25,12 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
 
     public async Task<bool> Work(CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
+        var lead = await signIn("zhidui", stop);
         if ((await lead.Get("api/exam-sites", stop)).GetProperty("total").GetInt32() > 0)
             return true;
         var usual = (await lead.Get("api/departments/offers", stop)).GetProperty("usual").EnumerateArray();
-        foreach (var department in usual.Where(each => Text(each, "division") == "611002"))
-            await lead.Post("api/departments", new { name = Text(department, "name") }, stop);
+        foreach (var department in usual.Where(each => each.Text("division") == "611002"))
+            await lead.Post("api/departments", new { name = department.Text("name") }, stop);
         var begun = new
         {
             kind = "exams",
@@ -40,17 +39,17 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
             from = today.AddDays(-3),
             until = today.AddDays(3),
         };
-        var id = Text(await lead.Post("api/campaigns", begun, stop), "id");
+        var id = (await lead.Post("api/campaigns", begun, stop)).Text("id");
         var at = $"api/campaigns/{id}";
         foreach (var site in Sites)
             await Ring(lead, at, site, stop);
         await lead.Take(at, "start", new { }, stop);
         foreach (var point in (await lead.Get($"api/campaign-points?campaignId={id}", stop)).GetProperty("items").EnumerateArray())
         {
-            var found = Array.Find(Around, each => Text(point, "name").EndsWith(each.Name, StringComparison.Ordinal)).Found;
-            var note = Text(point, "group") == Sites[0].Group ? found : "";
+            var found = Array.Find(Around, each => point.Text("name").EndsWith(each.Name, StringComparison.Ordinal)).Found;
+            var note = point.Text("group") == Sites[0].Group ? found : "";
             if (note is not null)
-                await lead.Take($"api/campaign-points/{Text(point, "id")}", "record", new { result = note.Length > 0 ? "found" : "clean", note }, stop);
+                await lead.Take($"api/campaign-points/{point.Text("id")}", "record", new { result = note.Length > 0 ? "found" : "clean", note }, stop);
         }
         return true;
     }
@@ -81,6 +80,4 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
 
     private static string Line(string name, double longitude, double latitude) =>
         string.Create(CultureInfo.InvariantCulture, $"{name} {longitude:F5} {latitude:F5}");
-
-    private static string Text(JsonElement json, string name) => json.GetProperty(name).GetString() ?? "";
 }

@@ -21,12 +21,15 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         Offence? Found = null
     );
 
+    /// <summary>The guided tour finds its matter by this name, so the firm has no other complaint, clue, task or case.</summary>
+    public const string Toured = "商州平湖矿业";
+
     private const string Contact = "吴某";
 
     private static readonly Visit[] Visits =
     [
         new(
-            "商州平湖矿业",
+            Toured,
             "zhifa1",
             "秦佳佳、秦雪峰",
             "air",
@@ -43,7 +46,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             "夜间有恶臭",
             "cityLine",
             "smell",
-            new("V032", "污水站没有加盖除臭，厂界恶臭明显", 18_000, Reach.Decided)
+            new("V032", "污水站没有加盖除臭，厂界恶臭明显", 18_000, Reach.Published)
         ),
         new(
             "山阳丰泽药业",
@@ -63,8 +66,9 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             "废石露天堆放",
             "letter",
             "waste",
-            new("V043", "废石堆场没有防渗、防流失措施", 0, Reach.Filed)
+            new("V043", "废石堆场没有防渗、防流失措施", 0, Reach.Ordered)
         ),
+        new("商州九成", "zhifa2", "陶雨桐、秦雪峰", "air", "卸料大厅有臭味", "web", "smell", new("V032", "卸料大厅的除臭设施停用，厂界恶臭明显", 24_000, Reach.Published)),
         new("商州长虹食品", "zhifa2", "秦佳佳、陶雨桐", "water", "核对排污登记", Found: new("V019", "新增的生产线没有填报排污登记信息", 2_000, Reach.OnSpot)),
         new("柞水白露药业", "zhifa1", "秦雪峰、陶雨桐", "air", "检查废气治理设施", Found: new("V029", "溶剂回收工段的废气没有密闭收集", 0, Reach.Filed)),
         new("商南久安食品", "zhifa1", "秦雪峰、陶雨桐", "noise", "冷库机组夜间噪声扰民", "hotline", "noise"),
@@ -78,22 +82,22 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     // It is accepted, and waits for whoever looks at the demo.
     private static readonly Visit Waiting = new("丹凤百川食品", "", "", "air", "锅炉冒黑烟", "hotline", "smoke");
 
-    /// <summary>Once in the life of the city: an enterprise that somebody has turned to already is left alone.</summary>
+    /// <summary>Once in the life of the city: a matter that has begun is left alone.</summary>
     public async Task Enforce(CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
+        var lead = await signIn("zhidui", stop);
         foreach (var visit in Visits.Append(Waiting))
         {
-            if (await First(lead, "sources", visit.Firm, stop) is not { } firm || await IsKnown(lead, visit.Firm, stop))
+            if (await First(lead, "sources", visit.Firm, stop) is not { } firm || await IsKnown(lead, visit, stop))
                 continue;
             var complaint = visit.Nuisance is null ? null : await Complain(lead, visit, firm, stop);
             if (visit == Waiting)
                 continue;
-            await using var officer = await signIn(visit.Account, stop);
-            var task = await Begin(lead, visit, Text(firm, "id"), stop);
+            var officer = await signIn(visit.Account, stop);
+            var task = await Begin(lead, visit, firm.Text("id"), stop);
             await Send(lead, task, visit.Crew, stop);
             await officer.Take(task, "accept", new { }, stop);
-            await Record(officer, task, visit.Found?.Facts, stop);
+            await Record(officer, task, visit.Found?.Facts, visit is { Element: "water", Found: not null }, stop);
             await lead.Take(task, "verify", new { }, stop);
             if (visit.Found is null)
                 await lead.Take(task, "close", new { }, stop);
@@ -109,18 +113,32 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     /// <param name="found">What they find; null for nothing.</param>
     public async Task LookInto(Person lead, string clue, string? found, CancellationToken stop)
     {
-        await using var officer = await signIn("zhifa1", stop);
+        var officer = await signIn("zhifa1", stop);
         var task = await Verify(lead, clue, stop);
         await Send(lead, task, "秦雪峰、陶雨桐", stop);
         await officer.Take(task, "accept", new { }, stop);
-        await Record(officer, task, found, stop);
+        await Record(officer, task, found, sampled: false, stop);
         await lead.Take(task, "verify", new { }, stop);
         if (found is null)
             await lead.Take(task, "close", new { }, stop);
     }
 
-    private static async Task<bool> IsKnown(Person lead, string firm, CancellationToken stop) =>
-        (await First(lead, "tasks", firm, stop) ?? await First(lead, "clues", firm, stop) ?? await First(lead, "complaints", firm, stop)) is not null;
+    /// <summary>Two officers go where a clue leads, together with whoever reported it. Their record waits for the head.</summary>
+    public async Task GoWith(Person lead, string clue, string personId, CancellationToken stop)
+    {
+        var officer = await signIn("zhifa2", stop);
+        var task = await Verify(lead, clue, stop);
+        await Send(lead, task, "陶雨桐、秦雪峰", stop);
+        await lead.Take(task, "invite", new { personId, joining = "partner" }, stop);
+        await officer.Take(task, "accept", new { }, stop);
+        await Record(officer, task, "砂石露天堆放，没有苫盖", sampled: false, stop);
+    }
+
+    private static async Task<bool> IsKnown(Person lead, Visit visit, CancellationToken stop) =>
+        visit.Source is null
+            ? (await lead.Rows($"api/tasks?q={visit.Firm}&size=200", stop)).Exists(task => task.Text("importedOn") is "" && task.Says("title", "日常检查"))
+        : visit.Nuisance is null ? (await lead.Rows($"api/clues?q={visit.Firm}&size=200", stop)).Exists(clue => clue.Says("content", visit.Matter))
+        : await lead.SeesAny($"api/complaints?q={visit.Matter}", stop);
 
     private static async Task<string> Complain(Person lead, Visit visit, JsonElement firm, CancellationToken stop)
     {
@@ -128,19 +146,19 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         {
             channel = visit.Source,
             kind = visit.Nuisance,
-            division = Text(firm, "division"),
-            place = Text(firm, "name"),
-            text = $"{Text(firm, "name")}{visit.Matter}，请查处。",
+            division = firm.Text("division"),
+            place = firm.Text("name"),
+            text = $"{firm.Text("name")}{visit.Matter}，请查处。",
         };
-        var complaint = $"api/complaints/{Text(await lead.Post("api/complaints", told, stop), "id")}";
-        await lead.Take(complaint, "accept", new { matter = $"群众反映{visit.Matter}。", enterpriseId = Text(firm, "id") }, stop);
+        var complaint = $"api/complaints/{(await lead.Post("api/complaints", told, stop)).Text("id")}";
+        await lead.Take(complaint, "accept", new { matter = $"群众反映{visit.Matter}。", enterpriseId = firm.Text("id") }, stop);
         return complaint;
     }
 
     private async Task<string> Begin(Person lead, Visit visit, string enterpriseId, CancellationToken stop)
     {
         if (visit.Source is null)
-            return $"api/tasks/{Text(await lead.Post("api/tasks", new { enterpriseId, element = visit.Element, matter = visit.Matter }, stop), "id")}";
+            return $"api/tasks/{(await lead.Post("api/tasks", new { enterpriseId, element = visit.Element, matter = visit.Matter }, stop)).Text("id")}";
         if (visit.Nuisance is null)
             await lead.Post(
                 "api/clues",
@@ -159,7 +177,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
 
     private async Task<string> Verify(Person lead, string clue, CancellationToken stop)
     {
-        var task = $"api/tasks/{Text(await lead.Take(clue, "verify", new { opinion = "到现场核查。" }, stop), "taskId")}";
+        var task = $"api/tasks/{(await lead.Take(clue, "verify", new { opinion = "到现场核查。" }, stop)).Text("taskId")}";
         var dueOn = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(7);
         await lead.Take(
             task,
@@ -178,13 +196,13 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     private static async Task Send(Person lead, string task, string names, CancellationToken stop)
     {
         var people = (await lead.Get("api/joint-sessions/people", stop)).EnumerateArray().ToList();
-        var crew = Array.ConvertAll(names.Split('、'), name => Text(people.First(one => Text(one, "name") == name), "personId"));
+        var crew = Array.ConvertAll(names.Split('、'), name => people.First(one => one.Text("name") == name).Text("personId"));
         await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, stop);
     }
 
-    private async Task Record(Person officer, string task, string? found, CancellationToken stop)
+    private async Task Record(Person officer, string task, string? found, bool sampled, CancellationToken stop)
     {
-        var record = $"api/inspections/{Text(await officer.Take(task, "arrive", new { }, stop), "id")}";
+        var record = $"api/inspections/{(await officer.Take(task, "arrive", new { }, stop)).Text("id")}";
         var blank = await officer.Get(record, stop);
         var startedAt = blank.GetProperty("startedAt");
         var content = blank.GetProperty("content").EnumerateObject().ToDictionary(field => field.Name, object (field) => field.Value);
@@ -195,13 +213,19 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         content["production"] = "检查时正常生产。";
         content["permits"] = "环评批复和排污许可证齐全。";
         content["treatment"] = "逐一查看了产污工段和治理设施。";
-        content["sampling"] = "未采样。";
+        content["sampling"] = sampled ? "在废水总排口采样一瓶，当场加封。" : "未采样。";
+        if (sampled)
+        {
+            var code = record[^6..].ToUpperInvariant();
+            content["samples"] = new[] { new { bottle = $"YS{code}", seal = $"FT{code}", point = "废水总排口", factors = "化学需氧量、氨氮", at = startedAt } };
+        }
         content["found"] = found is not null;
         content["violation"] = found ?? "未发现违法行为";
         content["measures"] = found is null ? "" : "责令改正。";
         content["answers"] = Answers(blank.GetProperty("checklist"));
         // A record ends after it began.
-        await Task.Delay(TimeSpan.FromSeconds(1), clock, stop);
+        while (clock.GetUtcNow() <= startedAt.GetDateTimeOffset().AddMilliseconds(50))
+            await Task.Delay(TimeSpan.FromMilliseconds(50), clock, stop);
         await officer.Put(
             record,
             new
@@ -233,7 +257,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
                 new
                 {
                     role = "officer",
-                    personId = Text(one, "personId"),
+                    personId = one.Text("personId"),
                     fileId,
                     refused = false,
                 },
@@ -260,7 +284,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             :
             [
                 .. from item in checklist.GetProperty("items").EnumerateArray()
-                let answer = Text(item, "answerType") switch
+                let answer = item.Text("answerType") switch
                 {
                     "yes_no_na" => "na",
                     "number" => "1",
@@ -271,17 +295,16 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
                 where item.GetProperty("key").GetBoolean()
                 select new
                 {
-                    itemId = Text(item, "id"),
+                    itemId = item.Text("id"),
                     answer,
                     note = "演示",
                 },
             ];
 
+    // The firm's loggers may have brought clues of their own.
     private static async Task<string> Clue(Person lead, Visit visit, CancellationToken stop) =>
-        $"api/clues/{Text(await First(lead, "clues", visit.Firm, stop) ?? throw new KeyNotFoundException($"No clue on {visit.Firm}."), "id")}";
+        $"api/clues/{(await lead.Rows($"api/clues?q={visit.Firm}", stop)).First(clue => clue.Text("sourceCode") != "auto_monitoring").Text("id")}";
 
     private static async Task<JsonElement?> First(Person lead, string list, string words, CancellationToken stop) =>
         (await lead.Get($"api/{list}?q={words}", stop)).GetProperty("items").EnumerateArray().Cast<JsonElement?>().FirstOrDefault();
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
 }

@@ -20,7 +20,7 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
 
     public async Task<bool> Work(CancellationToken stop)
     {
-        await using var forecaster = await signIn("jiankong", stop);
+        var forecaster = await signIn("jiankong", stop);
         // The house may have issued today's by itself, but never those of past days.
         if (await Total(forecaster, $"api/forecasts?from={today:O}", stop) == 0 || await Total(forecaster, "api/forecasts?reforecast=true", stop) == 0)
             await forecaster.Post("api/forecasts", new { from = today.AddDays(-DaysBack), to = today }, stop);
@@ -103,7 +103,7 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
             },
             stop
         );
-        await using var leader = await signIn("juzhang", stop);
+        var leader = await signIn("juzhang", stop);
         await leader.Take($"api/episodes/{known.GetProperty("id").GetString()}", "approve", new { }, stop);
         // No county proposes for days on which the city's warning holds.
         var next = today.AddDays(1) > first.AddDays(4) ? today.AddDays(1) : first.AddDays(4);

@@ -29,8 +29,8 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
 
     public async Task<bool> Inspect(CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
-        await using var leader = await signIn("juzhang", stop);
+        var lead = await signIn("zhidui", stop);
+        var leader = await signIn("juzhang", stop);
         foreach (
             var (account, unit, subject, faults) in new[]
             {
@@ -39,13 +39,13 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
             }
         )
         {
-            await using var head = await signIn(account, stop);
+            var head = await signIn(account, stop);
             if (await IsEmpty(head, "api/oversights", stop))
                 await Mend(await Oversee(lead, leader, unit, subject, faults, stop), faults, head, lead, stop);
         }
         foreach (var account in Applicants)
         {
-            await using var head = await signIn(account, stop);
+            var head = await signIn(account, stop);
             if (await IsEmpty(head, "api/model-units", stop))
                 await Apply(head, account == Applicants[0] ? (lead, leader) : null, stop);
         }

@@ -11,7 +11,7 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
     /// looks.</summary>
     public async Task<bool> Analyse(CancellationToken stop)
     {
-        await using var officer = await signIn("zhifa1", stop);
+        var officer = await signIn("zhifa1", stop);
         if (await Waiting(officer, stop) is not { } sample)
             return false;
         if (sample.ValueKind == JsonValueKind.Undefined)
@@ -40,7 +40,7 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
             },
             stop
         );
-        await using var station = await signIn("jiankong", stop);
+        var station = await signIn("jiankong", stop);
         await station.Post(
             $"{path}/receive",
             new

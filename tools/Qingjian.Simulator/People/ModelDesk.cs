@@ -20,18 +20,19 @@ internal sealed class ModelDesk(Func<string, CancellationToken, Task<Person>> si
     /// <summary>Once in the life of the city; false while the night's checks have found nothing yet.</summary>
     public async Task<bool> Work(CancellationToken stop)
     {
-        await using var lead = await signIn("zhidui", stop);
-        if ((await Items(lead, "api/target-lists?size=1", stop)).Count > 0)
+        var lead = await signIn("zhidui", stop);
+        if ((await lead.Rows("api/target-lists?size=1", stop)).Count > 0)
             return true;
         await DrawParks(stop);
-        var hits = await Items(lead, "api/findings?state=standing&sort=-score&size=200", stop);
+        var hits = await lead.Rows("api/findings?state=standing&sort=-score&size=200", stop);
         if (hits.Count == 0)
             return false;
-        var done = (await Items(lead, "api/datasets/model-clues/rows?measure=precision&size=200", stop)).Count;
+        var done = (await lead.Rows("api/datasets/model-clues/rows?measure=precision&size=200", stop)).Count;
+        var toured = await lead.Find("api/sources", FieldOffice.Toured, stop);
         var field = new FieldOffice(signIn, clock);
-        foreach (var hit in hits.OrderByDescending(each => Text(each, "code")[0]).DistinctBy(each => Text(each, "enterpriseId")))
-            if (done < Visits && await ClueOf(lead, hit, stop) is { } clue)
-                await field.LookInto(lead, $"api/clues/{clue}", done++ % 3 == 1 ? null : $"{Text(hit, "factorName")}自动监测设备没有正常运行", stop);
+        foreach (var hit in hits.OrderByDescending(each => each.Text("code")[0]).DistinctBy(each => each.Text("enterpriseId")))
+            if (done < Visits && hit.Text("enterpriseId") != toured && await ClueOf(lead, hit, stop) is { } clue)
+                await field.LookInto(lead, $"api/clues/{clue}", done++ % 3 == 1 ? null : $"{hit.Text("factorName")}自动监测设备没有正常运行", stop);
         await lead.Post("api/target-lists", new { size = 10 }, stop);
         return true;
     }
@@ -39,24 +40,17 @@ internal sealed class ModelDesk(Func<string, CancellationToken, Task<Person>> si
     // The clue that the hit stands behind, or a new one; null where somebody has turned to it already.
     private static async Task<string?> ClueOf(Person lead, JsonElement hit, CancellationToken stop)
     {
-        var path = $"api/model-clues/of-hit/{Text(hit, "id")}";
+        var path = $"api/model-clues/of-hit/{hit.Text("id")}";
         if ((await lead.Get(path, stop)).GetProperty("clues").EnumerateArray().ToList() is not [var known, ..])
-            return Text(await lead.Post(path, new { reason = "曲线与工况不符，没有对应的标记" }, stop), "id");
-        return Text(await lead.Get($"api/clues/{Text(known, "id")}", stop), "state") == "registered" ? Text(known, "id") : null;
+            return (await lead.Post(path, new { reason = "曲线与工况不符，没有对应的标记" }, stop)).Text("id");
+        return (await lead.Get($"api/clues/{known.Text("id")}", stop)).Text("state") == "registered" ? known.Text("id") : null;
     }
 
     private async Task DrawParks(CancellationToken stop)
     {
-        await using var engineer = await signIn("jiankong", stop);
+        var engineer = await signIn("jiankong", stop);
         if ((await engineer.Get("api/portraits/park", stop)).GetProperty("total").GetInt32() > 0)
             return;
-        using var table = new StringContent(Parks);
-        using var form = new MultipartFormDataContent { { table, "file", "园区.csv" } };
-        await engineer.Post($"api/imports/batches/{Text(await engineer.Post("api/imports/zones", form, stop), "id")}/take", new { }, stop);
+        await engineer.Import("zones", "园区", Parks, stop);
     }
-
-    private static async Task<List<JsonElement>> Items(Person who, string list, CancellationToken stop) =>
-        [.. (await who.Get(list, stop)).GetProperty("items").EnumerateArray()];
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
 }

@@ -16,7 +16,7 @@ internal sealed class MonitoringStation(Func<string, CancellationToken, Task<Per
         var now = (clock.GetUtcNow() + Beijing).ToUnixTimeSeconds() / 3600;
         if (sent == now)
             return true;
-        await using var engineer = await signIn("jiankong", stop);
+        var engineer = await signIn("jiankong", stop);
         var known = (await engineer.Get("api/sites/all", stop))
             .EnumerateArray()
             .ToDictionary(site => site.GetProperty("code").GetString()!, site => site.GetProperty("id").GetString());

@@ -80,8 +80,8 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
         var now = (clock.GetUtcNow() + Beijing).ToUnixTimeSeconds() / 3600;
         if (sent == now)
             return true;
-        await using var engineer = await signIn("jiankong", stop);
-        var known = (await engineer.Get("api/sites/all", stop)).EnumerateArray().ToDictionary(site => Text(site, "code"), site => Text(site, "id"));
+        var engineer = await signIn("jiankong", stop);
+        var known = (await engineer.Get("api/sites/all", stop)).EnumerateArray().ToDictionary(site => site.Text("code"), site => site.Text("id"));
         foreach (var point in All)
         {
             var id = known.GetValueOrDefault(point.Site.Code) ?? await Register(engineer, point, stop);
@@ -113,7 +113,7 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
         (body["department"], body["method"], body["zone"]) = (point.Department, point.Method, point.Zone);
         if (point.Department != "生态环境")
             body["keeper"] = $"演示市{point.Department}局";
-        return Text(await engineer.Post("api/sites", body, stop), "id");
+        return (await engineer.Post("api/sites", body, stop)).Text("id");
     }
 
     private async Task Speak(Person engineer, string id, Point point, IEnumerable<long> hours, CancellationToken stop)
@@ -167,11 +167,11 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
         if ((await engineer.Get("api/data-releases", stop)).GetProperty("total").GetInt32() > 0)
             return;
         var month = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime).AddMonths(-1);
-        var path = $"api/data-releases/{Text(await engineer.Post("api/data-releases", new { month }, stop), "id")}";
+        var path = $"api/data-releases/{(await engineer.Post("api/data-releases", new { month }, stop)).Text("id")}";
         var differing = (await engineer.Get($"{path}/lines", stop)).EnumerateArray().Where(line => line.GetProperty("differs").GetBoolean());
-        foreach (var place in differing.Select(line => line.GetProperty("place")).Where(place => Text(place, "factor") == "PM2.5"))
+        foreach (var place in differing.Select(line => line.GetProperty("place")).Where(place => place.Text("factor") == "PM2.5"))
         {
-            var (key, holds) = (Text(place, "key"), Text(place.GetProperty("figures")[0], "siteId"));
+            var (key, holds) = (place.Text("key"), place.GetProperty("figures")[0].Text("siteId"));
             await engineer.Take(
                 path,
                 "explain",
@@ -252,6 +252,4 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
     }
 
     private static IEnumerable<long> Hours(long first, long end) => Enumerable.Range(0, (int)(end - first)).Select(later => first + later);
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
 }

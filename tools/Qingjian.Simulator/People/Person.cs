@@ -5,21 +5,22 @@ using System.Text.Json;
 namespace Qingjian.Simulator.People;
 
 /// <summary>Somebody of the demo city at the pages' own interface: signed in with name and password, or a plant's system with a token.</summary>
-internal sealed class Person : IAsyncDisposable
+internal sealed class Person : IDisposable
 {
     private readonly HttpClient http;
-    private bool signedIn;
+    private readonly SemaphoreSlim signingIn = new(1);
+    private object? account;
+    private int sessions;
 
-    private Person(Uri pages) => http = new HttpClient(new SocketsHttpHandler { CookieContainer = new CookieContainer() }) { BaseAddress = pages };
+    // A busy machine may take minutes to answer, and giving up would leave a matter half done.
+    private Person(Uri pages) =>
+        http = new HttpClient(new SocketsHttpHandler { CookieContainer = new CookieContainer() }) { BaseAddress = pages, Timeout = TimeSpan.FromMinutes(10) };
 
-    /// <summary>Signs in; <see cref="DisposeAsync"/> signs out again.</summary>
-    /// <exception cref="HttpRequestException">The pages do not answer or refuse.</exception>
-    public static async Task<Person> SignIn(Uri pages, string name, string password, CancellationToken stop)
+    /// <summary>Signs in with the first request, and again whenever the session has ended.</summary>
+    public static Person Of(Uri pages, string name, string password)
     {
-        var person = new Person(pages);
+        var person = new Person(pages) { account = new { name, password } };
         person.http.DefaultRequestHeaders.Add("X-Requested-With", "qingjian");
-        await person.Post("api/session", new { name, password }, stop);
-        person.signedIn = true;
         return person;
     }
 
@@ -30,7 +31,19 @@ internal sealed class Person : IAsyncDisposable
         return system;
     }
 
-    public Task<JsonElement> Get(string path, CancellationToken stop) => http.GetFromJsonAsync<JsonElement>(path, stop);
+    public Task<JsonElement> Get(string path, CancellationToken stop) => Send(HttpMethod.Get, path, null, stop);
+
+    /// <summary>The rows of one page of a list.</summary>
+    public async Task<List<JsonElement>> Rows(string list, CancellationToken stop) => [.. (await Get(list, stop)).GetProperty("items").EnumerateArray()];
+
+    public async Task<bool> SeesAny(string list, CancellationToken stop) => (await Rows(list, stop)).Count > 0;
+
+    /// <summary>The id of the first row that a search for these words finds.</summary>
+    public async Task<string> Find(string list, string words, CancellationToken stop) =>
+        await Rows($"{list}?q={words}", stop) is [var first, ..] ? first.Text("id") : throw new KeyNotFoundException($"{list} has nothing on {words}.");
+
+    /// <summary>Adds a row to a list and answers its path.</summary>
+    public async Task<string> Add(string list, object body, CancellationToken stop) => $"{list}/{(await Post(list, body, stop)).Text("id")}";
 
     public Task<JsonElement> Post(string path, object body, CancellationToken stop) => Send(HttpMethod.Post, path, body, stop);
 
@@ -54,24 +67,70 @@ internal sealed class Person : IAsyncDisposable
         return (await Send(HttpMethod.Post, "api/files/", form, stop)).GetProperty("id").GetString()!;
     }
 
-    public async ValueTask DisposeAsync()
+    /// <summary>Uploads a CSV table and takes it, unless the check hands a row back.</summary>
+    public async Task Import(string kind, string title, string table, CancellationToken stop)
     {
-        try
+        using var file = new StringContent(table);
+        using var form = new MultipartFormDataContent { { file, "file", $"{title}.csv" } };
+        var batch = await Post($"api/imports/{kind}", form, stop);
+        if (batch.GetProperty("bad").GetInt32() > 0)
         {
-            if (signedIn)
-                await Delete("api/session", default);
+            var faults = batch.GetProperty("rows").EnumerateArray().SelectMany(row => row.GetProperty("faults").EnumerateArray());
+            throw new HttpRequestException($"{title}: {string.Join(' ', faults.Take(5))}");
         }
-        catch (HttpRequestException) { }
+        await Post($"api/imports/batches/{batch.Text("id")}/take", new { }, stop);
+    }
+
+    public void Dispose()
+    {
         http.Dispose();
+        signingIn.Dispose();
     }
 
     private async Task<JsonElement> Send(HttpMethod method, string path, object? body, CancellationToken stop)
     {
+        if (account is null)
+            return await Ask(method, path, body, stop);
+        var session = await SessionAfter(0, stop);
+        try
+        {
+            return await Ask(method, path, body, stop);
+        }
+        catch (HttpRequestException fault) when (fault.StatusCode is HttpStatusCode.Unauthorized)
+        {
+            await SessionAfter(session, stop);
+            return await Ask(method, path, body, stop);
+        }
+    }
+
+    // Several offices act as one person at a time, and an account has only a few sessions: the first to ask signs in for all.
+    private async Task<int> SessionAfter(int ended, CancellationToken stop)
+    {
+        await signingIn.WaitAsync(stop);
+        try
+        {
+            if (sessions == ended)
+            {
+                await Ask(HttpMethod.Post, "api/session", account, stop);
+                sessions++;
+            }
+            return sessions;
+        }
+        finally
+        {
+            signingIn.Release();
+        }
+    }
+
+    private async Task<JsonElement> Ask(HttpMethod method, string path, object? body, CancellationToken stop)
+    {
         using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : body as HttpContent ?? JsonContent.Create(body) };
         using var answer = await http.SendAsync(request, stop);
+        // An upload belongs to the caller, and may be sent again.
+        request.Content = null;
         var text = await answer.Content.ReadAsStringAsync(stop);
         if (!answer.IsSuccessStatusCode)
-            throw new HttpRequestException($"{method} {path}: {(int)answer.StatusCode} {text}");
+            throw new HttpRequestException($"{method} {path}: {(int)answer.StatusCode} {text}", null, answer.StatusCode);
         return text.Length == 0 ? default : JsonSerializer.Deserialize<JsonElement>(text);
     }
 }

@@ -32,15 +32,15 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
     public async Task KeepFiles(CancellationToken stop)
     {
         await AddTownship(stop);
-        await using var leader = await signIn("juzhang", stop);
+        var leader = await signIn("juzhang", stop);
         await SetQuotas(leader, await leader.Get("api/establishments", stop), stop);
         var people = (await leader.Get("api/staff-files?size=200", stop)).GetProperty("items").EnumerateArray().ToList();
         foreach (var (turn, person) in people.Index().Where(each => each.Item.GetProperty("tenure").ValueKind == JsonValueKind.Null))
             await Fill(leader, person, turn, stop);
-        string IdOf(string name) => Text(people.First(person => Text(person, "name") == name), "id");
+        string IdOf(string name) => people.First(person => person.Text("name") == name).Text("id");
         if ((await leader.Get("api/mentorings", stop)).GetProperty("total").GetInt32() == 0)
             await Pair(leader, IdOf("秦雪峰"), IdOf("秦佳佳"), stop);
-        await using var officer = await signIn("zhifa2", stop);
+        var officer = await signIn("zhifa2", stop);
         if ((await officer.Get("api/exemptions", stop)).GetProperty("total").GetInt32() == 0)
             await officer.Post(
                 "api/exemptions",
@@ -53,12 +53,10 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
             );
     }
 
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
-
     private async Task AddTownship(CancellationToken stop)
     {
-        await using var keeper = await signIn("anquan", stop);
-        if ((await keeper.Get("api/organisations?size=200", stop)).GetProperty("items").EnumerateArray().Any(unit => Text(unit, "shortName") == Township))
+        var keeper = await signIn("anquan", stop);
+        if ((await keeper.Get("api/organisations?size=200", stop)).GetProperty("items").EnumerateArray().Any(unit => unit.Text("shortName") == Township))
             return;
         var unit = await keeper.Post(
             "api/organisations",
@@ -78,7 +76,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
             new
             {
                 name = "穆小川",
-                organisationId = Text(unit, "id"),
+                organisationId = unit.Text("id"),
                 jobTitle = "环保专干",
                 version = 0,
             },
@@ -90,9 +88,9 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
     {
         foreach (var unit in units.EnumerateArray())
         {
-            if (unit.GetProperty("version").GetInt64() == 0 && Quotas.TryGetValue(Text(unit, "shortName"), out var quota))
+            if (unit.GetProperty("version").GetInt64() == 0 && Quotas.TryGetValue(unit.Text("shortName"), out var quota))
                 await leader.Post(
-                    $"api/establishments/{Text(unit, "id")}",
+                    $"api/establishments/{unit.Text("id")}",
                     new
                     {
                         version = 0,
@@ -107,7 +105,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
 
     private async Task Fill(Person leader, JsonElement person, int turn, CancellationToken stop)
     {
-        var (personId, name, unit) = (Text(person, "id"), Text(person, "name"), Text(person, "organisation"));
+        var (personId, name, unit) = (person.Text("id"), person.Text("name"), person.Text("organisation"));
         var (file, enforces) = ($"api/staff-files/{personId}", unit is not ("市局" or "市监控中心"));
         await leader.Post(
             file,
@@ -209,9 +207,9 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
             },
             stop
         );
-        await using var mentor = await signIn("zhifa1", stop);
+        var mentor = await signIn("zhifa1", stop);
         await mentor.Post(
-            $"api/mentorings/{Text(pair, "id")}/reach",
+            $"api/mentorings/{pair.Text("id")}/reach",
             new
             {
                 version = 1,

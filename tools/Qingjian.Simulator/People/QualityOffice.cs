@@ -12,8 +12,8 @@ internal sealed class QualityOffice(Func<string, CancellationToken, Task<Person>
 
     public async Task<bool> Work(CancellationToken stop)
     {
-        await using var engineer = await signIn("jiankong", stop);
-        await using var head = await signIn("juzhang", stop);
+        var engineer = await signIn("jiankong", stop);
+        var head = await signIn("juzhang", stop);
         if ((await engineer.Get("api/quality-bulletins", stop)).GetProperty("total").GetInt32() > 0)
             return true;
         await History(engineer, stop);

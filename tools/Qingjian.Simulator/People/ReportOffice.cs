@@ -10,7 +10,7 @@ internal sealed class ReportOffice(Func<string, CancellationToken, Task<Person>>
 
     public async Task<bool> Work(CancellationToken stop)
     {
-        await using var head = await signIn("zhidui", stop);
+        var head = await signIn("zhidui", stop);
         var board = IdOf(await head.Get("api/boards", stop), Board) ?? await Arrange(head, stop);
         if (IdOf(await head.Get("api/board-schedules", stop), Board) is null)
             await head.Post("api/board-schedules", new { boardId = board, rhythm = "week" }, stop);
@@ -115,7 +115,7 @@ internal sealed class ReportOffice(Func<string, CancellationToken, Task<Person>>
 
     private async Task Answer(string name, string canvass, string patrols, string trouble, CancellationToken stop)
     {
-        await using var county = await signIn(name, stop);
+        var county = await signIn(name, stop);
         var row = (await county.Get($"api/canvasses/{canvass}/table", stop)).GetProperty("rows")[0];
         if (row.GetProperty("state").GetString() != "waiting")
             return;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Simulator.People;
 
 /// <summary>The monitoring stations of the demo city: their laboratories, some samples, and a year's appraisal of four counties. All figures are
@@ -39,18 +37,18 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
     /// <summary>False while the sites are not there. Where a station is registered, all is left alone.</summary>
     public async Task<bool> Work(CancellationToken stop)
     {
-        await using var engineer = await signIn("jiankong", stop);
+        var engineer = await signIn("jiankong", stop);
         if ((await engineer.Get("api/laboratories", stop)).GetArrayLength() > 0)
             return true;
         var sites = (await engineer.Get("api/sites/all", stop)).EnumerateArray().ToList();
         if (Stations.Skip(1).Any(station => SiteOf(station, "water") is null || SiteOf(station, "air") is null))
             return false;
-        await using var officer = await signIn("jianguan", stop);
-        await using var head = await signIn("juzhang", stop);
+        var officer = await signIn("jianguan", stop);
+        var head = await signIn("juzhang", stop);
         var units = (await head.Get("api/organisations?size=200", stop)).GetProperty("items").EnumerateArray().ToList();
         var ids = Stations.ToDictionary(
             station => station,
-            station => Text(units.First(unit => Text(unit, "division") == station.Division && Text(unit, "kind") is "station" or "branch"), "id")
+            station => units.First(unit => unit.Text("division") == station.Division && unit.Text("kind") is "station" or "branch").Text("id")
         );
         foreach (var (station, id) in ids)
             await Equip(engineer, station, id, stop);
@@ -103,7 +101,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
         return true;
 
         string? SiteOf(Station station, string kind) =>
-            sites.Where(site => Text(site, "division") == station.Division && Text(site, "kind") == kind).Select(site => Text(site, "id")).FirstOrDefault();
+            sites.Where(site => site.Text("division") == station.Division && site.Text("kind") == kind).Select(site => site.Text("id")).FirstOrDefault();
     }
 
     private async Task Equip(Person engineer, Station station, string organisationId, CancellationToken stop)
@@ -245,7 +243,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
             stop
         );
         var instruments = (await engineer.Get($"api/laboratories/{laboratoryId}", stop)).GetProperty("instruments").EnumerateArray();
-        var instrumentId = Text(instruments.First(each => Text(each, "kindCode") == "L01"), "id");
+        var instrumentId = instruments.First(each => each.Text("kindCode") == "L01").Text("id");
         string[] fileIds = [await engineer.StandIn(stop)];
         await engineer.Take(
             sample,
@@ -285,7 +283,5 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
     private static DateTimeOffset Morning(DateOnly day) => new(day, new TimeOnly(9, 0), TimeSpan.FromHours(8));
 
     private static async Task<string> Open(Person who, string list, object form, CancellationToken stop) =>
-        $"{list}/{Text(await who.Post(list, form, stop), "id")}";
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
+        $"{list}/{(await who.Post(list, form, stop)).Text("id")}";
 }

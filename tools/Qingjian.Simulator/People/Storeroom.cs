@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Simulator.People;
 
 /// <summary>The equipment of the demo city: some of it lent, one piece in repair, one calibration lapsed and one about to. Models, prices and texts are
@@ -64,11 +62,11 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
 
     public async Task<bool> Fill(CancellationToken stop)
     {
-        await using var keeper = await signIn("zhidui", stop);
-        var holders = (await keeper.Get("api/equipment/holders", stop)).EnumerateArray().ToDictionary(each => Text(each, "name"), each => Text(each, "id"));
+        var keeper = await signIn("zhidui", stop);
+        var holders = (await keeper.Get("api/equipment/holders", stop)).EnumerateArray().ToDictionary(each => each.Text("name"), each => each.Text("id"));
         var known = await Listed(keeper, "api/equipment?q=SL-&size=200", "number", stop);
         var colleagues = (await keeper.Get("api/equipment/borrowers", stop)).EnumerateArray();
-        var borrower = Text(colleagues.First(each => Text(each, "unit") == Owners[0]), "id");
+        var borrower = colleagues.First(each => each.Text("unit") == Owners[0]).Text("id");
         foreach (var stock in Stocks)
         foreach (var (at, owner) in Owners.SelectMany((name, place) => Enumerable.Repeat(holders[name], stock.Pieces[place])).Index())
             if ($"SL-{stock.Kind}-{at + 1:D2}" is var number && !known.Contains(number))
@@ -114,7 +112,7 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
             },
             stop
         );
-        var path = $"api/equipment/{Text(made, "id")}";
+        var path = $"api/equipment/{made.Text("id")}";
         if (stock.Parameters is null)
             return path;
         var until = Today.AddDays(
@@ -138,7 +136,7 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
             },
             stop
         );
-        var described = $"api/equipment-models/{Text((await keeper.Get(path, stop)).GetProperty("thing"), "modelId")}";
+        var described = $"api/equipment-models/{(await keeper.Get(path, stop)).GetProperty("thing").Text("modelId")}";
         if (await Version(keeper, described, stop) == 1)
             await keeper.Post(
                 $"{described}/describe",
@@ -176,7 +174,5 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
         (await keeper.Get(path, stop)).GetProperty("version").GetInt64();
 
     private static async Task<HashSet<string>> Listed(Person keeper, string path, string field, CancellationToken stop) =>
-        [.. (await keeper.Get(path, stop)).GetProperty("items").EnumerateArray().Select(row => Text(row, field))];
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
+        [.. (await keeper.Get(path, stop)).GetProperty("items").EnumerateArray().Select(row => row.Text(field))];
 }

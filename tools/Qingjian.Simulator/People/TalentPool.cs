@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Simulator.People;
 
 /// <summary>The experts of the demo city, its training bases with some bookings, and officers who have played scenes. All are invented.</summary>
@@ -52,7 +50,7 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
 
     public async Task Fill(CancellationToken stop)
     {
-        await using var centre = await signIn("zhidui", stop);
+        var centre = await signIn("zhidui", stop);
         if ((await centre.Get("api/experts", stop)).GetProperty("total").GetInt32() == 0)
             await Ask(centre, await Enrol(centre, stop), stop);
         if ((await centre.Get("api/training-bases", stop)).GetArrayLength() > 0)
@@ -65,7 +63,7 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
     private static async Task<Dictionary<string, string>> Enrol(Person centre, CancellationToken stop)
     {
         Dictionary<string, string> ids = [];
-        var colleagues = (await centre.Get("api/experts/candidates", stop)).EnumerateArray().ToLookup(each => Text(each, "name"), each => Text(each, "id"));
+        var colleagues = (await centre.Get("api/experts/candidates", stop)).EnumerateArray().ToLookup(each => each.Text("name"), each => each.Text("id"));
         foreach (var (name, unit, jobTitle, roles, fields, grade) in Experts)
         {
             var facts = new
@@ -77,7 +75,7 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 jobTitle,
                 grade,
             };
-            ids[name] = Text(await centre.Post("api/experts", new { personId = colleagues[name].FirstOrDefault(), facts }, stop), "id");
+            ids[name] = (await centre.Post("api/experts", new { personId = colleagues[name].FirstOrDefault(), facts }, stop)).Text("id");
         }
         return ids;
     }
@@ -85,17 +83,17 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
     // Before a visit two experts are asked, and one has answered.
     private async Task Ask(Person centre, Dictionary<string, string> experts, CancellationToken stop)
     {
-        var enterpriseId = Text((await centre.Get("api/sources?q=垃圾焚烧", stop)).GetProperty("items")[0], "id");
+        var enterpriseId = (await centre.Get("api/sources?q=垃圾焚烧", stop)).GetProperty("items")[0].Text("id");
         var visit = new
         {
             enterpriseId,
             element = "air",
             matter = "核查炉温数据和飞灰去向",
         };
-        var matterId = Text(await centre.Post("api/tasks", visit, stop), "id");
+        var matterId = (await centre.Post("api/tasks", visit, stop)).Text("id");
         await Invite("苏曼", "飞灰螯合后暂存超过半年，现场应当核对哪些记录？");
         var invitation = await Invite("何俊杰", "炉温的5分钟均值连续两天几乎不变，现场应当先查什么？");
-        await using var engineer = await signIn("jiankong", stop);
+        var engineer = await signIn("jiankong", stop);
         await engineer.Post($"{invitation}/accept", new { version = 1, impartial = true }, stop);
         await engineer.Post(
             $"{invitation}/opine",
@@ -112,7 +110,7 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 question,
                 until = Today.AddDays(7),
             };
-            return $"api/expert-invitations/{Text(await centre.Post("api/expert-invitations", wish, stop), "id")}";
+            return $"api/expert-invitations/{(await centre.Post("api/expert-invitations", wish, stop)).Text("id")}";
         }
     }
 
@@ -129,11 +127,11 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 seats,
                 about,
             };
-            ids.Add(Text(await centre.Post("api/training-bases", site, stop), "id"));
+            ids.Add((await centre.Post("api/training-bases", site, stop)).Text("id"));
         }
         foreach (var (account, at, later, part, people) in Bookings)
         {
-            await using var head = await signIn(account, stop);
+            var head = await signIn(account, stop);
             var booking = new
             {
                 baseId = ids[at],
@@ -149,9 +147,9 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
     // They guess their answers.
     private async Task Play(string account, string sceneId, (double X, double Y)[] faults, CancellationToken stop)
     {
-        await using var officer = await signIn(account, stop);
-        var bookingId = (await officer.Get("api/scenes", stop)).GetProperty("places").EnumerateArray().Select(each => Text(each, "bookingId")).FirstOrDefault();
-        var run = $"api/scene-runs/{Text(await officer.Post("api/scene-runs", new { sceneId, bookingId }, stop), "id")}";
+        var officer = await signIn(account, stop);
+        var bookingId = (await officer.Get("api/scenes", stop)).GetProperty("places").EnumerateArray().Select(each => each.Text("bookingId")).FirstOrDefault();
+        var run = $"api/scene-runs/{(await officer.Post("api/scene-runs", new { sceneId, bookingId }, stop)).Text("id")}";
         var shown = await officer.Get($"{run}/play", stop);
         foreach (var (x, y) in faults)
         {
@@ -178,6 +176,4 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
 
         long Version() => shown.GetProperty("version").GetInt64();
     }
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
 }

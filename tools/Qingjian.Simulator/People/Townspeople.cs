@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
@@ -15,81 +16,100 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     private static readonly TimeSpan Beijing = TimeSpan.FromHours(8);
     private static readonly TimeSpan Turn = TimeSpan.FromMinutes(2);
 
-    private readonly DutyRoom desk = new((name, stop) => Person.SignIn(pages, name, password, stop), clock);
-    private readonly OtherNetworks others = new((name, stop) => Person.SignIn(pages, name, password, stop), gateway, clock);
-    private readonly TrainingCentre training = new((name, stop) => Person.SignIn(pages, name, password, stop), clock);
-    private readonly MonitoringStation network = new((name, stop) => Person.SignIn(pages, name, password, stop), clock);
-    private readonly Laboratory laboratory = new((name, stop) => Person.SignIn(pages, name, password, stop), clock);
+    private readonly ConcurrentDictionary<string, Person> people = new();
 
-    /// <summary>Acts once a day, first when the loggers' history is there: marks are held against data. The desk changes hands at each end of a shift, and a
-    /// bottle goes to the laboratory as soon as there is one, and the quarter's cards are counted as soon as there are judged days.</summary>
-    public async Task Run(Task history, CancellationToken stop)
+    private readonly TaskCompletionSource firstRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when each office has had its first turn.</summary>
+    public Task FirstRound => firstRound.Task;
+
+    public Task Run(Task history, CancellationToken stop) => Run(history, history, stop);
+
+    /// <summary>The offices work side by side, and only the monitoring desk waits for the loggers' last days: marks are held against data.</summary>
+    public async Task Run(Task lastDays, Task history, CancellationToken stop)
     {
+        var began = clock.GetTimestamp();
+        Chore[][] offices = [Enforcement(), Services(), Networks(), Monitoring(lastDays)];
+        var later = Later(history);
         try
         {
-            await history.WaitAsync(TimeSpan.FromMinutes(10), clock, stop);
-            var (analysed, counted, followed) = (false, false, false);
-            var drawn = false;
-            for (DateTime? done = null, handed = null; ; await Task.Delay(Turn, clock, stop))
+            for (var ready = false; ; await Task.Delay(Turn, clock, stop))
             {
-                var (day, shift) = (Day, Shift);
-                await Done("Measure", () => network.Measure(stop));
-                await Done("OtherNetworks", () => others.Measure(stop));
-                if (done != day && await Acted(stop))
-                    done = day;
-                if (handed != shift && await Done("HandOver", async () =>
-                    {
-                        await desk.HandOver(stop);
-                        return true;
-                    }))
-                    handed = shift;
-                analysed = analysed || await Done("Analyse", () => laboratory.Analyse(stop));
-                counted = counted || await Done("CountCards", () => CountCards(stop));
-                drawn = drawn || await Done("PlanningOffice", () => new PlanningOffice(As, clock).Work(stop));
-                followed = followed || await Done("ModelDesk", () => new ModelDesk(As, clock).Work(stop));
+                var done = await Task.WhenAll(offices.Select(chores => Chore.InOrder(chores, clock, stop)));
+                if (!ready && !done.Contains(false))
+                {
+                    ready = true;
+                    Console.WriteLine($"The demo city is ready after {(int)clock.GetElapsedTime(began).TotalSeconds} s.");
+                }
+                firstRound.TrySetResult();
+                await Chore.InOrder(later, clock, stop);
             }
         }
-        catch (TimeoutException)
-        {
-            await Run(Task.CompletedTask, stop);
-        }
         catch (OperationCanceledException) { }
-    }
-
-    private async Task<bool> Acted(CancellationToken stop)
-    {
-        var all = true;
-        var (pool, field) = (new TalentPool(As, clock), new FieldOffice(As, clock));
-        foreach (var act in new[] { Messages, PlantMarks, HandMarks, Review, Sample, StaffFiles, training.Teach, pool.Fill, field.Enforce, Evaluate })
-            all &= await Done(act.Method.Name, async () =>
-            {
-                await act(stop);
-                return true;
-            });
-        all &= await Done("CommandRoom", () => new CommandRoom(As, clock).Command(stop));
-        all &= await Done("Trackers", () => new Trackers(As, Today).Track(stop));
-        all &= await Done("ForecastRoom", () => new ForecastRoom(As, Today).Work(stop));
-        all &= await Done("Storeroom", () => new Storeroom(As, clock).Fill(stop));
-        all &= await Done("StationStaff", () => new StationStaff(As, Today).Work(stop));
-        all &= await Done("Inspectorate", () => new Inspectorate(As, clock).Inspect(stop));
-        all &= await Done("ReportOffice", () => new ReportOffice(As, Today).Work(stop));
-        all &= await Done("ExamWatch", () => new ExamWatch(As, Today).Work(stop));
-        all &= await Done("QualityOffice", () => new QualityOffice(As, Today).Work(stop));
-        return all;
-    }
-
-    private static async Task<bool> Done(string name, Func<Task<bool>> act)
-    {
-        try
+        finally
         {
-            return await act();
-        }
-        catch (Exception fault) when (fault is HttpRequestException or JsonException or KeyNotFoundException)
-        {
-            Console.Error.WriteLine($"{name}: {fault.Message}");
-            return false;
+            foreach (var person in people.Values)
+                person.Dispose();
         }
     }
+
+    // An officer is at one place at a time, so these visits follow one another.
+    private Chore[] Enforcement() =>
+        [
+            new("FieldOffice", new FieldOffice(As, clock).Enforce),
+            new("FrontDesk", new FrontDesk(As, clock).Work),
+            new("SealOffice", stop => new SealOffice(As, Today).Work(stop)),
+        ];
+
+    private Chore[] Services() =>
+        [
+            new("RecordsOffice", stop => new RecordsOffice(As, Today).BringIn(stop)),
+            new("PlanningOffice", new PlanningOffice(As, clock).Prepare, () => Today.Year),
+            new("LegalOffice", stop => new LegalOffice(As, Today, clock).Work(stop)),
+            new("FirmOffices", stop => new FirmOffices(As, Today).Work(stop)),
+            new("Draw", new PlanningOffice(As, clock).Draw),
+            new("Inspectorate", new Inspectorate(As, clock).Inspect),
+            new("ExamWatch", stop => new ExamWatch(As, Today).Work(stop)),
+            new("EvaluationOffice", stop => new EvaluationOffice(As, Today).Work(stop), () => Day),
+        ];
+
+    private Chore[] Networks() =>
+        [
+            new("MonitoringStation", new MonitoringStation(As, clock).Measure, () => clock.GetUtcNow()),
+            new("PersonnelOffice", stop => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(stop), () => Day),
+            new("TrainingCentre", new TrainingCentre(As, clock).Teach),
+            new("Storeroom", new Storeroom(As, clock).Fill),
+            new("ForecastRoom", stop => new ForecastRoom(As, Today).Work(stop), () => Day),
+            new("StationStaff", stop => new StationStaff(As, Today).Work(stop), () => Day),
+        ];
+
+    private Chore[] Monitoring(Task lastDays) =>
+        [
+            Awaiting("LastDays", lastDays),
+            new("Messages", Messages),
+            new("PlantMarks", PlantMarks, () => Day),
+            new("HandMarks", HandMarks, () => Day),
+            new("Review", Review, () => Day),
+            new("Sample", Sample, () => Day),
+            new("CommandRoom", new CommandRoom(As, clock).Command),
+            new("DutyRoom", new DutyRoom(As, clock).HandOver, () => Shift),
+        ];
+
+    // The city is ready without these: no post's menu opens on them, and the last three wait for the server's jobs to judge and check the history.
+    private Chore[] Later(Task history) =>
+        [
+            new("OtherNetworks", new OtherNetworks(As, gateway, clock).Measure, () => clock.GetUtcNow()),
+            new("TalentPool", new TalentPool(As, clock).Fill),
+            new("Trackers", stop => new Trackers(As, Today).Track(stop), () => Day),
+            new("ReportOffice", stop => new ReportOffice(As, Today).Work(stop)),
+            new("QualityOffice", stop => new QualityOffice(As, Today).Work(stop)),
+            Awaiting("History", history),
+            new("Laboratory", new Laboratory(As, clock).Analyse),
+            new("CountCards", CountCards),
+            new("ModelDesk", new ModelDesk(As, clock).Work),
+        ];
+
+    private Chore Awaiting(string name, Task data) => new(name, stop => Task.WhenAny(data, Task.Delay(TimeSpan.FromMinutes(10), clock, stop)));
 
     /// <summary>When the shift that is on began: the desk changes at eight and at twenty.</summary>
     private DateTime Shift
@@ -117,19 +137,16 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
 
     private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime);
 
-    private Task<Person> As(string name, CancellationToken stop) => Person.SignIn(pages, name, password, stop);
-
-    private Task StaffFiles(CancellationToken stop) => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(stop);
-
-    private Task Evaluate(CancellationToken stop) => new EvaluationOffice(As, Today).Work(stop);
+    private Task<Person> As(string name, CancellationToken stop) =>
+        stop.IsCancellationRequested ? Task.FromCanceled<Person>(stop) : Task.FromResult(people.GetOrAdd(name, _ => Person.Of(pages, name, password)));
 
     // The system of a plant marks by its own token: one in time, two too late.
     private async Task PlantMarks(CancellationToken stop)
     {
-        await using var person = await As("qiye1", stop);
+        var person = await As("qiye1", stop);
         foreach (var old in (await person.Get("api/tokens", stop)).EnumerateArray().Where(token => token.GetProperty("name").GetString() == TokenName).ToList())
             await person.Delete($"api/tokens/{old.GetProperty("id").GetString()}", stop);
-        await using var system = Person.System(
+        using var system = Person.System(
             pages,
             (await person.Post("api/tokens", new { name = TokenName, days = 30 }, stop)).GetProperty("token").GetString()!
         );
@@ -141,12 +158,10 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     // By hand: one that stands, one that its own data contradict, one for an officer to see.
     private async Task HandMarks(CancellationToken stop)
     {
-        await using (var cement = await As("qiye3", stop))
-        {
-            await Mark(cement, Cement, "calibration", Day.AddHours(4), 30, "零点、量程漂移核查，记录编号JZ-0400", stop);
-            await Mark(cement, Cement, "stopped", Day.AddHours(10), 90, "停窑检修篦冷机", stop);
-        }
-        await using var power = await As("qiye2", stop);
+        var cement = await As("qiye3", stop);
+        await Mark(cement, Cement, "calibration", Day.AddHours(4), 30, "零点、量程漂移核查，记录编号JZ-0400", stop);
+        await Mark(cement, Cement, "stopped", Day.AddHours(10), 90, "停窑检修篦冷机", stop);
+        var power = await As("qiye2", stop);
         await Mark(power, Power, "calibration", Day.AddHours(5), 60, "季度比对前校准，标气批号N2-0611", stop);
     }
 
@@ -168,7 +183,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     // One late mark is found in order; the others wait for whoever looks at the demo.
     private async Task Review(CancellationToken stop)
     {
-        await using var officer = await As("jianguan", stop);
+        var officer = await As("jianguan", stop);
         foreach (
             var mark in (await officer.Get("api/marks?state=waiting&size=200", stop))
                 .GetProperty("items")
@@ -185,13 +200,17 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     // How the quarter stands for yellow and red cards; again until its days are judged.
     private async Task<bool> CountCards(CancellationToken stop)
     {
-        await using var officer = await As("jianguan", stop);
-        return (await officer.Post("api/cards/runs", new { year = Day.Year, quarter = (Day.Month + 2) / 3 }, stop)).GetProperty("yellow").GetInt32() > 0;
+        var officer = await As("jianguan", stop);
+        if ((await officer.Get("api/cards/runs", stop)).EnumerateArray().Any(run => run.GetProperty("yellow").GetInt32() > 0))
+            return true;
+        // A quarter that has just begun has nothing to count.
+        var day = Day.AddDays(-15);
+        return (await officer.Post("api/cards/runs", new { year = day.Year, quarter = (day.Month + 2) / 3 }, stop)).GetProperty("yellow").GetInt32() > 0;
     }
 
     private async Task Messages(CancellationToken stop)
     {
-        await using var administrator = await As("xitong", stop);
+        var administrator = await As("xitong", stop);
         var text = await Channel(administrator, "sms", "短信网关", $"{phones.Address}/sms", """{"phone":"{手机}","text":"{内容}"}""", stop);
         var chat = await Channel(administrator, "weCom", "值班工作群", $"{phones.Address}/robot", "", stop);
         await Subscribe(
@@ -210,7 +229,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
         );
         foreach (var (name, phone) in new[] { ("jianguan", "13900000101"), ("jiankong", "13900000102"), ("qiye2", "13900000203") })
         {
-            await using var person = await As(name, stop);
+            var person = await As(name, stop);
             await Subscribe(
                 person,
                 text,
@@ -284,7 +303,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     // The first two samplers that have never filled a bottle: one logger of 2017 (3015) and one of 2025 (3022).
     private async Task Sample(CancellationToken stop)
     {
-        await using var officer = await As("jianguan", stop);
+        var officer = await As("jianguan", stop);
         foreach (
             var sampler in (await officer.Get("api/samplers?size=50", stop))
                 .GetProperty("items")

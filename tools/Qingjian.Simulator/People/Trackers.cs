@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Simulator.Sites;
 
 namespace Qingjian.Simulator.People;
@@ -26,7 +25,7 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
 
     public async Task<bool> Track(CancellationToken stop)
     {
-        await using var officer = await signIn("jianguan", stop);
+        var officer = await signIn("jianguan", stop);
         await Trace(officer, stop);
         if ((await officer.Get($"api/surveys?q={Mission}", stop)).GetProperty("total").GetInt32() > 0)
             return true;
@@ -41,7 +40,7 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
     {
         var since1970 = today.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber;
         var day = today.AddDays(-1 - (since1970 - 1) % Plumes.EveryDays);
-        var sites = (await officer.Get("api/sites/all", stop)).EnumerateArray().ToDictionary(site => Text(site, "code"), site => Text(site, "id"));
+        var sites = (await officer.Get("api/sites/all", stop)).EnumerateArray().ToDictionary(site => site.Text("code"), site => site.Text("id"));
         var traced = (await officer.Get($"api/tracings?size=200&from={day:yyyy-MM-dd}&to={day:yyyy-MM-dd}", stop)).GetProperty("items");
         foreach (var (site, factor, first, until) in Plumes.Rises)
         {
@@ -52,7 +51,7 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
                 from = At(day, first),
                 until = At(day, until),
             };
-            if (!traced.EnumerateArray().Any(row => Text(row, "siteId") == asked.siteId && row.GetProperty("fromAt").GetDateTimeOffset() == asked.from))
+            if (!traced.EnumerateArray().Any(row => row.Text("siteId") == asked.siteId && row.GetProperty("fromAt").GetDateTimeOffset() == asked.from))
                 await officer.Post("api/tracings", asked, stop);
         }
     }
@@ -90,9 +89,9 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
             factors = new[] { new { name = "TVOC", unit = "μg/m³" }, new { name = "二氧化氮", unit = "μg/m³" } },
             rows,
         };
-        var path = $"api/surveys/{Text(await officer.Post("api/surveys", mission, stop), "id")}";
+        var path = $"api/surveys/{(await officer.Post("api/surveys", mission, stop)).Text("id")}";
         var spot = (await officer.Get($"{path}/track", stop)).GetProperty("spots")[0].GetProperty("found");
-        await officer.Post($"{path}/findings", new { spot = 1, enterpriseId = Text(spot.GetProperty("sources")[0], "enterpriseId") }, stop);
+        await officer.Post($"{path}/findings", new { spot = 1, enterpriseId = spot.GetProperty("sources")[0].Text("enterpriseId") }, stop);
     }
 
     private async Task Enter(Person officer, string firm, string kind, string element, string text, CancellationToken stop) =>
@@ -100,7 +99,7 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
             "api/offsite-findings",
             new
             {
-                enterpriseId = Text((await officer.Get($"api/sources?q={firm}", stop)).GetProperty("items")[0], "id"),
+                enterpriseId = (await officer.Get($"api/sources?q={firm}", stop)).GetProperty("items")[0].Text("id"),
                 kind,
                 element,
                 foundAt = At(today.AddDays(-1), 10),
@@ -110,6 +109,4 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
         );
 
     private static DateTimeOffset At(DateOnly day, int hour) => new(day.ToDateTime(new(hour, 0)), Beijing);
-
-    private static string Text(JsonElement row, string field) => row.GetProperty(field).GetString()!;
 }

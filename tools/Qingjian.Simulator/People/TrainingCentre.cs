@@ -44,21 +44,13 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
     /// <summary>Does nothing in a house that has its first course already.</summary>
     public async Task Teach(CancellationToken stop)
     {
-        await using var centre = await signIn("zhidui", stop);
+        var centre = await signIn("zhidui", stop);
         if ((await centre.Get($"api/courses?q={Uri.EscapeDataString(Basics)}", stop)).GetProperty("total").GetInt32() > 0)
             return;
         var people = new Dictionary<string, Person>();
-        try
-        {
-            foreach (var name in Pupils.Append("zhifa1"))
-                people[name] = await signIn(name, stop);
-            await Term(centre, people, stop);
-        }
-        finally
-        {
-            foreach (var person in people.Values)
-                await person.DisposeAsync();
-        }
+        foreach (var name in Pupils.Append("zhifa1"))
+            people[name] = await signIn(name, stop);
+        await Term(centre, people, stop);
     }
 
     private async Task Term(Person centre, Dictionary<string, Person> people, CancellationToken stop)

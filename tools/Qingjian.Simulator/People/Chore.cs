@@ -1,0 +1,54 @@
+using System.Text.Json;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>One piece of the demo city's work. It is tried in each round until it is done.</summary>
+/// <param name="name">Stands in the log.</param>
+/// <param name="work">Answers false while it waits for something.</param>
+/// <param name="period">The work is due again when this changes; without it, it is done once.</param>
+internal sealed class Chore(string name, Func<CancellationToken, Task<bool>> work, Func<object>? period = null)
+{
+    private object? doneFor;
+
+    public Chore(string name, Func<CancellationToken, Task> work, Func<object>? period = null)
+        : this(name, stop => ToEnd(work(stop)), period) { }
+
+    /// <summary>Answers whether all are done. One that fails does not hold up the next.</summary>
+    public static async Task<bool> InOrder(IEnumerable<Chore> chores, TimeProvider clock, CancellationToken stop)
+    {
+        var all = true;
+        foreach (var chore in chores)
+            all &= await chore.Try(clock, stop);
+        return all;
+    }
+
+    private static async Task<bool> ToEnd(Task running)
+    {
+        await running;
+        return true;
+    }
+
+    private async Task<bool> Try(TimeProvider clock, CancellationToken stop)
+    {
+        var (due, began) = (period?.Invoke() ?? name, clock.GetTimestamp());
+        if (due.Equals(doneFor))
+            return true;
+        try
+        {
+            if (!await work(stop))
+                return false;
+        }
+        catch (Exception fault)
+            when (fault is HttpRequestException or JsonException or KeyNotFoundException or InvalidOperationException or IndexOutOfRangeException
+                || fault.InnerException is TimeoutException
+            )
+        {
+            Console.Error.WriteLine($"{name} failed: {fault.Message}");
+            return false;
+        }
+        if (doneFor is null)
+            Console.WriteLine($"{name} took {(int)clock.GetElapsedTime(began).TotalSeconds} s");
+        doneFor = due;
+        return true;
+    }
+}

@@ -1,0 +1,108 @@
+using Qingjian.Simulator.Past;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>The smaller business of the bureau: positive list, new complaints, a grid worker's report, an emergency drill and a key for another
+/// system.</summary>
+internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
+{
+    private static readonly (string Division, string Kind, string Place, string Text)[] Calls =
+    [
+        ("611002", "noise", "商州区演示路18号", "小区旁的加工厂半夜还在切割钢材，吵得睡不着。"),
+        ("611021", "sewage", "洛南县演示村桥头", "桥下有一根管子往河里排白色的水。"),
+        ("611024", "smell", "山阳县演示工业园北门", "傍晚总有一股烧塑料的味道。"),
+    ];
+
+    public async Task Work(CancellationToken stop)
+    {
+        var lead = await signIn("zhidui", stop);
+        foreach (var (at, (division, kind, place, text)) in Calls.Index())
+        {
+            var receivedAt = clock.GetUtcNow().AddHours(-1 - 9 * at);
+            if (!await lead.SeesAny($"api/complaints?q={text[..7]}", stop))
+                await lead.Post("api/complaints", new { channel = "cityLine", kind, division, place, text, receivedAt }, stop);
+        }
+        if (!await lead.SeesAny("api/listings", stop))
+            await List(lead, stop);
+        if (!await lead.SeesAny("api/emergencies", stop))
+            await Drill(lead, stop);
+        await Patrol(lead, stop);
+        await IssueKey(stop);
+    }
+
+    // The last one waits for the head.
+    private async Task List(Person lead, CancellationToken stop)
+    {
+        var officer = await signIn("jianguan", stop);
+        foreach (var firm in PastYear.Blameless)
+        {
+            var enterpriseId = await officer.Find("api/sources", firm, stop);
+            var listing = await officer.Add("api/listings", new { enterpriseId, list = "positive", reason = "两年内没有受到处罚，历次检查没有发现问题。" }, stop);
+            if (firm != PastYear.Blameless[^1])
+                await lead.Take(listing, "admit", new { reason = "符合条件，同意列入。" }, stop);
+        }
+    }
+
+    private async Task Drill(Person lead, CancellationToken stop)
+    {
+        var alarm = new
+        {
+            title = "尾矿库泄漏应急演练",
+            level = "general",
+            happenedAt = clock.GetUtcNow().AddMinutes(-20),
+            matter = "假设尾矿库排水管破损，尾矿水流入下游沟道。",
+            enterpriseId = await lead.Find("api/sources", "柞水华阳矿业", stop),
+            drill = true,
+        };
+        var emergency = await lead.Add("api/emergencies", alarm, stop);
+        await lead.Take(emergency, "step", new { name = "核实情况", note = "已向企业值班人员核实。" }, stop);
+        await lead.Take(emergency, "step", new { name = "到达现场", note = "应急组和监测人员已到场。" }, stop);
+    }
+
+    private async Task Patrol(Person lead, CancellationToken stop)
+    {
+        var worker = await signIn("wangge", stop);
+        if (await worker.SeesAny("api/clues", stop))
+            return;
+        var personId = await Register(stop);
+        var (grid, at) = (await worker.Find("api/grids", "西片", stop), clock.GetUtcNow().AddHours(-2));
+        var patrol = await worker.Post($"api/grids/{grid}/patrols", new { at, minutes = 80, seen = "沿河巡查，一处砂石堆场没有苫盖。" }, stop);
+        var report = new
+        {
+            sourceCode = "routine_inspection",
+            sourceSubcode = "grid",
+            foundAt = at,
+            target = "演示商州河湾砂石堆场",
+            division = "611002",
+            place = "商州区演示河湾村口",
+            element = "air",
+            content = "砂石露天堆放，没有苫盖，起风时有扬尘。",
+            patrolId = patrol.Text("id"),
+        };
+        await new FieldOffice(signIn, clock).GoWith(lead, await worker.Add("api/clues", report, stop), personId, stop);
+    }
+
+    // Only somebody in the list of people can be asked along on a visit.
+    private async Task<string> Register(CancellationToken stop)
+    {
+        var keeper = await signIn("anquan", stop);
+        var account = (await keeper.Rows("api/accounts?q=wangge", stop)).First();
+        if (account.Text("personId") is not "" and var known)
+            return known;
+        var organisationId = await keeper.Find("api/organisations", "商州分局", stop);
+        var person = new { version = 0, name = account.Text("name"), organisationId, phone = "", jobTitle = "网格员" };
+        var personId = (await keeper.Post("api/people", person, stop)).Text("id");
+        await keeper.Post($"api/accounts/{account.Text("id")}/person", new { personId }, stop);
+        return personId;
+    }
+
+    // It opens nothing until the system administrator draws it, and it ends so soon that the security administrator is asked to renew it.
+    private async Task IssueKey(CancellationToken stop)
+    {
+        var keeper = await signIn("anquan", stop);
+        string[] duties = ["readSources"];
+        var lastDay = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(12);
+        if (!await keeper.SeesAny("api/api-keys", stop))
+            await keeper.Post("api/api-keys", new { name = "演示市政务数据平台", contact = "市数据局 周某", duties, division = "611000", lastDay }, stop);
+    }
+}

@@ -1,0 +1,58 @@
+using System.Text.Json;
+using Qingjian.Simulator.Past;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>The head of enforcement imports the bureau's old registers. Sources, working days and articles are read from the server.</summary>
+internal sealed class RecordsOffice(Func<string, CancellationToken, Task<Person>> signIn, DateOnly today)
+{
+    /// <summary>Imports each table of whose kind nothing is there yet.</summary>
+    public async Task BringIn(CancellationToken stop)
+    {
+        var lead = await signIn("zhidui", stop);
+        var known = (await lead.Get("api/past?size=1", stop)).GetProperty("counts");
+        var (parties, workdays) = (await Parties(lead, stop), await Calendar(lead, stop));
+        var causes = new Dictionary<string, JsonElement>();
+        foreach (var violation in Violation.All)
+            causes[violation.Cause] = (await lead.Get($"api/causes/{violation.Cause}", stop)).GetProperty("entry");
+        var year = new PastYear(today, parties, workdays, (cause, day) => SanctionOf(causes[cause], day)).Play();
+        var open = OpenCases.Continue(year, parties, workdays, today);
+        foreach (var table in new[] { year.Decisions, open, year.Visits, year.Complaints, year.Problems })
+            if (!known.TryGetProperty(table.Kind, out var rows) || rows.GetInt32() == 0)
+                await lead.Import(table.Key, table.Title, table.Csv(), stop);
+    }
+
+    private static async Task<List<Party>> Parties(Person lead, CancellationToken stop) =>
+        [
+            .. (await lead.Rows("api/sources?q=演示&size=200", stop))
+                .Where(firm => !firm.Says("name", FieldOffice.Toured))
+                .Select(firm => new Party(firm.Text("name"), firm.Text("division"), firm.Text("industry"), IsKey: IsKey(firm)))
+                .OrderBy(party => party.Name, StringComparer.Ordinal),
+            .. Party.Small,
+        ];
+
+    private static bool IsKey(JsonElement firm) => firm.GetProperty("tags").EnumerateArray().Any(tag => tag.GetString() == "重点排污单位");
+
+    private async Task<Workdays> Calendar(Person lead, CancellationToken stop)
+    {
+        HashSet<DateOnly> free = [];
+        for (var year = today.Year - 2; year <= today.Year + 1; year++)
+            foreach (var day in (await lead.Get($"api/calendar/{year}", stop)).GetProperty("days").EnumerateArray())
+                if (!day.GetProperty("workday").GetBoolean())
+                    free.Add(day.GetProperty("date").Deserialize<DateOnly>());
+        return new(day => !free.Contains(day));
+    }
+
+    // The Code where it is in force, else the first law that the catalogue names.
+    private static Sanction SanctionOf(JsonElement cause, DateOnly day)
+    {
+        var basis = cause
+            .GetProperty("bases")
+            .EnumerateArray()
+            .Where(each => !(day < each.GetProperty("from").Deserialize<DateOnly?>() || day > each.GetProperty("until").Deserialize<DateOnly?>()))
+            .OrderBy(each => each.Text("regime") != "code")
+            .First();
+        var fine = basis.GetProperty("tiers")[0].GetProperty("fine");
+        return new(basis.Text("penalty"), fine.GetProperty("min").Deserialize<int?>() ?? 0, fine.GetProperty("max").GetInt32());
+    }
+}

@@ -1,0 +1,119 @@
+// The command `demo`, as a visitor meets it: a year of work, and something behind each entry of each post's menu.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, test } from '@playwright/test'
+import { password, root } from './field/ownHouse.mjs'
+import { openWindow, patience, settled } from './house.mjs'
+import { ask, inOrder, until } from './stations.mjs'
+
+// One account for each post.
+const posts = 'xitong anquan shenji gongan jiancha wangge fagui anshen zhifa1 zhidui juzhang shangji qiye1 yunwei jianguan jiankong'.split(' ')
+// No work ever waits for the auditor, and a plant without waste water has no sampler.
+const mayBeEmpty = ['shenji /', 'shenji /inbox', 'qiye1 /samplers', 'yunwei /samplers']
+const lists = 'past complaints cases problems draws listings publications seizures crime-transfers emergencies help-requests'.split(' ')
+let folder, origin, server
+
+const logFile = () => join(folder, 'simulator.log')
+const log = () => existsSync(logFile()) ? readFileSync(logFile(), 'utf8') : ''
+const refusals = () => log().split('\n').filter(line => / failed: |Unhandled/.test(line))
+
+async function freePort() {
+  const listener = createServer().listen(0, '127.0.0.1')
+  await once(listener, 'listening')
+  const { port } = listener.address()
+  await once(listener.close(), 'close')
+  return port
+}
+
+async function start(...settings) {
+  origin = `http://127.0.0.1:${await freePort()}`
+  rmSync(logFile(), { force: true })
+  server = spawn('dotnet', [
+    join(root, 'src/Qingjian.Host/bin/Release/net10.0/Qingjian.Host.dll'), 'demo', `--Urls=${origin}`, `--Gateway:Port=${await freePort()}`,
+    `--Storage:Folder=${folder}`, `--Web:Root=${join(root, 'web/dist')}`, ...settings,
+    `--Demo:Simulator=${join(root, 'tools/Qingjian.Simulator/bin/Release/net10.0/qj-simulator.dll')}`,
+  ], { stdio: ['ignore', 'pipe', 'inherit'] })
+  let said = ''
+  server.stdout.setEncoding('utf8').on('data', text => said += text)
+  await until('the demo city', () => said.includes('演示城市已经准备好') || server.exitCode !== null || refusals().length > 0, 1200)
+  expect(refusals()).toEqual([])
+  expect(log()).toContain('demo city is ready')
+}
+
+async function stop() {
+  if (server?.kill()) await once(server, 'exit')
+}
+
+async function as(name, look) {
+  const { page, context, take } = await openWindow({ origin })
+  await page.request.post(`${origin}/api/session`, { headers: { 'x-requested-with': 'qingjian' }, data: { name, password } })
+  await page.goto(origin)
+  await page.waitForSelector('.side-menu')
+  const found = await look(page)
+  expect(take()).toEqual([])
+  await context.close()
+  return found
+}
+
+async function emptyPages(page, name) {
+  const found = []
+  for (const entry of await page.locator('.side-menu .el-menu-item').all()) {
+    // The command screen fills the window and has no list.
+    if ((await entry.textContent()).includes('驾驶舱')) continue
+    await entry.dispatchEvent('click')
+    await expect(entry).toHaveClass(/is-active/, { timeout: patience })
+    await settled(page)
+    const place = `${name} ${new URL(page.url()).pathname}`
+    const [words] = await page.locator('main .state-box:visible .title, main .el-table__empty-text:visible').allInnerTexts()
+    if (words && !mayBeEmpty.includes(place)) found.push(`${place}: ${words}`)
+  }
+  return found
+}
+
+async function thinMonths(page) {
+  const day = back => new Date(Date.now() - back * 86_400_000).toISOString().slice(0, 10)
+  const found = []
+  for (const [kind, least] of Object.entries({ inspection: 12, complaint: 12, problem: 10, decision: 8 })) {
+    const months = await Promise.all(Array.from({ length: 12 }, (_, at) => ask(page, `/api/past?state=${kind}&from=${day(30 * at + 29)}&to=${day(30 * at)}`)))
+    if (months.filter(month => month.total > 0).length < least) found.push(`${kind} by month: ${months.map(month => month.total)}`)
+  }
+  return found
+}
+
+const totals = (names, query = '') => as('zhidui', page => Promise.all(names.map(async list => `${list} ${(await ask(page, `/api/${list}?${query}`)).total}`)))
+
+test.afterAll(async () => {
+  await stop()
+  if (folder) rmSync(folder, { recursive: true })
+})
+
+inOrder([
+  ['the demo city gets ready without a refusal', async () => {
+    folder = mkdtempSync(join(tmpdir(), 'qingjian-demo-'))
+    await start()
+    return []
+  }],
+  ['its past spreads over the months', () => as('zhidui', thinMonths)],
+  ['the firm of the guided tour has one matter', async () => {
+    const found = await totals(['complaints', 'clues', 'tasks', 'inspections', 'cases', 'publications'], 'q=商州平湖矿业')
+    return found.filter(total => !total.endsWith(' 1'))
+  }],
+  ['no entry of a menu opens an empty page', async () => {
+    const found = []
+    for (const name of posts) found.push(...await as(name, page => emptyPages(page, name)))
+    return found
+  }],
+  ['a second start doubles nothing', async () => {
+    await until('the last of the offices', () => /ModelDesk (took|failed)/.test(log()), 1200)
+    expect(refusals()).toEqual([])
+    const before = await totals(lists)
+    await stop()
+    await start('--Demo:HistoryDays=0')
+    expect(await totals(lists)).toEqual(before)
+    return []
+  }],
+])
