@@ -137,11 +137,21 @@ internal sealed class CaseLaw(Rulebook book)
             };
     }
 
+    /// <summary>The same for a paper of today. Until the decision, laws that have come into force since the choice join its candidates.</summary>
+    public LawChoice? BasisOn(Case file, Violation one, DateOnly today)
+    {
+        var basis = Basis(one);
+        if (basis is null || file.Decision is not null)
+            return basis;
+        var newer = Candidates(file, one, today).Where(c => !c.InForceOnActDay && basis.Candidates.All(known => known.Key != c.Key)).ToList();
+        return newer.Count == 0 ? basis : basis with { Candidates = [.. basis.Candidates, .. newer] };
+    }
+
     /// <summary>The duty that was broken, by the chosen basis; before one is chosen, by the cause, where it names a single one. Null otherwise.</summary>
     public string? Violated(Violation one)
     {
         if (Basis(one) is { Chosen.ViolatedLaw.Length: > 0 } basis)
-            return basis.Chosen.ViolatedLaw;
+            return basis.Broken().ViolatedLaw;
         var rows = book.Causes(one.ActTo).Of(one.CauseCode).Where(c => c.HoldsOn(one.ActTo)).GroupBy(c => c.Rank).MinBy(same => same.Key);
         var duties = (rows?.ToList() ?? []).Select(c => c.LawArticle).Distinct().ToList();
         return one.Law is null && duties is [{ Length: > 0 } only] ? only : null;

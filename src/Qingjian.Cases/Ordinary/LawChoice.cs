@@ -27,6 +27,17 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
     /// <summary>Why the duty of <see cref="Chosen"/> is not the catalogue's; null where it is. Legal review has to see it.</summary>
     public string? DutyReason { get; init; }
 
+    /// <summary>The basis whose duty was broken. A lighter new law gives the penalty, but the act broke the law of its own day. It is the chosen one where the
+    /// officers wrote the duty themselves, or the earlier law does not name a single one.</summary>
+    public LawCandidate Broken()
+    {
+        if (Chosen.InForceOnActDay || DutyReason is not null)
+            return Chosen;
+        var earlier = OldOrLighter.Answering(Chosen, Candidates).Where(each => each.ViolatedLaw.Length > 0);
+        var nearest = earlier.GroupBy(each => (each.Key == Compared, each.Item == Chosen.Item)).MaxBy(same => same.Key);
+        return nearest?.DistinctBy(each => each.ViolatedLaw).ToList() is [var only] ? only : Chosen;
+    }
+
     /// <summary>The highest fine in yuan; null where there is none, as with a fine for each unit while their number is not known.</summary>
     public decimal? Most() => Chosen.Counts() is not null && Counted is null ? null : Range()?.Max;
 

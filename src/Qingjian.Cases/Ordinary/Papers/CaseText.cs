@@ -211,17 +211,14 @@ internal static partial class CaseText
     // Which law holds where it changed after the act.
     private static string Applied(Case file, LawChoice? law)
     {
-        if (law is not { Chosen: var chosen })
+        if (law is null)
             return "";
         var changed = law.Candidates.Any(each => !each.InForceOnActDay) && law.Candidates.Any(each => each.InForceOnActDay);
-        var time = changed
-            ? $"行为发生后法律已经修改，依照《行政处罚法》第三十七条的规定，适用{(chosen.InForceOnActDay ? "行为发生时" : "修改后")}的规定。"
-            : "";
-        return (changed ? BasisText.Earlier(law, file.Party, file.Defied()) : "") + time + law.Grounds();
+        return (changed ? BasisText.Earlier(law, file.Party, file.Defied()) + BasisText.Changed(law, file.Party, file.Defied()) : "") + law.Grounds();
     }
 
     /// <summary>The duties that were broken, e.g. 《水污染防治法》第十条.</summary>
-    public static string Violated(IEnumerable<Violation> violations) => Article(string.Join('；', violations.Select(one => one.Law?.Chosen.ViolatedLaw)));
+    public static string Violated(IEnumerable<Violation> violations) => Article(string.Join('；', violations.Select(one => one.Law?.Broken().ViolatedLaw)));
 
     /// <summary>The articles that punish it, followed by further ones where there are any.</summary>
     public static string Basis(IEnumerable<Violation> violations, string? further = null) =>
