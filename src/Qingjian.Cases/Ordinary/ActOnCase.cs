@@ -35,6 +35,7 @@ internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>
         ?? PartyChange.Forbids(thing, work.Act)
         ?? await ImportedCase.Lacks(new CaseWork(office, thing, work))
         ?? await Not(new CaseWork(office, thing, work))
+        ?? (ChangedLaw.Holds(work) ? office.Outdated(thing) : null)
         ?? await office.BeforePapers(GetType(), thing, work.Stop);
 
     private Refusal? Sealed(Case file) =>

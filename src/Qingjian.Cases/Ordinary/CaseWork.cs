@@ -192,7 +192,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
             return Refusal.Of("not-handler", "您不是本案的承办人，不能办理调查事项。请联系承办人或由负责人调整。");
         foreach (var officer in pair)
             if (await office.Uncertified(officer.PersonId, file.Division, Stop) is { } why)
-                return why;
+                return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };
         return null;
     }
 }

@@ -43,6 +43,7 @@ internal static class OrdinaryModule
         services.AddScoped<ISourceHappenings, CaseHappenings>().AddScoped<IConduct, CaseConduct>().AddScoped<CourtWindow>();
         services.AddScoped<CaseOffice>().AddScoped<CaseLaw>().AddScoped<Debts>().AddScoped<PaperTrust>().AddScoped<CaseOrigin>().AddScoped<ProposeFiling>();
         services.AddScoped<IInboxSource, AwaitedRuleInbox>().AddScoped<IInboxSource, TypedBasisInbox>();
+        services.AddScoped<IInboxSource, ChangedLawInbox>().AddScoped<ChangedGoal>();
         services.AddScoped<IInboxSource, PortalInbox>().AddScoped<IArchivedPapers, ArchivedPapers>();
         services.AddScoped<CausePicks>().AddScoped<NewCase>().AddScoped<PreviewFiling>().AddScoped<UnitHeads>();
         services.AddRecurring<MissedSearches>(TimeSpan.FromHours(24));

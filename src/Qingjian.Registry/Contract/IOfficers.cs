@@ -7,6 +7,9 @@ namespace Qingjian.Registry.Contract;
 /// <summary>Who may enforce, where and when. Answers are scoped to the caller's area.</summary>
 public interface IOfficers
 {
+    /// <summary>How many days before somebody's last day his work is to be handed over.</summary>
+    const int DaysOfNotice = 14;
+
     /// <summary>Whether a person may enforce at an instant in a division: on post, with a certificate that holds there that Beijing day.
     /// The refusal says in Chinese what is missing.</summary>
     Task<Outcome<Officer>> MayEnforceAt(string personId, DateTimeOffset instant, string division, CancellationToken stop);

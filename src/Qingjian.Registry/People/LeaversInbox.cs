@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Vocabulary;
 
@@ -12,7 +13,6 @@ namespace Qingjian.Registry.People;
 internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSource
 {
     private const string Kind = "交接";
-    private const int DaysOfNotice = 14;
 
     // What a person owes as a learner or an examinee is nobody else's to take over.
     private static readonly string[] Personal = ["/sittings/", "/scene-runs/"];
@@ -45,7 +45,7 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
     private async Task<List<InboxItem>> Work(CancellationToken stop)
     {
         var (today, serving) = (db.Today, signIn.Serving());
-        var soon = today.AddDays(DaysOfNotice);
+        var soon = today.AddDays(IOfficers.DaysOfNotice);
         var gone = await signIn
             .Tenures.Where(person =>
                 person.LeftOn <= soon || (signIn.Accounts.Any(account => account.PersonId == person.Id) && !serving.Any(post => post.PersonId == person.Id))
@@ -65,9 +65,13 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
         [
             .. from turn in turns
             where !Personal.Any(path => turn.Path.StartsWith(path, StringComparison.Ordinal))
+            // Only a head of the agency replaces the officers of a case.
+            where db.Caller.May(Duty.DecideCases) || !turn.Path.StartsWith("/cases/", StringComparison.Ordinal)
             let who = string.Join('，', turn.People.Where(people.ContainsKey).Select(id => Missing(people[id], turn.DueAt)).OfType<string>())
             where who.Length > 0
-            select new InboxItem(Kind, turn.Id, $"{turn.Kind} {turn.Title}", $"另行安排人员（{turn.Step}）", who, turn.Since, turn.DueAt, "待交接", turn.Path),
+            let lastDay = turn.People.Where(id => !away.ContainsKey(id)).Min(id => people.GetValueOrDefault(id)?.LeftOn)
+            let handOverBy = lastDay <= soon ? BeijingTime.EndOf(lastDay.GetValueOrDefault()) : turn.DueAt
+            select new InboxItem(Kind, turn.Id, $"{turn.Kind} {turn.Title}", $"另行安排人员（{who}）", turn.Step, turn.Since, handOverBy, "待交接", turn.Path),
         ];
 
         // What is due after his return can wait for him.
@@ -81,7 +85,7 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
         person.LeftOn switch
         {
             { } day when day < today => $"{person.Name}已离岗",
-            { } day when day <= today.AddDays(DaysOfNotice) => $"{person.Name}{BeijingTime.InChinese(day)}后离岗",
+            { } day when day <= today.AddDays(IOfficers.DaysOfNotice) => $"{person.Name}{BeijingTime.InChinese(day)}后离岗",
             _ => $"{person.Name}已不能登录",
         };
 }

@@ -10,13 +10,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// </summary>
 internal sealed class ReturnToInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) =>
-        file.State switch
-        {
-            CaseState.UnderReview => CaseRoleKind.Reviewer,
-            CaseState.LegalReview => CaseRoleKind.LegalReviewer,
-            _ => CaseRoleKind.Decider,
-        };
+    protected override CaseRoleKind? Role(Case file) => ChangedLaw.Returner(file.State).Role;
 
     protected override Task<Refusal?> Do(CaseWork work, Reasoned request) => SendBack(work);
 

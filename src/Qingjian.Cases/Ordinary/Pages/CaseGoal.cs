@@ -290,6 +290,9 @@ internal sealed record Lack(string What, string? Act, string? By)
     /// <summary>Console address of the form in which it is done, where that is no next step of the case.</summary>
     public string? Path { get; init; }
 
+    /// <summary>Id of the officer who is to be replaced.</summary>
+    public string? PersonId { get; init; }
+
     /// <summary>The reader may do it, but had better leave it to somebody else.</summary>
     public bool ForOthers { get; init; }
 }

@@ -222,6 +222,7 @@ internal static partial class ReadCase
         IExpertAdvice advice,
         CaseOffice office,
         ISources sources,
+        ChangedGoal changed,
         CancellationToken stop
     )
     {
@@ -262,6 +263,24 @@ internal static partial class ReadCase
         var gaps = db.Strict ? ElementProof.Gaps(elements, file.Punished(file.Report?.Proposed).Where(one => !pardoned.Contains(one.Number))) : null;
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == file.ClueId, stop);
         var withheld = file.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(stop);
+        var goal = CaseGoal
+            .Of(
+                file,
+                evidence,
+                pardoned,
+                clocks.LastOrDefault(each => each.Key == "statement"),
+                needs,
+                debt?.Total.Yuan ?? 0,
+                tracks,
+                mandates.Open(file, tracks, today),
+                file.Review is not null && file.Decision is null ? await trust.Unconfirmed(file, stop) : null,
+                HearingService.Of(file, issued, book),
+                db.Caller.PersonId,
+                today
+            )
+            ?.After(await office.Incomplete(file, stop))
+            .Unproven(gaps)
+            .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, stop));
         return TypedResults.Ok(
             new CaseFile(
                 file,
@@ -284,24 +303,7 @@ internal static partial class ReadCase
             )
             {
                 Procedure = Procedure.Of(file, clocks, needs, debt is { Total.Yuan: 0 }, await UsualDays.Of(db, stop), today),
-                Goal = CaseGoal
-                    .Of(
-                        file,
-                        evidence,
-                        pardoned,
-                        clocks.LastOrDefault(each => each.Key == "statement"),
-                        needs,
-                        debt?.Total.Yuan ?? 0,
-                        tracks,
-                        mandates.Open(file, tracks, today),
-                        file.Review is not null && file.Decision is null ? await trust.Unconfirmed(file, stop) : null,
-                        HearingService.Of(file, issued, book),
-                        db.Caller.PersonId,
-                        today
-                    )
-                    ?.After(await office.Incomplete(file, stop))
-                    .Unproven(gaps)
-                    .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, stop)),
+                Goal = await changed.Of(file, goal, stop),
                 RegisteredParty = file.EnterpriseId is { } firm && await sources.Enterprise(firm, stop) is { } source ? Party.Of(source) : null,
                 Tracks = [.. tracks.Select(track => TrackLine.For(track, db.Caller, db.Now))],
                 Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, stop),

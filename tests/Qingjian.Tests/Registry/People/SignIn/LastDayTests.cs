@@ -118,6 +118,7 @@ public abstract class LastDayTests(HostFixture host)
         (await Handover()).ShouldNotContain(task);
         await LeaveOn(security, scene.Wang, "2026-11-17").Done();
         (await Handover()).ShouldContain(task);
+        (await lead.Read("/api/inbox?box=todo&kind=交接")).Each("items", "step").ShouldContain(step => step.Contains("已离岗"));
 
         using var desk = await host.As(Enum.GetValues<Role>().First(role => Duties.Of(role).Contains(Duty.KeepRoster)));
         var roster = new

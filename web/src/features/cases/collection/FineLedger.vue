@@ -10,7 +10,7 @@ import FineTotals from './FineTotals.vue'
 const session = useSession()
 const tabs: StateTab[] = [
   { key: 'owing', word: '待缴（含未到期）', across: true }, { key: 'overdue', word: '逾期未缴', across: true },
-  { key: 'court', word: '申请强制执行期限将满', across: true }, { key: 'refund', word: '应退', across: true },
+  { key: 'court', word: '申请强制执行期限将满或已过', across: true }, { key: 'refund', word: '应退', across: true },
 ]
 </script>
 

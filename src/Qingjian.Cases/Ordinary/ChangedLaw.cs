@@ -1,0 +1,80 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>What follows for an undecided case when the law or the discretion table changes after its basis was chosen or its fine was weighed.</summary>
+internal static class ChangedLaw
+{
+    // All of these would have to be done again on the new basis.
+    private static readonly string[] Held =
+    [
+        "case.submit-report",
+        "case.pass-review",
+        "case.issue-notice",
+        "case.submit-to-legal-review",
+        "case.pass-legal-review",
+        "case.submit-to-discussion",
+        "case.discuss",
+        "case.decide",
+    ];
+
+    /// <summary>Why the basis of a violation has to be chosen again, or null.</summary>
+    public static Refusal? Outdated(this CaseLaw law, Case file, Violation one, DateOnly today)
+    {
+        if (!MayPunish(file) || one.Law is not { } basis)
+            return null;
+        var ended = basis.Chosen.ValidTo < today && basis.Chosen.ValidTo >= BeijingTime.DayOf(basis.At);
+        return law.Overtaken(one, today)
+            ?? (
+                ended && law.Compared(file, one, today) is { NeedsReason: true } compared
+                    ? Refusal.Of("law-changed", $"选定依据以后，法律已有变化（行政处罚法第37条）。{compared.Said}请在调查阶段重新选定法律依据。")
+                    : null
+            );
+    }
+
+    /// <summary>The same for a case, with who has to send it back.</summary>
+    public static Refusal? Outdated(this CaseLaw law, Case file, DateOnly today)
+    {
+        var why = file.RefusedForOne(one => law.Outdated(file, one, today));
+        return why is null || file.ChoosesBasis() ? why : why with { Message = $"{why.Message}须先由{Returner(file.State).Name}“退回补充调查”。" };
+    }
+
+    /// <summary>Whether an act waits for the new choice. Only strict callers are bound.</summary>
+    public static bool Holds(Work work) => work.Strict && Held.Contains(work.Act.Kind);
+
+    /// <summary>Whether the officers can choose a basis without the case being sent back.</summary>
+    public static bool ChoosesBasis(this Case file) => file.State == CaseState.Investigating || file.TakesPaperFile();
+
+    /// <summary>Who sends a case back from a state after the report.</summary>
+    public static (Duty Duty, CaseRoleKind Role, string Name) Returner(CaseState state) =>
+        state switch
+        {
+            CaseState.UnderReview => (Duty.ReviewCases, CaseRoleKind.Reviewer, "案件审查人员"),
+            CaseState.LegalReview => (Duty.LegalReview, CaseRoleKind.LegalReviewer, "法制审核人员"),
+            _ => (Duty.DecideCases, CaseRoleKind.Decider, "局领导"),
+        };
+
+    /// <summary>The title of a table that holds now and that a fine was weighed without, or null. One that was left aside on purpose does not count.</summary>
+    public static async Task<string?> UnusedTable(this IWeighing weighing, Case file, CancellationToken stop)
+    {
+        if (!MayPunish(file))
+            return null;
+        foreach (var one in file.Violations())
+        {
+            if (one.Assessment is not { } weighed || weighed is { TableId: "", BeyondTable: true })
+                continue;
+            var binding = (await weighing.Tables(file, one, stop)).Where(table => !table.ExampleOnly).ToList();
+            if (binding.Count > 0 && binding.TrueForAll(table => table.Rule.Id != weighed.TableId))
+                return binding[0].Rule.Title;
+        }
+        return null;
+    }
+
+    private static bool MayPunish(Case file) =>
+        file is { Daily: null, State: not CaseState.Filed }
+        && CaseLife.Undecided.Contains(file.State)
+        && file.Report?.Proposed.IsNone() != true
+        && !file.EndsByTransfer();
+}

@@ -1,0 +1,50 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>Tells the officers of an undecided case of a new law or table, and whoever has to send the case back of a new law. The items are not stored,
+/// because a law comes into force without any act on the case.</summary>
+internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weighing) : IInboxSource
+{
+    private const string Kind = "依据变化";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        Duty[] duties = [Duty.InvestigateCases, Duty.ReviewCases, Duty.LegalReview, Duty.DecideCases];
+        if (box != InboxBox.Todo || !duties.Any(duty => db.Caller.May(duty)))
+            return InboxSlice.Empty;
+        var undecided = db.Set<Case>().AsNoTracking().Where(file => CaseLife.Undecided.Contains(file.State));
+        var staffed = await undecided.Select(file => new { file.Id, file.State, file.Roles }).ToListAsync(stop);
+        var ids = staffed.Where(file => Handles(file.Roles) || Returns(file.State, file.Roles)).Select(file => file.Id).ToList();
+        if (ids.Count == 0)
+            return InboxSlice.Empty;
+        var lines = new List<InboxItem>();
+        foreach (var each in await undecided.Where(file => ids.Contains(file.Id)).ToListAsync(stop))
+            if (await StepOf(each, stop) is { } step)
+                lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", each.ActedAt, null, "待处理", $"/cases/{each.Id}"));
+        return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
+    }
+
+    private async Task<string?> StepOf(Case file, CancellationToken stop)
+    {
+        var handles = Handles(file.Roles);
+        if (law.Outdated(file, db.Today) is null)
+            return handles && await weighing.UnusedTable(file, stop) is not null ? "有新的裁量表，请核对罚款数额" : null;
+        if (file.ChoosesBasis())
+            return handles ? "法律已有变化，请重新选定依据" : null;
+        return $"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查";
+    }
+
+    private bool Handles(IReadOnlyList<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && role.PersonId == db.Caller.PersonId);
+
+    private bool Returns(CaseState state, IReadOnlyList<CaseRole> roles)
+    {
+        var (duty, role, _) = ChangedLaw.Returner(state);
+        return state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(duty) && CaseSeparation.Check(roles, db.Caller, role) is null;
+    }
+}

@@ -1,0 +1,39 @@
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Cases.Ordinary.Pages;
+
+/// <summary>Adds to the goal of a case what has changed without an act on it: the law, the table, its officers and the time to ask the court.</summary>
+internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseOffice office)
+{
+    /// <summary>The goal as it stands today. Callers that are not strict get it unchanged.</summary>
+    public async Task<CaseGoal?> Of(Case file, CaseGoal? goal, CancellationToken stop)
+    {
+        if (goal is null || !db.Strict)
+            return goal;
+        if (!file.ChoosesBasis() && law.Outdated(file, db.Today) is { } outdated)
+            goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(file.State).Name, []) { Why = outdated.Message };
+        var warning = goal.Warning;
+        if (await weighing.UnusedTable(file, stop) is { } table)
+            warning += $"《{table}》现在适用于本案，罚款还没有按它计算。请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
+        if (file is { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && last < db.Today)
+            warning = $"申请强制执行的期限已于{BeijingTime.InChinese(last)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
+        var leavers = await Leavers(file, stop);
+        return goal with { Warning = warning, Lacks = [.. leavers, .. Choices(file), .. goal.Lacks] };
+    }
+
+    private IEnumerable<Lack> Choices(Case file)
+    {
+        foreach (var one in file.Violations())
+            if (file.ChoosesBasis() && law.Outdated(file, one, db.Today) is { } why)
+                yield return new(file.About(one.Number, "重新选定法律依据"), "chooseBasis", "承办人") { Violation = one.Number, Why = why.Message };
+    }
+
+    private async Task<List<Lack>> Leavers(Case file, CancellationToken stop)
+    {
+        var lacks = new List<Lack>();
+        foreach (var officer in file.Investigators)
+            if (CaseLife.Underway.Contains(file.State) && await office.Leaves(officer.PersonId, file.Division, stop))
+                lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
+        return lacks;
+    }
+}
