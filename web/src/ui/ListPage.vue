@@ -147,6 +147,7 @@ const widths = computed(() => sharedWidths([first.value, ...middle.value], room.
 const rows = computed(() => load.data.value?.items ?? [])
 const total = computed(() => load.data.value?.total ?? 0)
 const counts = computed(() => load.data.value?.counts)
+const shownTabs = computed(() => tabs.value.filter(one => !one.hidden))
 const countOfAll = computed(() => counts.value?.all
   ?? (counts.value ? tabs.value.reduce((sum, one) => sum + (one.across ? 0 : counts.value![one.key] ?? 0), 0) : undefined))
 const order = computed(() => {
@@ -236,7 +237,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </header>
     <slot v-if="$slots.states" name="states" :state="state" :filter="filter as Conditions" :asked="list.narrowed.value" :show="key => { state = key }" />
     <div v-else-if="tabs.length" class="states" role="tablist" aria-label="按状态">
-      <button v-for="one in [{ key: '', word: '全部' }, ...tabs]" :key="one.key" type="button" role="tab" :aria-selected="state === one.key"
+      <button v-for="one in [{ key: '', word: '全部' }, ...shownTabs]" :key="one.key" type="button" role="tab" :aria-selected="state === one.key"
         @click="state = one.key">
         {{ one.word }}<span v-if="counts" class="count">{{ one.key === '' ? countOfAll : counts[one.key] ?? 0 }}</span>
       </button>

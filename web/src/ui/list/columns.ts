@@ -32,7 +32,7 @@ interface Look<Row> {
 }
 
 /** A tab of a list. `across`: rows of several states, which stand under their own tabs too and are not counted again. */
-export interface StateTab { key: string, word: string, across?: boolean }
+export interface StateTab { key: string, word: string, across?: boolean, /** It counts under 全部 and has no button. */ hidden?: boolean }
 
 /** A tab for each state, in their order. */
 export const tabsOf = (states: Readonly<Record<string, StateWord>>): StateTab[] => Object.entries(states).map(([key, { word }]) => ({ key, word }))

@@ -25,7 +25,7 @@ const rare: readonly string[] = [
 // In these no fine is to come.
 const ended: readonly string[] = ['closed', 'noPenalty', 'terminated', 'transferred', 'notFiled', 'filingRevoked', 'revoked']
 const stages = tabsOf(caseStates)
-const tabs = stages.filter(one => !rare.includes(one.key))
+const tabs = stages.map(one => ({ ...one, hidden: rare.includes(one.key) }))
 const others = stages.filter(one => rare.includes(one.key))
 </script>
 
@@ -57,7 +57,7 @@ const others = stages.filter(one => rare.includes(one.key))
     </template>
     <template #cell-fine="{ row }">
       <Money v-if="typeof row.fine === 'number'" :fen="Math.round(row.fine * 100)" bare />
-      <span v-else class="hint">{{ ended.includes(row.state) ? '无' : '未定' }}</span>
+      <span v-else class="hint">{{ row.decidedOn || ended.includes(row.state) ? '无' : '未定' }}</span>
     </template>
     <template #cell-clockDue="{ row }">
       <span class="clock">
