@@ -114,7 +114,7 @@ internal static class EnforcementPapers
     private static string Counted(Case file, Debt debt) =>
         (
             file.Execution?.Deferral?.Plan is [_, _, ..] ? "分期缴纳的各期分别计算，"
-            : debt.DueOn is { } due ? $"缴款期限至{PaperWords.Of(due)}止，计加处罚款{debt.OverdueDays}日，"
+            : debt.DueOn is { } due ? $"缴款期限至{PaperWords.Of(due)}止，计加处罚款{debt.OverdueDays}日，{(debt.LateFee == debt.Fine ? "已达上限，" : "")}"
             : ""
         ) + (file.Execution?.Contests is [_, ..] ? "行政复议、行政诉讼期间不计算在内，" : "");
 
