@@ -56,7 +56,7 @@ internal sealed class CaseOffice(
     public async Task Refresh(Case file, CancellationToken stop)
     {
         foreach (var one in file.Violations())
-            file.Put(one with { Law = law.Basis(one) });
+            file.Put(one with { Law = law.BasisOn(file, one, db.Today) });
         Name(file);
         file.Agency = await Present(file.Agency, stop);
     }
@@ -124,6 +124,14 @@ internal sealed class CaseOffice(
                 Division = agency.Division,
             }
             : agency;
+
+    /// <summary>Why the basis of a case has to be chosen again, or null.</summary>
+    public Refusal? Outdated(Case file) => law.Outdated(file, db.Today);
+
+    /// <summary>Whether a person has left the bureau, or leaves so soon that the heads are asked to hand his work over.</summary>
+    public async Task<bool> Leaves(string personId, string division, CancellationToken stop) =>
+        !(await officers.MayEnforceAt(personId, db.Now.AddDays(IOfficers.DaysOfNotice + 1), division, stop)).Try(out _, out var why)
+        && why.Code == "officer-left";
 
     /// <summary>Why a person may not enforce in a division now. Looked up once, for the page asks it for each of its buttons.</summary>
     public async Task<Refusal?> Uncertified(string personId, string division, CancellationToken stop)

@@ -40,9 +40,9 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         return $"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查";
     }
 
-    private bool Handles(IReadOnlyList<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && role.PersonId == db.Caller.PersonId);
+    private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && role.PersonId == db.Caller.PersonId);
 
-    private bool Returns(CaseState state, IReadOnlyList<CaseRole> roles)
+    private bool Returns(CaseState state, List<CaseRole> roles)
     {
         var (duty, role, _) = ChangedLaw.Returner(state);
         return state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(duty) && CaseSeparation.Check(roles, db.Caller, role) is null;

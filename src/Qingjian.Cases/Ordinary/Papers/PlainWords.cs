@@ -114,7 +114,7 @@ internal static partial class PlainWords
         return file.Violations().Select(one => file.About(one.Number, Said(one)));
 
         string Said(Violation one) =>
-            quoted.Find(text => Quotes(text, one.Law?.Chosen.ViolatedLaw ?? "") || (one.Law is null && file.Further.Count == 0))
+            quoted.Find(text => Quotes(text, one.Law?.Broken().ViolatedLaw ?? "") || (one.Law is null && file.Further.Count == 0))
             ?? (
                 one.Law is { Chosen.ViolatedLaw.Length: > 0 } && file.Notice?.ReceivedOn is not null
                     ? $"{one.CauseName}，违反{Violated([one])}。"

@@ -36,7 +36,7 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
   const extended = clocks.find(clock => clock.key === 'decision' && !clock.doneOn)?.extensions.length ?? 0
   const longer = offered.limits.decision?.extensions[extended] ?? ''
   const officers = it.roles.filter(role => role.role === 'investigator')
-  const leaver = officers.find(one => file.goal?.lacks.some(lack => lack.personId === one.personId))
+  const leaver = officers.find(one => view.goal?.lacks.some(lack => lack.personId === one.personId))
   const bench = it.hearing && !it.hearing.recordedAt ? [{ name: it.hearing.chairName }, ...it.hearing.assessors] : []
   const facts = (one: Partial<Violation>) => ({
     facts: area('违法事实（时间、地点、行为、情节、后果）', {
@@ -308,7 +308,7 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
         },
         body => send('POST', `${at}/payments`, body),
       ),
-    demand: () => form({}, body => send('POST', `${at}/demand`, body), file.courtBy && file.courtBy < today()
+    demand: () => form({}, body => send('POST', `${at}/demand`, body), view.courtBy && view.courtBy < today()
       ? '制作催告书。申请强制执行的期限已过，催告不会使它重新起算。'
       : `制作催告书；送达${limit('demand')}后仍不履行的，可以申请强制执行。`),
     applyToCourt: () => form({ court: named('受理法院', 'court', { start: it.agency.court ?? undefined }) },
