@@ -82,7 +82,7 @@ async function newPassword() {
 
 <template>
   <div class="account">
-    <p class="line">账号 <b>{{ account.userName }}</b>{{ account.disabled ? '已停用' : account.locked ? '已锁定（连续失败，到时自动解锁）' : '正常' }}
+    <p class="line">账号 <b>{{ account.userName }}</b>{{ account.disabled ? '已停用' : account.left ? '已离岗，岗位已自动失效' : account.locked ? '已锁定（连续失败，到时自动解锁）' : '正常' }}
       <AskButton v-if="account.locked" :path="`/api/accounts/${account.id}/unlock`" word="解除锁定" size="small" @done="emit('changed')" />
     </p>
     <p v-if="account.personId" class="line">人员档案
