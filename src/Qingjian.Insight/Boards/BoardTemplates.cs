@@ -62,7 +62,7 @@ internal static class BoardTemplates
             Piece("现场检查", 3, Figure, "inspections", "count", "", compare),
             Piece("信访举报", 3, Figure, "complaints", "count", "", compare),
             Piece("立案", 3, Figure, "cases", "count", "", compare),
-            Piece("罚款", 3, Figure, "decisions", "fines", "", compare),
+            Piece("罚款（不含当场处罚）", 3, Figure, "decisions", "fines", "", compare),
         ];
 
     private static BoardPiece[] Review() =>

@@ -72,7 +72,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
               ({ name: row.name, value: row.percent, behind: row.percent === null ? null : 100, text: `${row.percent}%`, figures: [row.inTime, row.late] }))" />
           </section>
           <section class="card">
-            <h2>法条使用频率 <small>按决定日期</small></h2>
+            <h2>法条使用频率 <small>按决定日期，不含不予处罚</small></h2>
             <p v-if="!data.articles.length" class="hint">这段时间没有处罚决定。</p>
             <div v-else class="long">
               <BarRows label="法条使用频率" :heads="['占比', '决定']" :bars="data.articles.map(row =>
