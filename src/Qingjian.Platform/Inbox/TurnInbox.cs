@@ -53,7 +53,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
 
     /// <summary>The complaints, clues, tasks, problems and cases of the area that wait for anybody, each at its first step.</summary>
-    /// <param name="step">Only those with a step that has this word in it, also one whose day has not come; null for all.</param>
+    /// <param name="step">Only those with a step that has this word in it, also one whose day has not come, and orders made on site; null for all.</param>
     /// <param name="most">Lines wanted.</param>
     /// <param name="stop">Cancels.</param>
     public async Task<InboxSlice> OfTeam(string? step, int most, CancellationToken stop)
@@ -61,9 +61,10 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         var (area, now) = (db.Caller.Division, db.Now);
         if (string.IsNullOrEmpty(step) && await kept.Serves(stop))
             return First(await kept.Seen(new(Waits, now, most) { EvenLapsed = true }, stop), most);
+        List<string> types = string.IsNullOrEmpty(step) ? [.. Teamwork] : [.. Teamwork, "site-order"];
         var open = db.Set<TurnRow>()
             .AsNoTracking()
-            .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && Teamwork.Contains(row.ObjectType) && row.Duty != Duty.StateDefence);
+            .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && types.Contains(row.ObjectType) && row.Duty != Duty.StateDefence);
         var rows = Once(
             string.IsNullOrEmpty(step)
                 ? open.Where(row => row.ShowsFrom == null || row.ShowsFrom <= now)

@@ -87,6 +87,7 @@ public abstract partial class ServiceAndInterviewTests
 
         story.Day(10, 10);
         (await story.Second.Box("urged")).ShouldContain(id);
+        (await story.Second.Read("/api/workbench/team?step=复查")).ToString().ShouldContain(id);
         await Correct(story, path, "servedOn", "2026-09-10");
         (await story.Second.Box("urged")).ShouldNotContain(id);
         (await Words(story, (await story.Leader.Read(path)).Each("papers", "id").Last())).ShouldContain("本回证更正");
