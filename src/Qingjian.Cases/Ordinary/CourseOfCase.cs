@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Matters.Complaints;
 using Qingjian.Vocabulary;
 
@@ -26,4 +27,13 @@ internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
                 file.PublishedOn is null ? null : file.Decision?.Number
             )
             : null;
+
+    public async Task<ServedOrder?> OrderOnSite(string notebookId, CancellationToken stop)
+    {
+        var orders = db.Set<SiteOrder>().AsNoTracking().Where(each => each.NotebookId == notebookId && each.State != SiteOrderState.Revoked);
+        if (await orders.OrderByDescending(each => each.MadeAt).ThenBy(each => each.Id).FirstOrDefaultAsync(stop) is not { } order)
+            return null;
+        bool? corrected = order.Finding is { } found ? found == ReinspectionFinding.Corrected : null;
+        return new(order.PaperId, order.Demand, order.ServedOn, order.MendBy, order.ReinspectedOn, corrected);
+    }
 }

@@ -86,6 +86,7 @@ internal sealed class ComplaintProgress(
     /// <param name="Together">Others that wait for the same reply.</param>
     /// <param name="Receipt">What the hotline is told of the acceptance.</param>
     /// <param name="Draft">Null until there is something to reply.</param>
+    /// <param name="SiteOrder">The order that was served on the visit.</param>
     internal sealed record Progress(
         string Element,
         DateTimeOffset? FeedbackBy,
@@ -100,7 +101,8 @@ internal sealed class ComplaintProgress(
         EarlierVisit? LastVisit,
         IReadOnlyList<ProposeDispatch.Running> Together,
         string? Receipt,
-        ReplyDraft? Draft
+        ReplyDraft? Draft,
+        ServedOrder? SiteOrder
     );
 
     public static void Map(RouteGroupBuilder complaints) => complaints.MapGet("/{id}/progress", Handle).Requires(Duty.ReadCases);
@@ -140,6 +142,7 @@ internal sealed class ComplaintProgress(
                 .Select(each => new Mend(each.Id, each.Matter, each.State, each.Demand, each.MendBy))
                 .ToListAsync(stop);
         var course = clue?.CaseId is { } filed ? await cases.Of(filed, stop) : null;
+        var onSite = record?.NotebookId is { } notebook ? await cases.OrderOnSite(notebook, stop) : null;
         var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, stop))?.Name ?? "";
         var open = one.State is ComplaintState.Received or ComplaintState.Accepted;
         var last = one.OuterDueAt is null ? null : ReceiveComplaint.Nearer(one.CloseBy, one.OuterDueAt);
@@ -158,7 +161,7 @@ internal sealed class ComplaintProgress(
             string[] people = record is null
                 ? []
                 : [record.Content.SiteContact, record.Content.LegalRepresentative, .. record.Content.Interviews.Select(talk => talk.Person)];
-            draft = ReplyDraft.Of(secret ? new(one, agency, null, [], null, null) : new(one, agency, seen, problems, course, clue), text =>
+            draft = ReplyDraft.Of(secret ? new(one, agency, null, [], null, null) : new(one, agency, seen, problems, course, clue, onSite), text =>
                 people.Where(name => name.Length > 1).Aggregate(mask.Hide(text), (said, name) => said.Replace(name, "有关人员", StringComparison.Ordinal))
             );
         }
@@ -178,7 +181,8 @@ internal sealed class ComplaintProgress(
             one is { OuterNumber: { } outer, AcceptedAt: { } accepted, State: ComplaintState.Accepted }
                 ? $"工单{outer}已由{agency}于{BeijingTime.InChinese(BeijingTime.DayOf(accepted))}受理（{one.Number}），核查后答复。"
                 : null,
-            draft
+            draft,
+            onSite
         );
     }
 

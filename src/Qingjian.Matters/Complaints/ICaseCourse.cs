@@ -5,6 +5,9 @@ internal interface ICaseCourse
 {
     /// <summary>Null for a case that is unknown or foreign.</summary>
     Task<CaseCourse?> Of(string caseId, CancellationToken stop);
+
+    /// <summary>The latest order that was served on a visit and is not revoked; null for none.</summary>
+    Task<ServedOrder?> OrderOnSite(string notebookId, CancellationToken stop);
 }
 
 /// <summary>The steps of a case that the party knows of. The day of a planned re-inspection is not among them.</summary>

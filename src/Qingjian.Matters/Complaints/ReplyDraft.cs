@@ -26,8 +26,12 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
         ComplaintProgress.Seen? Seen,
         IReadOnlyList<ComplaintProgress.Mend> Problems,
         CaseCourse? Case,
-        Clue? Clue
-    );
+        Clue? Clue,
+        ServedOrder? SiteOrder = null
+    )
+    {
+        public ServedOrder? Order => Case?.Order ?? SiteOrder;
+    }
 
     /// <param name="known">What is on record.</param>
     /// <param name="withoutPeople">Takes the informant and the persons of the record out of a text.</param>
@@ -75,7 +79,7 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
         List<Piece[]> sentences = [];
         if (known.Seen is { } seen && told(seen.Measures) is { Length: > 1 } measures)
             sentences.Add([new("现场处置："), new(measures, "检查笔录", seen.Path)]);
-        if (known.Case is { Order: { } order } ordered)
+        if (known.Order is { } order)
         {
             var paper = $"/papers/{order.PaperId}";
             sentences.Add([
@@ -85,9 +89,10 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
                 new($"{Day(order.By)}前改正：{told(order.Content)}", "责令改正决定书", paper),
             ]);
             if (order is { ReinspectedOn: { } again, Corrected: true })
-                sentences.Add([new($"{Day(again)}复查，已经改正", "复查记录", $"/cases/{ordered.Id}")]);
+                sentences.Add([new($"{Day(again)}复查，已经改正", "复查记录", known.Case is { Order: not null } ordered ? $"/cases/{ordered.Id}" : paper)]);
         }
-        foreach (var problem in known.Problems)
+        // A problem that follows the order has nothing to add to it.
+        foreach (var problem in known.Problems.Where(each => known.Order is null || each.Demand != known.Order.Content))
             if (problem.State == ProblemState.Closed)
                 sentences.Add([new($"“{told(problem.Matter)}”已整改并通过验收", "问题清单", $"/problems/{problem.Id}")]);
             else if (problem is { By: { } by, Demand: { } demand })
@@ -103,7 +108,7 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
 
     // Only what the bureau is bound to by an order that it gave; never the day.
     private static IEnumerable<Piece> Ahead(Known known) =>
-        known.Case is { Order: { ReinspectedOn: null } order }
+        known.Order is { ReinspectedOn: null } order
             ? [new("我局将对"), new("改正情况", "责令改正决定书", $"/papers/{order.PaperId}"), new("进行复查。")]
         : known.Problems.FirstOrDefault(problem => problem is { By: not null, State: not ProblemState.Closed }) is { } open
             ? [new("我局将对"), new("整改情况", "问题清单", $"/problems/{open.Id}"), new("进行验收。")]
