@@ -137,7 +137,8 @@ internal static partial class CaseText
         if (assessment.Adjustment.Length > 0)
             parts.Add($"予以{assessment.Adjustment}处罚");
         return $"{EarlierOffences(assessment)}{(parts.Count == 0 ? "" : $"{string.Join('，', parts)}。")}裁量理由：{Ended(assessment.Reason)}"
-            + (assessment.Deviation is { } deviation && deviation != assessment.Reason ? $"另考虑：{Ended(deviation)}" : "");
+            + (assessment.Deviation is { } deviation && deviation != assessment.Reason ? $"另考虑：{Ended(deviation)}" : "")
+            + (assessment is { ExampleOnly: false, Approval: not null } ? "据此，经我局负责人批准，对按裁量表计算的数额作了调整。" : "");
     }
 
     // The label of a grade lists alternatives that nobody established, so it is only ever quoted as a grade. What the file shows is told as the fact.
