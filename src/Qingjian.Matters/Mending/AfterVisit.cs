@@ -30,7 +30,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
         foreach (var matter in Each(visit.Findings))
         {
             var problem = await list.Make(
-                new(source, task.Division, task.EnterpriseId, task.Target, task.Place, matter, work.Today)
+                new(source, task.Division, task.EnterpriseId, task.Target, task.Place, matter, BeijingTime.DayOf(task.ArrivedAt ?? work.Now))
                 {
                     BeforeIds = photos,
                     TaskId = task.Id,

@@ -6,6 +6,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lists;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using static Qingjian.Cases.Ordinary.SiteOrders.SiteOrderState;
 
@@ -71,7 +72,8 @@ internal static class SiteOrdersModule
             .AddRows(model => model.Entity<SiteOrder>().Property(each => each.FileIds).AsJson())
             .AddLife<MattersDb, SiteOrder>(Table)
             .AddScoped<OrderWording>()
-            .AddScoped<ReceiveSiteOrder>();
+            .AddScoped<ReceiveSiteOrder>()
+            .AddRecurring<UpdateOrderedProblems>(TimeSpan.FromMinutes(5));
 
     public static void MapSiteOrders(this IEndpointRouteBuilder app)
     {

@@ -96,14 +96,23 @@ public abstract partial class ServiceAndInterviewTests
         (await Reinspect("2026-09-09", "corrected").Code()).ShouldBe("reinspection-day");
         await Reinspect("2026-09-20", "continuing").Done();
         (await story.Leader.Read(path)).GetProperty("thing").Text("state").ShouldBe("open");
+        (await ProblemStates()).ShouldBe(["assigned"]);
         await Reinspect("2026-09-28", "corrected").Done();
+        (await ProblemStates()).ShouldBe(["closed"]);
         await story.Leader.Take(path, "reopen", new { reason = "结果选错" }).Done();
+        (await ProblemStates()).ShouldBe(["assigned"]);
         await Reinspect("2026-09-28", "continuing").Done();
         await story.Leader.Take(path, "close", new { reason = "另行立案" }).Done();
         await story.ProposeFiling();
         await story.Act(story.Leader, "approve-filing", new { opinion = "同意立案" });
         $"{(await story.Clock("daily_reinspection"))["doneOn"]}".ShouldBe("2026-09-28");
         (await Contents(story)).ShouldContain("复查笔录");
+
+        async Task<List<string>> ProblemStates()
+        {
+            await host.Run<Qingjian.Cases.Ordinary.SiteOrders.UpdateOrderedProblems>();
+            return [.. (await story.Party.Read("/api/problems")).Each("items", "state")];
+        }
 
         Task<HttpResponseMessage> Reinspect(string on, string finding) =>
             story.Second.Take(
