@@ -74,7 +74,9 @@ internal static partial class ReadOrderText
             return new(null, null, null, null, null, null, null, null, null, null, ["这里有几张工单。请一张一张粘贴，或者用“导入工单”。"]);
         var (text, place) = (Whole(Texts) ?? Line(Titles) ?? (marks.Count == 0 ? pasted.Trim() : null), Line(Places));
         var origin = Line(Channels) ?? (marks.Count > 0 ? pasted[..marks[0].Index] : "");
-        var phone = Line(Phones);
+        var (name, phone) = (Line(Names), Line(Phones));
+        if (NameAndPhone().Match(name ?? "") is { Success: true } both)
+            (name, phone) = (both.Groups["name"].Value, phone ?? both.Groups["phone"].Value);
         if (phone is not null && !Typed.Phone(phone).Try(out _, out _))
         {
             notes.Add("电话不完整，没有填入。");
@@ -93,7 +95,7 @@ internal static partial class ReadOrderText
             County(Line(Counties)) ?? County(place),
             place,
             text,
-            Line(Names),
+            name,
             phone,
             notes,
             InformantClauses.AsksSecrecyOrReward(pasted)
@@ -127,6 +129,9 @@ internal static partial class ReadOrderText
     // A label begins a line or a cell and ends in a colon or a tab, or stands in brackets. Inside a sentence it is part of the story.
     [GeneratedRegex($@"(?<=^|\s)(?<label>{Known})[ 　]*[:：\t]|[【\[](?<label>{Known})[】\]][:：]?", RegexOptions.ExplicitCapture)]
     private static partial Regex Label();
+
+    [GeneratedRegex(@"^(?<name>\D+?)[\s，,（(]*(?:(?:联系)?电话|手机)?[:：]?(?<phone>\d[\d *-]{6,})[)）]?$", RegexOptions.ExplicitCapture)]
+    private static partial Regex NameAndPhone();
 
     [GeneratedRegex(@"^(?=\S*\d)[A-Za-z0-9_-]{4,60}(?=\s|$)")]
     private static partial Regex Serial();

@@ -46,6 +46,8 @@ public sealed class OrderTextTests
         var read = ReadOrderText.Read("办理时限：5个工作日\n联系电话：139****0001\n联系地址：商州区北新街1号\n诉求内容：烧烤店油烟大，噪音也大。", Counties);
         read.ShouldBe(new(null, null, null, null, null, null, null, "烧烤店油烟大，噪音也大。", null, null, read.Notes));
         read.Notes.Count.ShouldBe(2);
+        var caller = ReadOrderText.Read("来电人：张三 13900000001", Counties);
+        (caller.Name, caller.Phone).ShouldBe(("张三", "13900000001"));
         ReadOrderText.Read("工单号：A0001\n内容：甲\n工单号：A0002\n内容：乙", Counties).Text.ShouldBeNull();
         ReadOrderText.Read("污水处理厂有臭味", Counties).Kind.ShouldBe(Nuisance.Smell);
     }
