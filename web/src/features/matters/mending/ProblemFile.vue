@@ -46,6 +46,9 @@ const looks = computed(() => {
       <p v-if="thing.delayUntil && isOpen(thing.state)" class="waits">
         申请延期至 {{ thing.delayUntil }}，等待审批：{{ plainText(thing.delayReason ?? '') }}
       </p>
+      <p v-else-if="thing.state === 'mended' && session.may('readCases')" class="waits">
+        等待执法队伍的负责人、监管科室或者局领导验收销号。提交整改的人不能自己验收。
+      </p>
       <p v-else-if="thing.proposal && session.may('readCases')" class="waits">
         已超过整改期限，建议{{ thing.proposal }}。文稿已拟好，由负责人核对并签发后才发出。
       </p>
