@@ -46,7 +46,8 @@ internal static class PublicDraws
 
     /// <param name="Picks">What was drawn, in its order; empty until the draw is published, in whole or in part.</param>
     /// <param name="Pending">Visits of a partly published draw that have not ended, and are not named.</param>
-    internal sealed record File(Row Draw, IReadOnlyList<Pick> Picks, int Pending);
+    /// <param name="Reassigned">Published visits whose crew was named by hand.</param>
+    internal sealed record File(Row Draw, IReadOnlyList<Pick> Picks, int Pending, int Reassigned);
 
     private static readonly Orders<Draw> Orders = new("-preparedAt") { ["preparedAt"] = draw => draw.PreparedAt };
 
@@ -80,7 +81,8 @@ internal static class PublicDraws
                     each.Source.Class == Candidates.Bodies,
                     each.Source.Place > drawn
                 )),
-                pending
+                pending,
+                visits.Count(each => each.Task.Crew.Exists(member => !each.Task.DrawnCrew.Contains(member.PersonId)))
             )
         );
     }

@@ -57,7 +57,7 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
 
 <template>
   <LoadState :load="load">
-    <template #default="{ data: { draw, picks, pending } }">
+    <template #default="{ data: { draw, picks, pending, reassigned } }">
       <div :class="{ two: picks.length }">
         <section>
           <h1 v-if="pending">已公开 {{ picks.length }} 家，其余 {{ pending }} 家办结后公开</h1>
@@ -93,6 +93,7 @@ const total = (list: readonly Share[], of: keyof Share) => list.reduce((all, one
             <li><time>{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div>
               <b>{{ draw.publishedAt ? `结束了，全部公开${unseen(picks)}` : '最迟这天公开已办结的，其余随后' }}</b>
               <p class="hint">{{ draw.publishedAt ? '名单、随机种子和结果，谁都能重算' : '尚未办结的不公开，免得走漏消息；随机种子随最后一家公开' }}</p>
+              <p v-if="reassigned" class="hint">{{ reassigned }} 家的检查人员中有人工指派的，不全是随机抽取的。</p>
               <p v-if="substitutes" class="hint">随机递补：{{ substitutes }}。递补的顺序同样能重算</p></div></li>
           </ol>
           <p v-if="draw.publishedAt"><a :href="`/api/public/draws/${id}/file`">下载全部材料</a>　<span class="hint">用自己的程序或核验工具 qj-verify 也能重算</span></p>
