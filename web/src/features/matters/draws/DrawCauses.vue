@@ -100,7 +100,7 @@ async function press(cause: Cause) {
   </ul>
   <ActDialog v-model="model" v-model:open="sending" title="按抽取派发" verb="按抽取派发" :next="told || '每家一张审批表；检查人员的时限从各自的检查日算起。'"
     :save="() => sendAll(model.visitOn, model.perDay)" @done="emit('done')">
-    <FormField v-slot="{ id: field }" field="visitOn" label="开始检查的日期" required :hint="`排到${dayText(progress.visitBy)}，避开休息日、请假和证件到期以后的日子。`">
+    <FormField v-slot="{ id: field }" field="visitOn" label="开始检查的日期" required :hint="`从这天起尽早安排，最迟排到${dayText(progress.visitBy)}，避开休息日、请假和证件到期以后的日子。`">
       <el-date-picker :id="field" v-model="model.visitOn" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
     <FormField v-slot="{ id: field }" field="perDay" label="每人每天最多几家" hint="不填则按期限算出最少的家数。">
