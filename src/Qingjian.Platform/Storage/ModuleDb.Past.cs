@@ -19,6 +19,16 @@ public abstract partial class ModuleDb
         return former is null ? null : (T)former.Read(row.GetType());
     }
 
+    /// <summary>The states that a kept row had before this one, the oldest first.</summary>
+    public async Task<List<T>> EarlierStates<T>(T row, CancellationToken stop)
+        where T : class, IKept
+    {
+        ArgumentNullException.ThrowIfNull(row);
+        var (id, file, since) = (row.Id, row.FileId, row.Since);
+        var former = Set<FormerRow>().AsNoTracking().Where(each => each.FileId == file && each.ObjectId == id && each.Until <= since);
+        return (await former.OrderBy(each => each.Until).ThenBy(each => each.Id).ToListAsync(stop)).ConvertAll(each => each.Read<T>());
+    }
+
     /// <summary>The rows of some files as they stood at a moment: those that have not changed since, and the former states of the others.</summary>
     /// <param name="rows">The present rows of these files.</param>
     /// <param name="files">Their <see cref="IKept.FileId"/>; null for all files.</param>

@@ -50,7 +50,8 @@ internal static class ShowSource
         string LegalName,
         bool CreditCodeUnknown,
         IReadOnlyList<Sister> Sisters,
-        IReadOnlyList<string> Lacks
+        IReadOnlyList<string> Lacks,
+        IReadOnlyList<string> FormerNames
     );
 
     /// <summary>Another plant of the same company, within the caller's area.</summary>
@@ -258,7 +259,8 @@ internal static class ShowSource
             e.LegalName,
             e.CreditCodeUnknown,
             sisters.ConvertAll(other => new Sister(other.Id, other.Name, other.PermitNo, divisions.NameOf(other.Division))),
-            on is null ? await new PaperLacks(db, kinds).Of(e, stop) : []
+            on is null ? await new PaperLacks(db, kinds).Of(e, stop) : [],
+            [.. (await db.EarlierStates(e, stop)).Select(before => before.Name).Except([e.Name])]
         );
         return TypedResults.Ok(db.Caller.May(Duty.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now)));
     }

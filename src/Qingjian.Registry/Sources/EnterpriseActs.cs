@@ -67,11 +67,24 @@ internal static class EnterpriseActs
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
+        var title = TitleOf(row, form);
         await Change(row, form, db, move, stop);
-        await db.Commit(new Act("source.edit", "source", id, $"修改企业{row.Name}").Tell(new SourceChanged(id, null, null)), stop);
+        await db.Commit(new Act("source.edit", "source", id, title).Tell(new SourceChanged(id, null, null)), stop);
         await stations.RefreshOf(id, stop);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+    }
+
+    private static string TitleOf(Enterprise row, EnterpriseForm form)
+    {
+        var state = form.State switch
+        {
+            _ when form.State == row.State => "",
+            EnterpriseState.Stopped => "，改为停产",
+            EnterpriseState.Closed => "，改为关闭",
+            _ => "，恢复生产",
+        };
+        return $"修改企业{form.Name}{(form.Name == row.Name ? "" : $"，原名{row.Name}")}{state}";
     }
 
     /// <summary>Puts a checked form into a registered enterprise; the caller commits.</summary>

@@ -8,6 +8,10 @@ defineProps<{ source: Source, firm: boolean }>()
 
 <template>
   <dl>
+    <template v-if="source.formerNames.length">
+      <dt>曾用名</dt>
+      <dd>{{ source.formerNames.map(plainText).join('、') }}</dd>
+    </template>
     <template v-if="source.legalName">
       <dt>营业执照名称</dt>
       <dd>{{ plainText(source.legalName) }}</dd>
