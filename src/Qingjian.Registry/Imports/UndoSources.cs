@@ -22,7 +22,10 @@ internal sealed class UndoEnterprises(MoveSource move) : UndoRule
     public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
     {
         foreach (var record in records.Where(each => !each.Made))
+        {
+            await move.Renamed((string)record.Entry.OriginalValues[nameof(Enterprise.Name)]!, record.As<Enterprise>(), stop);
             await move.Corrected((string)record.Entry.OriginalValues[nameof(Enterprise.Division)]!, record.As<Enterprise>(), stop);
+        }
     }
 }
 

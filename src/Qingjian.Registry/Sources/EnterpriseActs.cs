@@ -90,8 +90,9 @@ internal static class EnterpriseActs
     /// <summary>Puts a checked form into a registered enterprise; the caller commits.</summary>
     internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken stop)
     {
-        var from = row.Division;
+        var (from, name) = (row.Division, row.Name);
         Put(form, row);
+        await move.Renamed(name, row, stop);
         await move.Corrected(from, row, stop);
         db.Entry(row).State = EntityState.Modified;
     }

@@ -38,6 +38,25 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         }
     }
 
+    /// <summary>Its posts, and the accounts that are named after it, take its new name.</summary>
+    public async Task Renamed(string from, Enterprise source, CancellationToken stop)
+    {
+        if (from == source.Name)
+            return;
+        await db.BeginAct(stop);
+        await db.Database.ExecuteSqlAsync(
+            $"UPDATE registry_post SET organisation_name = {source.Name} WHERE enterprise_id = {source.Id} AND organisation_name = {from}",
+            stop
+        );
+        await db.Database.ExecuteSqlAsync(
+            $"""
+            UPDATE registry_account SET display_name = {source.Name}
+            WHERE display_name = {from} AND person_id IN (SELECT person_id FROM registry_post WHERE enterprise_id = {source.Id})
+            """,
+            stop
+        );
+    }
+
     /// <summary>Called once the file names its new area, and everything names the file.</summary>
     public async Task Run(string from, Enterprise source, CancellationToken stop)
     {

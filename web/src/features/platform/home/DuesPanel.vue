@@ -23,7 +23,7 @@ useLive(['marks', 'disclosures'], () => void load.reload())
 </script>
 
 <template>
-  <OverviewPanel title="欠缺" hint="信息披露、自行监测、没有标记的缺数" :load="load">
+  <OverviewPanel title="欠缺" hint="信息披露、自行监测、近三天没有标记的缺数" :load="load">
     <template #default="{ data }">
       <ul v-if="data.length">
         <li v-for="one in data" :key="one.key">

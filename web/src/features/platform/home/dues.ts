@@ -18,7 +18,8 @@ export const unmarked = (gaps: readonly Gap[], marks: readonly Mark[]) =>
 export function duesOf(known: { gaps: readonly Gap[], marks: readonly Mark[], disclosures: readonly Disclosure[], plans: readonly Plan[] }): Due[] {
   return [
     ...unmarked(known.gaps, known.marks).map(row => ({
-      key: row.id, whose: row.enterpriseName, what: `缺 ${row.hours} 小时数据，没有标记`, about: `${row.outletName} ${stretchText(row.from, row.to)}`, due: null,
+      key: row.id, whose: row.enterpriseName, what: `近三天缺 ${row.hours} 小时数据，没有标记`,
+      about: `${row.outletName} ${stretchText(row.from, row.to)}`, due: null,
       path: `/marks/desk?outlet=${row.outletId}&day=${dateText(row.from)}`,
     })),
     ...known.disclosures.map(row => ({ key: row.id, whose: row.name, what: '环境信息没有全部披露', about: row.missing, due: row.dueOn, path: '/disclosures' })),
