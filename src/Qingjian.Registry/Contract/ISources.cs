@@ -55,6 +55,9 @@ public interface ISources
     /// <summary>Whether one is a 重点排污单位 today, without reading all.</summary>
     Task<bool> IsKeyUnit(string enterpriseId, CancellationToken stop);
 
+    /// <summary>Those of some enterprises whose file said 停产 or 关闭 at the beginning or the end of a Beijing day.</summary>
+    Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken stop);
+
     /// <summary>The outlets of an enterprise, by code.</summary>
     Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken stop);
 

@@ -75,6 +75,9 @@ public sealed record Station(
     /// <summary>Stands for the enterprise of a logger that belongs to none; no enterprise has this id.</summary>
     public const string NoEnterprise = "none";
 
+    /// <summary>The file of its enterprise says 停产 or 关闭, so nobody is warned of its silence.</summary>
+    public bool Idle { get; init; }
+
     /// <summary>SM4 key of HJ 212-2025, 16 bytes; empty while its packets are plain.</summary>
     public ReadOnlyMemory<byte> Key { get; init; }
 

@@ -20,6 +20,13 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
     public async Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken stop) =>
         await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, Card, stop);
 
+    public async Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken stop)
+    {
+        var idle = db.Enterprises.Where(e => ids.Contains(e.Id) && e.State != EnterpriseState.Operating);
+        var states = (await db.AsOf(idle, ids, BeijingTime.StartOf(day), stop)).Concat(await db.AsOf(idle, ids, BeijingTime.EndOf(day), stop));
+        return states.Where(e => e.State != EnterpriseState.Operating).Select(e => e.Id).ToHashSet();
+    }
+
     public async Task<SourceEnterprise?> EnterpriseByCreditCode(string creditCode, CancellationToken stop) =>
         await PlantsOf(creditCode, stop) is [var only] ? only : null;
 

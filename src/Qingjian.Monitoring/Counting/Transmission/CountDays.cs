@@ -44,6 +44,7 @@ internal sealed class CountDays(
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, stop)).Values.ToLookup(row => row.OutletId);
         var excused = await outages.Excused(stop);
+        var idle = await sources.IdleOn([.. outlets.Select(duty => duty.Outlet.EnterpriseId).Distinct()], day, stop);
         foreach (var duty in outlets)
         {
             var stations = gather.StationsOf(duty.Outlet.Id, day);
@@ -59,7 +60,8 @@ internal sealed class CountDays(
                 continue;
             if (damaged.OrNull(() => assessed.ConvertAll(factor => excused.Of(duty.Outlet.Id, factor.Code, day))) is not { } excuses)
                 continue;
-            var present = Join(law, gather.Of(law, 0, 24, decisions, Minutes), arrivals, decisions, null, rule);
+            var stopped = idle.Contains(duty.Outlet.EnterpriseId);
+            var present = Join(law, gather.Of(law, 0, 24, decisions, Minutes), arrivals, decisions, null, rule, stopped);
             var then =
                 day < since
                     ? null
@@ -69,7 +71,8 @@ internal sealed class CountDays(
                         arrivals,
                         AsOf(decisions, rule, day),
                         rule.InTimeUntil(day.ToDateTime(TimeOnly.MinValue)),
-                        rule
+                        rule,
+                        stopped
                     );
             var pending = now is { } clock ? clock - rule.MissingAfter(duty.Outlet.Medium) : (DateTime?)null;
             counted.Add(
@@ -135,7 +138,8 @@ internal sealed class CountDays(
         Dictionary<(string Factor, DateTime Hour), List<(DateTime At, FactorReading Value)>> arrivals,
         Decisions decisions,
         DateTime? cut,
-        TransmissionRule rule
+        TransmissionRule rule,
+        bool stopped
     )
     {
         var joined = new Dictionary<string, List<HourArrival>>(StringComparer.Ordinal);
@@ -149,6 +153,8 @@ internal sealed class CountDays(
                 var came = arrivals.GetValueOrDefault((factor.Code, start))?.Where(each => cut is null || each.At <= rule.InTimeUntil(start)).ToList() ?? [];
                 if (came.Count > 0 && known.TryGetValue(start, out var value))
                     list.Add(new(cut is null ? value : AsThen(value, came[^1].Value), came[0].At));
+                else if (stopped)
+                    list.Add(new(new HourValue(factor.Code, start) { Received = false, Marks = [new("停产", MarkEffect.Stopped, 60)] }, null));
                 else
                     list.Add(new(new HourValue(factor.Code, start) { Received = false, Marks = decisions.Marks.Over(factor.Code, start) }, null));
             }

@@ -189,7 +189,8 @@ internal static class ListLinks
         foreach (var (peer, last) in link.Peers)
             if (now - last < TimeSpan.FromDays(1) && !addresses.Trusts(link.Mn, peer))
                 warnings.Add($"来自未核实的地址 {peer}");
-        if (link.State == LinkState.Silent)
+        var unbound = station.Bindings.Count > 0 && station.Bindings.All(binding => binding.Until < BeijingTime.DayOf(now));
+        if (link.State == LinkState.Silent && station is { State: MonitorState.Active, Idle: false } && !unbound)
             warnings.Add("离线");
         var skew = (decimal)(link.ClockDifference?.Duration().TotalSeconds ?? 0);
         if (ClockChecks.Select(code => checks?.Find(code)?["seconds"]).FirstOrDefault(most => skew > most) is { } passed)

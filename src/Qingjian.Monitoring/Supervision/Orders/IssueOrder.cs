@@ -133,6 +133,8 @@ internal sealed class IssueOrder(
         }
         if (await sources.Outlet(cause.OutletId, stop) is not { } outlet)
             return;
+        if (cause.Trigger == "unmarked_gap" && (await sources.IdleOn([outlet.EnterpriseId], day, stop)).Count > 0)
+            return;
 
         var order = Order(cause, outlet, trigger, kind, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, stop):D5}号", day, now);
         db.Orders.Add(order);

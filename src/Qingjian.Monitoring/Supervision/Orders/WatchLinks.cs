@@ -68,7 +68,7 @@ internal sealed class WatchLinks(
                 db.ChangeTracker.Clear();
             }
             else if (
-                station.State == MonitorState.Active
+                station is { State: MonitorState.Active, Idle: false }
                 && blamed.OrderDue
                 && now - listening.At >= rule.SilenceOrderAfter
                 && station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(today)) is { } binding
@@ -113,7 +113,7 @@ internal sealed class WatchLinks(
             link.State == Judgement.LinkState.Silent
             && !link.OrderDue
             && !warned.Contains(binding.OutletId)
-            && station.State == MonitorState.Active
+            && station is { State: MonitorState.Active, Idle: false }
             && now - listening.At >= rule.SilenceMinimum
         )
             await tell.Tell(

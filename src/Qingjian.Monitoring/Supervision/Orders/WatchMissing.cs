@@ -39,7 +39,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         var warned = known.Keys.Select(key => key.OutletId).ToHashSet();
         var ours = await OurFault.Read(db, stop);
         var due = Enumerable.Range(0, within).Select(at => from.AddHours(at)).Where(at => ours.OfHour(at) is null).ToList();
-        var speaking = stations.All.Where(station => station.State == MonitorState.Active && !silent.Contains(station.MonitorId)).ToList();
+        var speaking = stations.All.Where(station => station is { State: MonitorState.Active, Idle: false } && !silent.Contains(station.MonitorId)).ToList();
         var ahead = readings.Ahead(speaking.Select(station => new ReadingSpan(station.Mn, PeriodKind.Hour, from, until)));
         foreach (var station in speaking)
         {

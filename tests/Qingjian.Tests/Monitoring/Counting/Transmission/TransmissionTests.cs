@@ -45,6 +45,25 @@ public abstract class TransmissionTests(HostFixture host)
         (row.GetProperty("due").GetInt64(), row.GetProperty("received").GetInt64(), row.GetProperty("valid").GetInt64());
 
     [Fact]
+    public async Task A_stopped_firm_owes_no_hours_from_the_day_on_which_its_file_says_so()
+    {
+        var scene = await Day(5);
+        await host.InScope(async all =>
+        {
+            var registry = all.GetRequiredService<RegistryDb>();
+            (await registry.Enterprises.FindAsync(scene.EnterpriseId))!.State = EnterpriseState.Stopped;
+            await registry.Commit(new Act("source.edit", "source", scene.EnterpriseId, "停产"), default);
+            return true;
+        });
+        (await Due(new(2026, 11, 18)), await Due(new(2026, 11, 19))).ShouldBe((72L, 0L));
+
+        async Task<long> Due(DateOnly day) =>
+            (await host.InScope(all => all.GetRequiredService<CountDays>().Of(day, [scene.OutletId], day, null, default)))
+                .Single()
+                .Factors.Sum(factor => factor.Completed.Due);
+    }
+
+    [Fact]
     public async Task Back_fill_raises_the_completed_figure_leaves_the_figure_in_time_and_keeps_the_earlier_count()
     {
         var scene = await Day(5, 6, 20);

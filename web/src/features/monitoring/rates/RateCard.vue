@@ -44,7 +44,7 @@ const lines = computed<ChartSeries[]>(() => {
       </li>
       <li>传输率 = {{ numberText(row.received) }} ÷ {{ numberText(row.due) }} = {{ percent(row.transmission) }}</li>
       <li>有效率 = {{ numberText(row.valid) }} ÷ {{ numberText(row.received) }} = {{ percent(row.validity) }}</li>
-      <li>传输有效率 = 传输率 × 有效率 = {{ percent(row.product) }}；即时 {{ percentThen(row.productThen, row) }}</li>
+      <li>传输有效率 = 传输率 × 有效率 = {{ percent(row.product ?? row.transmission) }}；即时 {{ percentThen(row.productThen, row) }}</li>
     </ul>
     <LoadState :load="days" :rows="4"><template #default="{ data }"><SeriesChart v-if="data.length > 1" :series="lines" :height="220" /></template></LoadState>
     <p v-if="row.outletId"><RouterLink :to="`/outlets/${row.outletId}/gaps`">打开缺数日历</RouterLink></p>

@@ -29,7 +29,7 @@ const summary = computed(() => load.data.value)
     :shows="['name', 'met', 'product', 'transmission', 'validity', 'productThen', 'missing', 'invalid', 'due', 'outlets', 'divisionName']"
     :looks="{
       name: { includes: ['owner'] },
-      product: { label: '传输有效率', text: row => percent(row.product) },
+      product: { label: '传输有效率', text: row => percent(row.product ?? row.transmission) },
       transmission: { label: '传输率', text: row => percent(row.transmission) },
       validity: { label: '有效率', text: row => percent(row.validity) },
       productThen: { label: '即时传输有效率', text: row => percentThen(row.productThen, row) },
@@ -47,7 +47,7 @@ const summary = computed(() => load.data.value)
       <section v-if="summary" class="figures" aria-label="合计">
         <div>
           <small>传输有效率（补全）</small>
-          <b :class="{ bad: summary.total.met === false }">{{ percent(summary.total.product) }}</b>
+          <b :class="{ bad: summary.total.met === false }">{{ percent(summary.total.product ?? summary.total.transmission) }}</b>
           <span class="hint">目标 {{ percent(summary.target) }}</span>
         </div>
         <div>

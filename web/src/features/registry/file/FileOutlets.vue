@@ -63,7 +63,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
           <RouterLink v-for="factor in one.factors.slice(0, 3)" :key="factor.series.code" class="factor"
             :to="`/readings?outlets=${one.outlet.id}&factors=${factor.series.code}`">
             <span>{{ factor.series.name }}
-              <b :class="{ over: factor.share > 1 }">{{ factor.last === null ? '缺数' : shortNumber(factor.last) }}</b><small>{{ limitText(factor) }}
+              <b :class="{ over: factor.share > 1 }">{{ factor.last === null ? '无数据' : shortNumber(factor.last) }}</b><small>{{ limitText(factor) }}
                 {{ unitText(factor.series.unit) }}</small>
             </span>
             <SparkLine :values="factor.series.points.map(point => (point.valid ? Number(point.value) : null))" :limit="factor.limit" :lower="factor.lower"
@@ -74,7 +74,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
           <li v-for="one in data.slice(1)" :key="one.outlet.id">
             <b>{{ plainText(one.outlet.name) }}</b> <span class="code">{{ one.outlet.code }}</span> <StateTag v-bind="stateOf(one)" />
             <span v-if="one.factors[0]" class="value">{{ one.factors[0].series.name }}
-              <b>{{ one.factors[0].last === null ? '缺数' : shortNumber(one.factors[0].last) }}</b><small>{{ limitText(one.factors[0]) }}</small></span>
+              <b>{{ one.factors[0].last === null ? '无数据' : shortNumber(one.factors[0].last) }}</b><small>{{ limitText(one.factors[0]) }}</small></span>
           </li>
         </ul>
         <p v-if="held.length > most" class="hint empty">这里显示 {{ most }} 个排放口，另有 {{ held.length - most }} 个见“最新数据”。</p>

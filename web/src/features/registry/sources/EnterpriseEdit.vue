@@ -108,7 +108,8 @@ async function save() {
         <el-option v-for="tag in ['重点排污单位', '排污许可重点管理', '正面清单']" :key="tag" :value="tag" :label="tag" />
       </el-select>
     </FormField>
-    <FormField v-if="firm || source" field="state" label="生产状态" hint="自保存时起生效。此前已经停产的时段，请企业补做停运标记。">
+    <FormField v-if="firm || source" field="state" label="生产状态"
+      hint="停产、关闭自保存当天起生效：没有上传的数据不计入应传，断线不再督办。此前已经停产的时段，请企业补做停运标记。档案里在办的督办单和线索不会自动结束，请办结或者撤销。">
       <el-radio-group aria-label="生产状态" v-model="model.state">
         <el-radio v-for="(state, key) in enterpriseStates" :key="key" :value="key">{{ state.word }}</el-radio>
       </el-radio-group>
