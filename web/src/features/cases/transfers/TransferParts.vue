@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { watch } from 'vue'
+import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
+import AskForm from '@/ui/AskForm.vue'
 import { useLoad } from '@/ui/useLoad'
 import ClockTable from '../ordinary/ClockTable.vue'
 import TrackParts from '../ordinary/TrackParts.vue'
@@ -17,6 +18,12 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ done: [] }>()
 const session = useSession()
+const adding = ref<string>()
+const open = ref(false)
+function add(material: string) {
+  adding.value = material
+  open.value = true
+}
 // The three kinds answer alike.
 const load = useLoad(() => get(`${props.path as `/api/referrals/${string}`}/parts`))
 watch(() => props.track.version, () => void load.reload())
@@ -32,6 +39,9 @@ watch(() => props.track.version, () => void load.reload())
           <th scope="row">{{ words.TransferMaterial[line.material].word }}</th>
           <td>
             <b v-if="line.missing" class="missing">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
+            <el-button v-if="line.missing && !track.deliveredAt && session.may('investigateCases')" size="small" text @click="add(line.material)">
+              补上这项
+            </el-button>
             <p v-for="(item, at) in line.items" :key="at"><EnclosureLink :path="path" :item="item" /></p>
           </td>
         </tr>
@@ -39,6 +49,8 @@ watch(() => props.track.version, () => void load.reload())
     </table>
     <template v-if="!session.may('readCases') && load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
   </template>
+  <AskForm v-if="adding" :key="adding" v-model:open="open" :path="`${path}/enclose`" title="补充材料" verb="补充材料" :given="{ material: adding }"
+    :along="{ version: track.version }" @done="emit('done')" />
   <TrackParts v-if="session.may('readCases')" :track="track" @done="emit('done')" />
 </template>
 
