@@ -94,7 +94,7 @@ internal static class Gauges
             "file-scores.mean",
             "remedies.corrected"
         ),
-        new("kinds", "案件类型", "kind", "类型", "case-kinds.count"),
+        new("kinds", "案件类型", "kind", "类型（含当场处罚和配套措施）", "case-kinds.count"),
         new("triggers", "各类起因的发现率", "trigger", "起因", "inspections.find-rate", "inspections.count"),
         new("mobile", "移动执法记录", "kind", "记录种类", "mobile-records.count"),
         new("articles", "法条使用频率", "article", "处罚依据", "decisions.count"),

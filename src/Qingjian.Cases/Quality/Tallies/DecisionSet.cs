@@ -24,7 +24,9 @@ internal sealed class DecisionSet(MattersDb db, InquiryLaw law, Rulebook book, I
         Dimensions =
         [
             .. CountedCase.Dimensions,
-            Dimension.Many<CountedCase>("article", "处罚依据", row => NameList.In($"{row.Tally!.Article}{row.Tally.FurtherArticles}").Select(Member.Of)),
+            Dimension.Many<CountedCase>("article", "处罚依据", row =>
+                NameList.In($"{row.Tally!.Article}{row.Tally.FurtherArticles}").DefaultIfEmpty("不予处罚").Select(Member.Of)
+            ),
             Dimension.One<CountedCase>("deviation", "罚款与建议数额相比", row => Member.Word(row.Tally!.Deviation)),
         ],
         Measures =
