@@ -144,7 +144,8 @@ async function submit(back: string) {
           <div class="body">
             <ol v-if="approvers.length">
               <li class="done"><b>{{ session.name }}</b> 申请<small>申请人不能自己批准</small></li>
-              <li><b>{{ approvers.slice(0, 3).join('、') }}</b> {{ approvers.length > 1 ? '中的一人' : '' }}批准<small>{{ preview?.approvalWhy }}</small></li>
+              <li><b>{{ approvers.slice(0, 3).join('、') }}</b> {{ approvers.length > 3 ? '等人' : '' }}{{ approvers.length > 1 ? '中的一人' : '' }}批准
+                <small>{{ preview?.approvalWhy }}</small></li>
             </ol>
             <p v-else-if="preview"><b>不需批准，当即生效。</b><small>{{ preview.approvalWhy }}</small></p>
             <p v-else class="hint">别人已经据此办理的，要由第二个人批准。</p>
