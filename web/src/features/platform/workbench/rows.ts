@@ -21,7 +21,8 @@ export interface Row {
 }
 export interface Section { title: string, count: number, rows: Row[] }
 
-const numbered = /^([^\s：]*[〔\d][^\s：]*)\s+(.*)$/s
+// A space within brackets does not end a number.
+const numbered = /^(?!\S*（[^\s）]*\s)([^\s：]*[〔\d][^\s：]*)\s+(.*)$/s
 
 /** Whom it is about: the title without its number. */
 export const whoseOf = (item: Pick<Item, 'title'>) => shortName(plainText(numbered.exec(item.title)?.[2] ?? item.title))
