@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
@@ -15,7 +15,10 @@ import { kindWords, type ReportRow } from './report'
 const session = useSession()
 const router = useRouter()
 const making = ref(false)
-const model = ref({ kind: 'monthly' as ReportRow['kind'], day: today(), division: '' })
+/** A day of the last period that has ended. */
+const dayFor = (kind: ReportRow['kind']) => today(kind === 'monthly' ? -Number(today().slice(8)) : kind === 'weekly' ? -7 : -1)
+const model = ref({ kind: 'monthly' as ReportRow['kind'], day: dayFor('monthly'), division: '' })
+watch(() => model.value.kind, (kind, before) => { if (model.value.day === dayFor(before)) model.value.day = dayFor(kind) })
 let made = ''
 
 async function save() {
@@ -45,7 +48,7 @@ async function save() {
             <el-radio v-for="(word, key) in kindWords" :key="key" :value="key">{{ word }}</el-radio>
           </el-radio-group>
         </FormField>
-        <FormField v-slot="{ id }" field="day" label="日期" required hint="这一期里的任意一天。">
+        <FormField v-slot="{ id }" field="day" label="日期" required hint="这一期里的任意一天。预填的是已经结束的上一期。">
           <el-date-picker :id="id" v-model="model.day" value-format="YYYY-MM-DD" />
         </FormField>
         <FormField v-slot="{ id }" field="division" label="区域" hint="不选就是本岗位的管辖区域。">
