@@ -13,15 +13,15 @@ internal sealed class UpdateOrderedProblems(MattersDb db, Desk<Problem> desk) : 
     public async Task Run(CancellationToken stop)
     {
         var problems = db.Set<Problem>().Where(each => each.State != ProblemState.Withdrawn);
+        var withOne = problems.GroupBy(each => each.TaskId).Where(same => same.Count() == 1).Select(same => same.Key);
         var valid = db.Set<SiteOrder>().Where(each => each.State != SiteOrderState.Revoked);
         var pairs =
             from order in db.Set<SiteOrder>()
             join visit in db.Inspections on order.NotebookId equals visit.NotebookId
-            join task in db.Tasks on visit.Id equals task.InspectionId
-            join problem in problems on task.Id equals problem.TaskId
+            join problem in problems on visit.TaskId equals problem.TaskId
             where problem.AssignedIn == null
             where problem.State != ProblemState.Closed || (order.CaseId == null && order.Finding != ReinspectionFinding.Corrected)
-            where !problems.Any(other => other.TaskId == task.Id && other.Id != problem.Id)
+            where withOne.Contains(visit.TaskId)
             where !valid.Any(other => other.NotebookId == order.NotebookId && other.Id != order.Id)
             select new { Order = order, Problem = problem };
         foreach (var pair in await pairs.AsNoTracking().ToListAsync(stop))

@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters;
+using Qingjian.Matters.Mending;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
@@ -92,15 +93,24 @@ public abstract partial class ServiceAndInterviewTests
         (await story.Second.Box("urged")).ShouldNotContain(id);
         (await Words(story, (await story.Leader.Read(path)).Each("papers", "id").Last())).ShouldContain("本回证更正");
 
+        var problem = await host.InScope(async all =>
+        {
+            var record = await all.GetRequiredService<MattersDb>().Inspections.SingleAsync(each => each.ClueId == story.Clue);
+            var what = new ListProblem.What(ProblemSource.Inspection, record.Division, story.EnterpriseId, Firm, "总排口", "超标", new(2026, 9, 9));
+            var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = record.TaskId }, default);
+            var desk = all.GetRequiredService<Desk<Problem>>();
+            await desk.Keep(made, desk.Begin(made, "list", "测试数据", default));
+            return made.Id;
+        });
         string[] fileIds = [await MattersScene.Upload(story.Second, "复查.png", 77)];
         (await Reinspect("2026-09-09", "corrected").Code()).ShouldBe("reinspection-day");
         await Reinspect("2026-09-20", "continuing").Done();
         (await story.Leader.Read(path)).GetProperty("thing").Text("state").ShouldBe("open");
-        (await ProblemStates()).ShouldBe(["assigned"]);
+        (await StateOfProblem()).ShouldBe("assigned");
         await Reinspect("2026-09-28", "corrected").Done();
-        (await ProblemStates()).ShouldBe(["closed"]);
+        (await StateOfProblem()).ShouldBe("closed");
         await story.Leader.Take(path, "reopen", new { reason = "结果选错" }).Done();
-        (await ProblemStates()).ShouldBe(["assigned"]);
+        (await StateOfProblem()).ShouldBe("assigned");
         await Reinspect("2026-09-28", "continuing").Done();
         await story.Leader.Take(path, "close", new { reason = "另行立案" }).Done();
         await story.ProposeFiling();
@@ -108,10 +118,14 @@ public abstract partial class ServiceAndInterviewTests
         $"{(await story.Clock("daily_reinspection"))["doneOn"]}".ShouldBe("2026-09-28");
         (await Contents(story)).ShouldContain("复查笔录");
 
-        async Task<List<string>> ProblemStates()
+        async Task<string> StateOfProblem()
         {
-            await host.Run<Qingjian.Cases.Ordinary.SiteOrders.UpdateOrderedProblems>();
-            return [.. (await story.Party.Read("/api/problems")).Each("items", "state")];
+            await host.InScope(async all =>
+            {
+                await all.GetRequiredService<Qingjian.Cases.Ordinary.SiteOrders.UpdateOrderedProblems>().Run(default);
+                return true;
+            });
+            return (await story.Leader.Read($"/api/problems/{problem}")).GetProperty("thing").Text("state");
         }
 
         Task<HttpResponseMessage> Reinspect(string on, string finding) =>

@@ -52,7 +52,9 @@ const note = computed(() => {
         <b>责令改正</b><span class="wide">{{ dayName(order.servedOn) }}送达，限{{ dayName(order.by) }}前</span>
         <RouterLink class="end" :to="`/papers/${order.paperId}`">文书 ›</RouterLink>
       </li>
-      <li v-if="order?.reinspectedOn"><b>复查</b><span class="wide">{{ dayName(order.reinspectedOn) }}，{{ order.corrected ? '已改正' : progress.case ? '见案件' : '见现场责令改正' }}</span></li>
+      <li v-if="order?.reinspectedOn">
+        <b>复查</b><span class="wide">{{ dayName(order.reinspectedOn) }}，{{ order.corrected ? '已改正' : progress.case ? '见案件' : '见现场责令改正' }}</span>
+      </li>
       <li v-for="problem in progress.problems" :key="problem.id">
         <b>整改</b><RouterLink class="wide cut" :to="`/problems/${problem.id}`">{{ plainText(problem.matter) }}</RouterLink>
         <span class="end">{{ words.ProblemState[problem.state].word }}{{ problem.by && problem.state !== 'closed' ? `，${dayName(problem.by)}前` : '' }}</span>
