@@ -78,7 +78,14 @@ let made = ''
 async function save() {
   const counts = Object.fromEntries(Object.entries(model.value.counts).map(([code, count]) => [code, count || 0]))
   const partners = model.value.partners.filter(one => one.department || one.inspectors.length)
-  made = (await call('POST', '/api/draws', { ...model.value, counts, partners, valueTime: model.value.valueTime ? `${model.value.valueTime}:00` : null })).id
+  const valueTime = model.value.valueTime ? `${model.value.valueTime}:00` : null
+  try {
+    made = (await call('POST', '/api/draws', { ...model.value, counts, partners, valueTime })).id
+  } catch (fault) {
+    // Officers or sources may have changed since the form was opened, and the least numbers with them.
+    await proposal.reload()
+    throw fault
+  }
 }
 </script>
 
