@@ -61,6 +61,8 @@ internal static class CaseTurns
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
         foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
             yield return turn;
+        if (CaseLife.Underway.Contains(file.State) && file.Rectification is { ServedOn: not null, PlannedOn: null, ReinspectedOn: null })
+            yield return file.ByOfficers("登记复查");
         foreach (var turn in OfParty(file))
             yield return turn;
         if (file.WorkDueOn is not { } last)

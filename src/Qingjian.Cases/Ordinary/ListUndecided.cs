@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Vocabulary;
@@ -14,7 +15,7 @@ internal static class ListUndecided
 {
     private const int Most = 200;
 
-    /// <param name="DueOn">The first statutory limit that the bureau has to keep.</param>
+    /// <param name="DueOn">The last day to decide; where none runs, the first statutory limit that the bureau has to keep.</param>
     internal sealed record Line(string Id, string Party, string Cause, string Stage, IReadOnlyList<string> Officers, DateOnly? FiledOn, DateOnly? DueOn);
 
     internal sealed record Undecided(IReadOnlyList<Line> Items, int Total);
@@ -24,6 +25,7 @@ internal static class ListUndecided
 
     private static async Task<Ok<Undecided>> Handle(MattersDb db, CancellationToken stop, bool mine = false)
     {
+        var toDecide = db.Set<DeadlineInstance>().Where(clock => clock.OwnerType == "case" && clock.Key == "decision" && clock.DoneOn == null);
         var undecided = db.Set<Case>()
             .AsNoTracking()
             .Where(file => CaseLife.Undecided.Contains(file.State))
@@ -35,7 +37,7 @@ internal static class ListUndecided
                 file.State,
                 file.Roles,
                 file.FiledOn,
-                file.WorkDueOn,
+                DueOn = toDecide.Where(clock => clock.OwnerId == file.Id).Min(clock => clock.UnshiftedOn) ?? file.WorkDueOn,
                 file.Party,
             });
         var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(stop), stop);
@@ -43,8 +45,8 @@ internal static class ListUndecided
             from row in rows
             let officers = row.Roles.FindAll(role => role.Role == CaseRoleKind.Investigator)
             where !mine || officers.Exists(role => role.PersonId == db.Caller.PersonId)
-            orderby row.WorkDueOn ?? DateOnly.MaxValue, row.Title
-            select new Line(row.Id, row.Party.Name, row.CauseName, row.State.InChinese(), officers.ConvertAll(role => role.Name), row.FiledOn, row.WorkDueOn)
+            orderby row.DueOn ?? DateOnly.MaxValue, row.Title
+            select new Line(row.Id, row.Party.Name, row.CauseName, row.State.InChinese(), officers.ConvertAll(role => role.Name), row.FiledOn, row.DueOn)
         ).ToList();
         return TypedResults.Ok(new Undecided([.. lines.Take(Most)], lines.Count));
     }

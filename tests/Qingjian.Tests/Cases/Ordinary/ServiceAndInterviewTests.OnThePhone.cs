@@ -46,6 +46,7 @@ public abstract partial class ServiceAndInterviewTests
         await story.ToServed();
         (await story.Leader.Read(path)).GetProperty("thing").Text("state").ShouldBe("inCase");
         $"{(await story.Clock("daily_reinspection"))["dueOn"]}".ShouldBe("2026-10-09");
+        (await story.Leader.Read("/api/workbench/team?step=复查")).ToString().ShouldContain(story.Case);
         var decision = await Words(story, await story.Paper("DOC25"));
         decision.ShouldContain($"我局已于2026年9月9日向你（单位）送达《责令改正违法行为决定书》（{sent["number"]}），责令于2026年9月24日前改正。");
         decision.ShouldNotContain("立即改正上述违法行为");
