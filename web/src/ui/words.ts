@@ -144,3 +144,6 @@ export const halfWidth = (text: string) =>
 /** A stretch of time in the unit people would use: 25 分钟, 3.5 小时, 4 天. */
 export const hoursText = (hours: number) =>
   (hours < 1 ? `${Math.round(hours * 60)} 分钟` : hours < 48 ? `${Math.round(hours * 10) / 10} 小时` : `${Math.round(hours / 24)} 天`)
+
+/** The day from which statistics open. In January the new year has nothing to show yet. */
+export const statisticsFrom = () => `${today() < `${thisYear()}-02-01` ? thisYear() - 1 : thisYear()}-01-01`

@@ -17,7 +17,7 @@ internal sealed class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces wo
     private static readonly Member Ranked = new("list_ranked", "检查名单按排序");
     private static readonly Member ByLot = new("list_lot", "检查名单随机抽取");
     private static readonly Member Campaign = new("campaign", "专项行动");
-    private static readonly Member Recheck = new("recheck", "回头看");
+    private static readonly Member Recheck = new("recheck", "复查、回头看");
     private static readonly Member ForCase = new("case", "案件调查");
     private static readonly Member ByClue = new("clue", "线索核查（历史导入）");
     private static readonly Member Routine = new("routine_inspection", "日常检查");

@@ -12,7 +12,7 @@ import { act } from '@/ui/say'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { thisYear, today } from '@/ui/words'
+import { statisticsFrom, today } from '@/ui/words'
 import BarRows from './BarRows.vue'
 import { newRound } from './round'
 import ScoreChart from './ScoreChart.vue'
@@ -20,8 +20,7 @@ import ScoreChart from './ScoreChart.vue'
 /** 案件质量: how the cases of an area and some days were handled, and the rounds of 案卷评查. */
 const router = useRouter()
 const divisions = useDivisions()
-// In January the new year has nothing to show yet.
-const from = ref<string | undefined>(`${today() < `${thisYear()}-02-01` ? thisYear() - 1 : thisYear()}-01-01`)
+const from = ref<string | undefined>(statisticsFrom())
 const to = ref<string | undefined>(today())
 const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value }))
 const load = useLoad(() => get('/api/case-quality', asked.value))

@@ -10,7 +10,7 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
-import { thisYear, today } from '@/ui/words'
+import { statisticsFrom, today } from '@/ui/words'
 import { daysText } from './figures'
 import IntegrityHints from './IntegrityHints.vue'
 import SheetParts from './SheetParts.vue'
@@ -18,7 +18,7 @@ import SheetParts from './SheetParts.vue'
 /** 效能评估 of an area and period as the records stand now. Period and part stand in the address. */
 const [route, router, divisions, session] = [useRoute(), useRouter(), useDivisions(), useSession()]
 const said = (name: string) => (route.query[name] ? String(route.query[name]) : undefined)
-const from = ref<string | undefined>(said('from') ?? `${thisYear()}-01-01`)
+const from = ref<string | undefined>(said('from') ?? statisticsFrom())
 const to = ref<string | undefined>(said('to') ?? today())
 const part = ref(said('part') ?? 'whole')
 watch([from, to, part], () => void router.replace({ query: { from: from.value, to: to.value, part: part.value } }))

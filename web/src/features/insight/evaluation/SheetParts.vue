@@ -43,7 +43,7 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
     </template>
     <template v-else>
       <div class="tiles"><GaugeTile v-for="gauge in tiles" :key="gauge.head.key" :gauge="gauge" /></div>
-      <p class="hint">罚没款执行率按统计当天的台账计算，含期末以后的缴款和加处罚款，所以期间结束后还会变化。导入的已结案决定计入罚款金额，不计入台账和执行率。</p>
+      <p class="hint">罚没款执行率不计还没有到缴款期限的欠款，按统计当天的台账计算，含期末以后的缴款和加处罚款，所以期间结束后还会变化。导入的已结案决定计入罚款金额，不计入台账和执行率。</p>
       <MonthColumns v-for="table in tables('months')" :key="table.key" :table="table" />
       <div class="pairs">
         <SourceShares :levels="sheet.sources" :reference="sheet.reference" />
