@@ -33,6 +33,14 @@ const load = useLoad(() => get(`/api/tasks/${props.id}`))
         </template>
         <dt>执法人员</dt>
         <dd>{{ data.crew.map(one => `${one.name}（${one.certificate}）`).join('、') || '未派人' }}</dd>
+        <template v-if="data.findings">
+          <dt>检查情况</dt>
+          <dd>{{ plainText(data.findings) }}</dd>
+        </template>
+        <template v-if="data.measures">
+          <dt>现场处置</dt>
+          <dd>{{ plainText(data.measures) }}</dd>
+        </template>
         <dt>线索</dt>
         <dd>
           <template v-for="clue in data.clues" :key="clue.id">
