@@ -27,7 +27,7 @@ const session = useSession()
           <dd v-else>{{ plainText(line.value) }}</dd>
         </template>
       </dl>
-      <p v-if="thing.state === 'waiting'" class="hint next">签署后以企业名义提交，与直接填报的效力相同。内容不对的请退回填报人。</p>
+      <p v-if="thing.state === 'waiting'" class="hint next">签署后以企业名义提交，与直接填报的效力相同。报送时间按签署的时间计算，请尽快签署；标记过了期限才签署的，须经生态环境部门审核。内容不对的请退回填报人。</p>
     </template>
   </LifePage>
 </template>
