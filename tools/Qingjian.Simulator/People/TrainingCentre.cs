@@ -124,6 +124,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
             [await Order("shangzhou", camera, 4), await Order("luonan", camera, 3)]
         );
         await Take(people["shangzhou"], coming, "enrol", stop);
+        await Take(centre, coming, "enrol", stop);
 
         var held = await Plan(basics, now.AddHours(-7), [await Order("shangzhou", basics, 5), await Order("luonan", basics, 4)]);
         foreach (var name in Pupils)

@@ -8,12 +8,13 @@ import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { password, root } from './field/ownHouse.mjs'
 import { openWindow, patience, settled } from './house.mjs'
+import { manualStations } from './manual/stations.mjs'
 import { ask, inOrder, until } from './stations.mjs'
 
 // One account for each post.
 const posts = 'xitong anquan shenji gongan jiancha wangge fagui anshen zhifa1 zhidui juzhang shangji qiye1 yunwei jianguan jiankong'.split(' ')
-// No work ever waits for the auditor, and a plant without waste water has no sampler.
-const mayBeEmpty = ['shenji /', 'shenji /inbox', 'qiye1 /samplers', 'yunwei /samplers']
+// No work ever waits for the auditor or the superior who only reads, and a plant without waste water has no sampler.
+const mayBeEmpty = ['shenji /', 'shenji /inbox', 'shangji /overview', 'qiye1 /samplers', 'yunwei /samplers']
 const lists = 'past complaints cases problems draws listings publications seizures crime-transfers emergencies help-requests'.split(' ')
 let folder, origin, server
 
@@ -116,4 +117,5 @@ inOrder([
     expect(await totals(lists)).toEqual(before)
     return []
   }],
+  ...manualStations(as),
 ])
