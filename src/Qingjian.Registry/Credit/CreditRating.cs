@@ -48,7 +48,11 @@ internal enum RatingState
 /// <param name="What">Number of the matter.</param>
 /// <param name="Path">Page that proves it.</param>
 /// <param name="StruckFor">Why it no longer counts; null while it does.</param>
-internal sealed record Deduction(string Code, string Name, int Points, bool Veto, DateOnly On, string What, string Path, string? StruckFor = null);
+internal sealed record Deduction(string Code, string Name, int Points, bool Veto, DateOnly On, string What, string Path, string? StruckFor = null)
+{
+    /// <summary>What all deductions of its rule take off at most; null where an earlier version did not note it.</summary>
+    public int? Most { get; init; }
+}
 
 /// <summary>企业环境信用评价: one enterprise in one year, from the first result to publication and repair.</summary>
 [SearchIndex(nameof(EnterpriseName), nameof(Objection), nameof(Answer))]

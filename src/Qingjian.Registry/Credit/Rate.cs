@@ -14,7 +14,7 @@ internal sealed class Rate(IEnumerable<IConduct> rooms, CreditLaw law)
         foreach (var rule in law.On(to).Deductions)
         foreach (var room in rooms)
         foreach (var deed in await room.Of(rule.Code, enterprises, from, to, stop))
-            found.Add((deed.EnterpriseId, new(rule.Code, rule.Name, rule.Points, rule.Veto, deed.On, deed.What, deed.Path)));
+            found.Add((deed.EnterpriseId, new(rule.Code, rule.Name, rule.Points, rule.Veto, deed.On, deed.What, deed.Path) { Most = rule.Most }));
         return found.OrderByDescending(each => each.Deduction.On).ToLookup(each => each.Id, each => each.Deduction);
     }
 }

@@ -1,10 +1,12 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Listings;
+using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.Sources;
 using Qingjian.Vocabulary;
 
@@ -22,11 +24,13 @@ internal static class RateEnterprises
 
     /// <param name="Rated">How many results there are now.</param>
     /// <param name="Left">Key units that still have none.</param>
-    internal sealed record Made(int Rated, int Left);
+    /// <param name="WithoutAccount">Names of those rated that have no account, and must be told on paper.</param>
+    internal sealed record Made(int Rated, int Left, IReadOnlyList<string> WithoutAccount);
 
     public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
         Request request,
         RegistryDb db,
+        SignInDb signIn,
         CreditLaw law,
         Rate rate,
         Desk<CreditRating> desk,
@@ -57,6 +61,7 @@ internal static class RateEnterprises
         var last = Rate.LastDay(request.Year);
         var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, stop);
         var table = law.On(last);
+        var reached = await signIn.Serving().Where(post => post.Role == Role.Enterprise).Select(post => post.EnterpriseId).ToHashSetAsync(stop);
         Work? work = null;
         CreditRating? first = null;
         foreach (var rating in firms.Select(Result))
@@ -65,9 +70,11 @@ internal static class RateEnterprises
             else
                 work.Begins(rating, "rate", Title(rating));
         await desk.Keep(first!, work!);
-        return TypedResults.Ok(new Made(firms.Count, all - firms.Count));
+        return TypedResults.Ok(new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]));
 
-        static string Title(CreditRating rating) => $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}";
+        string Title(CreditRating rating) =>
+            $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}"
+            + (reached.Contains(rating.EnterpriseId) ? "" : "。企业没有账号，系统未能告知，须书面告知");
 
         CreditRating Result(Enterprise firm)
         {

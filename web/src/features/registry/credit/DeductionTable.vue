@@ -1,10 +1,17 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/words'
 
 /** 扣分情形: each with the matter that proves it; those that no longer count stay, with the reason. */
-defineProps<{ deductions: readonly Schemas['Deduction'][], chosen?: readonly number[] }>()
+const props = defineProps<{ deductions: readonly Schemas['Deduction'][], chosen?: readonly number[] }>()
 const emit = defineEmits<{ choose: [at: number] }>()
+const capped = computed(() => {
+  const standing = props.deductions.filter(one => !one.struckFor)
+  return [...new Map(standing.map(one => [one.code, one])).values()]
+    .map(({ code, name, points, most }) => ({ name, most: most ?? Infinity, sum: points * standing.filter(one => one.code === code).length }))
+    .filter(one => one.sum > one.most)
+})
 </script>
 
 <template>
@@ -18,6 +25,7 @@ const emit = defineEmits<{ choose: [at: number] }>()
       <small>{{ one.on }}</small>
       <small v-if="one.struckFor">已撤销：{{ plainText(one.struckFor) }}</small>
     </li>
+    <li v-for="one in capped" :key="one.name">“{{ one.name }}”小计 −{{ one.sum }} 分，按上限计 −{{ one.most }} 分</li>
   </ul>
   <p v-else class="hint">没有扣分情形。</p>
 </template>

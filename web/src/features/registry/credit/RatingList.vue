@@ -12,7 +12,7 @@ const lastYear = () => Number(today().slice(0, 4)) - 1
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'objectUntil', 'publishedOn']"
     :empty="{ title: '暂无信用评价', detail: '点“开展初评”，按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
     <template #actions="{ reload }">
-      <AskButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="结果随即告知企业，异议期满后公布。"
+      <AskButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="异议期从今天起算。有账号的企业随即收到结果，没有账号的须书面告知。"
         :given="() => ({ year: lastYear() })" @done="reload" />
     </template>
   </ListPage>
