@@ -10,7 +10,7 @@ import { numberText, thisYear } from '@/ui/words'
 import AmountBars from './AmountBars.vue'
 import AmountHours from './AmountHours.vue'
 import FlowBasis from './FlowBasis.vue'
-import { weight, type AmountRow } from './amount'
+import { isUnknown, weight, type AmountRow } from './amount'
 
 /** One row: how the year's figure came about, bars by day or month, and the hours of a day with what stands for the missing ones. */
 const props = defineProps<{ row: AmountRow, year: number }>()
@@ -30,7 +30,8 @@ const open = (day: string) => { if (!byMonth.value && props.row.outletId) chosen
 <template>
   <div class="amount-card">
     <ul class="working">
-      <li>
+      <li v-if="isUnknown(row)">本年还没有可以计入的数据，累计和预计都无法核算。</li>
+      <li v-else>
         本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{ row.firstDay ? `自 ${row.firstDay} 起，` : '' }}统计了
         {{ row.days }} 天）
       </li>
@@ -42,7 +43,8 @@ const open = (day: string) => { if (!byMonth.value && props.row.outletId) chosen
         这些小时缺失、无效或者处于失控时段，有效数据又太少，按规则不能替代。它们没有计入累计和日均，实际排放量可能更大。
         请企业补传数据、补登<RouterLink to="/quality-checks">质控记录</RouterLink>，系统会重新统计；补不了的须另行核算。
       </li>
-      <li v-if="row.permitTonnes">
+      <li v-if="row.permitTonnes && isUnknown(row)">许可量 {{ numberText(row.permitTonnes) }} t/a</li>
+      <li v-else-if="row.permitTonnes">
         许可量 {{ numberText(row.permitTonnes) }} t/a，已占 {{ percent(row.share) }}；按近30日日均推算年末 {{ weight(row.expected) }}，占 {{ percent(row.expectedShare) }}
       </li>
       <li v-else>没有登记许可年排放量；可在企业档案的“因子、标准与限值”中登记。</li>

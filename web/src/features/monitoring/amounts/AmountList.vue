@@ -7,20 +7,22 @@ import StateTag from '@/ui/StateTag.vue'
 import type { Filter } from '@/ui/list/useList'
 import { plainText, thisYear } from '@/ui/words'
 import AmountCard from './AmountCard.vue'
-import { leftText, usedUpText, weight, type AmountRow } from './amount'
+import { isUnknown, leftText, usedUpText, weight, type AmountRow } from './amount'
+
+const known = (row: AmountRow, text: string) => (isUnknown(row) ? '无法核算' : text)
 
 /** The year's amounts against the permit, with the expected end of the year. */
 const looks = {
   name: { includes: ['owner'] },
-  total: { label: '本年累计', minWidth: 150, text: row => `${weight(row.total)}${row.unreplaced ? '（不全）' : ''}` },
+  total: { label: '本年累计', minWidth: 150, text: row => known(row, `${weight(row.total)}${row.unreplaced ? '（不全）' : ''}`) },
   substituted: { label: '其中替代', text: row => weight(row.substituted) },
-  share: { label: '已占许可量', text: row => percent(row.share, '未登记') },
-  expected: { label: '预计年末', text: row => weight(row.expected) },
+  share: { label: '已占许可量', text: row => known(row, percent(row.share, '未登记')) },
+  expected: { label: '预计年末', text: row => known(row, weight(row.expected)) },
   expectedShare: { label: '预计占许可量' },
   left: { label: '剩余许可量', text: leftText },
   usedUpOn: { label: '照此速度', kind: 'text', minWidth: 130, text: usedUpText },
-  month: { label: '本月', text: row => weight(row.month) },
-  day: { label: '最近一日', text: row => weight(row.day) },
+  month: { label: '本月', text: row => known(row, weight(row.month)) },
+  day: { label: '最近一日', text: row => known(row, weight(row.day)) },
 } satisfies Record<string, Look<AmountRow>>
 const shows = [
   'name', 'factorName', 'total', 'substituted', 'permitTonnes', 'share', 'expected', 'expectedShare', 'left', 'usedUpOn', 'month', 'day', 'differing',
@@ -49,7 +51,8 @@ const list = ref<{ filter: Filter }>()
     </template>
     <template #cell-name="{ row }">{{ plainText(row.owner ? `${row.owner} · ${row.name}` : row.name) }}</template>
     <template #cell-expectedShare="{ row }">
-      <StateTag v-if="row.expectedShare !== null && row.expectedShare !== undefined" :word="percent(row.expectedShare)"
+      <span v-if="isUnknown(row)" class="hint">无法核算</span>
+      <StateTag v-else-if="row.expectedShare !== null && row.expectedShare !== undefined" :word="percent(row.expectedShare)"
         :tone="row.expectedShare > 1 ? 'bad' : row.expectedShare > 0.9 ? 'near' : 'good'" />
       <span v-else class="hint">未登记</span>
     </template>

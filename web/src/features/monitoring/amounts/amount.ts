@@ -10,7 +10,11 @@ export const stateWords: Record<AmountState, string> = { valid: '实测', missin
 /** Kilograms as people read them: tonnes from one tonne on. */
 export const weight = (kilograms: number) => (kilograms >= 1000 ? `${numberText(kilograms / 1000, 3)} t` : `${numberText(kilograms, 3)} kg`)
 
-export const leftText = ({ left }: AmountRow) => (typeof left !== 'number' ? '未登记' : left < 0 ? `超出 ${weight(-left)}` : weight(left))
+/** Nothing was measured or substituted, and hours are unaccounted for: the amount is not known to be nought. */
+export const isUnknown = (row: Pick<AmountRow, 'total' | 'unreplaced'>) => !row.total && row.unreplaced > 0
 
-export const usedUpText = ({ left, usedUpOn }: AmountRow) =>
-  (typeof left !== 'number' ? '未登记' : left < 0 ? '已经用完' : usedUpOn ? `${dayName(usedUpOn)}用完` : '够用到年末')
+export const leftText = ({ left, ...row }: AmountRow) =>
+  (typeof left !== 'number' ? '未登记' : isUnknown(row) ? '无法核算' : left < 0 ? `超出 ${weight(-left)}` : weight(left))
+
+export const usedUpText = ({ left, usedUpOn, ...row }: AmountRow) =>
+  (typeof left !== 'number' ? '未登记' : isUnknown(row) ? '无法核算' : left < 0 ? '已经用完' : usedUpOn ? `${dayName(usedUpOn)}用完` : '够用到年末')
