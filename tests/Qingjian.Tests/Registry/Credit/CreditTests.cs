@@ -36,6 +36,7 @@ public abstract class CreditTests(HostFixture host)
         var path = $"/api/credit-ratings/{rating.Id()}";
         (rating.GetProperty("points").GetInt32(), rating.Text("level"), rating.Text("objectUntil")).ShouldBe((97, "green", "2027-01-19"));
         var deduction = rating.GetProperty("deductions").EnumerateArray().ShouldHaveSingleItem();
+        deduction.GetProperty("most").GetInt32().ShouldBe(15);
         deduction.Text("what").ShouldContain((await engineer.GetAsync($"/api{deduction.Text("path")}").Done()).Text("number"));
 
         (await lead.PostAsJsonAsync($"{path}/publish", new { version = 1 }).Refused()).Problem.Text("title").ShouldContain("2027年1月19日以前可以提出异议");

@@ -1,10 +1,13 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { today } from '@/ui/words'
+import { plainText, today } from '@/ui/words'
 
 /** The latest that is over. */
 const lastYear = () => Number(today().slice(0, 4)) - 1
+const untold = ref<string[]>([])
+const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withoutAccount: string[] }).withoutAccount)
 </script>
 
 <template>
@@ -13,7 +16,10 @@ const lastYear = () => Number(today().slice(0, 4)) - 1
     :empty="{ title: '暂无信用评价', detail: '点“开展初评”，按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
     <template #actions="{ reload }">
       <AskButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="异议期从今天起算。有账号的企业随即收到结果，没有账号的须书面告知。"
-        :given="() => ({ year: lastYear() })" @done="reload" />
+        :given="() => ({ year: lastYear() })" @done="answer => { noteUntold(answer); reload() }" />
+    </template>
+    <template #above>
+      <p v-if="untold.length" role="status">这 {{ untold.length }} 家没有账号，请今天书面告知初评结果和异议期限：{{ untold.map(plainText).join('、') }}</p>
     </template>
   </ListPage>
 </template>
