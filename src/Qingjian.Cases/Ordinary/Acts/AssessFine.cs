@@ -174,8 +174,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         )
         {
             Known = known,
-            TableNumber = table is { ExampleOnly: false, Rule.Clause: (['TableNumber = table is { WrittenFor: not null, Rule.Clause: ['§', ..] clause }
-                ? $"{table.Rule.Document}，{clause.Split(' ')[0]}"' or '表', ..] or ['附', '表', ..]) and var clause }
+            TableNumber = table is { ExampleOnly: false, Rule.Clause: (['§' or '表', ..] or ['附', '表', ..]) and var clause }
                 ? $"{table.Rule.Document}，{clause.Split(' ')[0]}"
                 : table?.Rule.Document,
         };
