@@ -56,7 +56,7 @@ public static class JudgeCard
         working.Add(
             share is { } part
                 ? $"超标日均值{facts.Exceeding}个÷有效日均值{facts.Valid}个＝{Percent(part)}，{(often ? "达到" : "低于")}{Percent(rule.YellowShare)}"
-                : "本季度没有有效日均值，不计算超标比例"
+                : "本季度没有可与日均限值比较的有效日均值（只有小时限值的排放口不计入），不计算超标比例"
         );
         var over = facts.Amounts.Where(amount => amount.IsOver).ToList();
         if (facts.Amounts.Count == 0)

@@ -27,7 +27,8 @@ const run = () => call('POST', '/api/cards/runs', model.value)
     <template #actions><el-button v-if="session.may('checkOrders')" type="primary" @click="running = true">测算季度</el-button></template>
     <template #above>
       <p v-if="runs.data.value?.length" class="hint note">
-        最近测算：{{ runs.data.value[0]!.year }}年第{{ runs.data.value[0]!.quarter }}季度，重点排污单位 {{ runs.data.value[0]!.units }} 家，黄牌 {{ runs.data.value[0]!.yellow }}
+        最近测算：{{ runs.data.value[0]!.year }}年第{{ runs.data.value[0]!.quarter }}季度，
+        已联网的重点排污单位 {{ runs.data.value[0]!.units }} 家，黄牌 {{ runs.data.value[0]!.yellow }}
         家，红牌 {{ runs.data.value[0]!.red }}
         家（{{ runs.data.value[0]!.ranByName }}，<DateTimeText :value="runs.data.value[0]!.ranAt" />）{{ runs.data.value[0]!.preview ? '；季度未结束，为预测算，不能审定' : '' }}
       </p>
