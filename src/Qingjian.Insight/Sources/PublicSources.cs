@@ -50,7 +50,8 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     {
         public static Event Of(PublicDecision d) => new(d.DecidedOn, d.Result, $"{d.Cause}，{d.Number}", $"/decisions/{d.Id}", d.PublishedAt);
 
-        public static Event Of(PublicCard c) => new(BeijingTime.DayOf(c.ListedAt), $"列入{c.Period}{c.Colour}名单", c.Basis, "/cards", c.ListedAt);
+        public static Event Of(PublicCard c) =>
+            new(BeijingTime.DayOf(c.ListedAt), $"列入{c.Period}{c.Colour}名单{(c.LiftedAt is null ? "" : "（已解除）")}", c.Basis, "/cards", c.ListedAt);
     }
 
     public static void Map(RouteGroupBuilder sources)

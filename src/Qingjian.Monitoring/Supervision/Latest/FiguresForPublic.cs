@@ -40,6 +40,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
     {
         var rows = await latest.Of(PeriodKind.Hour, null, stop, enterpriseId);
         var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), db.Today, stop);
+        var closed = await sources.Enterprise(enterpriseId, stop) is { State: EnterpriseState.Closed };
         var year = db.Today.Year;
         var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, stop, enterpriseId: enterpriseId);
         sums.RemoveAll(row => row.PermitTonnes is not > 0);
@@ -54,7 +55,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                             { State: LatestState.NoLimit } => "小时值没有可比较的限值",
                             { State: LatestState.Unjudged } => "有的监测数据还没有判定",
                             { Values.Count: > 0 } => null,
-                            { State: LatestState.Stopped } => "停产",
+                            { State: LatestState.Stopped } => closed ? "关闭" : "停产",
                             _ => "这段时间没有数据",
                         },
                         [
@@ -73,7 +74,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
             ],
             await Days(enterpriseId, rows, stop),
             [
-                .. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 2), row.PermitTonnes!.Value)
+                .. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 3), row.PermitTonnes!.Value)
                 {
                     Incomplete = row.Unreplaced > 0,
                 }),
