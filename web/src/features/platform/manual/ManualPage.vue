@@ -18,6 +18,7 @@ const searching = computed(() => typed.value.trim() !== '')
 function arrive() {
   if (searching.value) return
   document.title = `${page.value?.title ?? '没有此页'} - 清鉴帮助`
+  document.querySelector('.manual nav .here')?.scrollIntoView({ block: 'nearest' })
   const heading = route.hash ? document.getElementById(route.hash.slice(1)) : null
   if (heading && heading.tagName !== 'H1') heading.scrollIntoView()
   else scrollTo(0, 0)
@@ -71,7 +72,7 @@ header .el-input { max-width: 420px; margin: 0 var(--gap-3); }
 .logo { display: flex; align-items: center; color: var(--ink); font-size: 18px; font-weight: 600; } .logo img { margin-right: var(--gap-2); }
 nav { position: sticky; top: 72px; max-height: calc(100vh - 88px); overflow: auto; }
 nav a { display: block; padding: 6px var(--gap-3); border-radius: var(--radius); color: var(--ink); }
-nav .here { background: var(--accent-soft); color: var(--accent); font-weight: 600; }
+nav .here { scroll-margin-bottom: 240px; background: var(--accent-soft); color: var(--accent); font-weight: 600; }
 nav .section { padding: 3px var(--gap-3) 3px var(--gap-6); color: var(--ink-2); font-size: 13px; }
 main.card { padding: var(--gap-6) 32px; font-size: 15px; line-height: 1.75; overflow-wrap: anywhere; }
 .hit { margin-top: var(--gap-4); } .hit a { font-weight: 600; } .hit p { color: var(--ink-2); }
@@ -87,7 +88,7 @@ article :deep(table) { display: block; overflow-x: auto; }
 article :deep(code), article :deep(pre) { padding: 1px 4px; background: var(--page); font-family: var(--mono); font-size: 13px; }
 article :deep(pre) { padding: var(--gap-3); white-space: pre-wrap; }
 article :deep(blockquote) { margin: var(--gap-3) 0; padding: 1px var(--gap-3); border-left: 3px solid var(--near); background: #fdf6e3; }
-article :deep(img) { max-width: 100%; border: 1px solid var(--line); }
+article :deep(img) { max-width: 100%; height: auto; border: 1px solid var(--line); }
 @media (max-width: 800px), print {
   .manual { grid-template-columns: minmax(0, 1fr); }
   nav { position: static; max-height: none; order: 1; }

@@ -10,9 +10,13 @@ function link({ to = '' }: Element, words: VNodeChild[], from: string): VNodeChi
   return h('span', [...words, h('span', { class: 'hint' }, `（见安装包里的技术文档 ${to.replace(/^(\.\.\/)+|#.*$/g, '')}）`)])
 }
 
+// The size of the walks' window keeps room for it: else a heading below would move away while it loads.
+const picture = ({ to, parts }: Element) =>
+  h('a', { href: to, target: '_blank', rel: 'noopener', title: '看大图' }, [h('img', { src: to, alt: textOf(parts), width: 1440, height: 900 })])
+
 function draw(part: Part, from: string): VNodeChild {
   if (typeof part === 'string') return part
-  if (part.tag === 'img') return h('img', { src: part.to, alt: textOf(part.parts) })
+  if (part.tag === 'img') return picture(part)
   const inner = part.parts.map(each => draw(each, from))
   if (part.tag === 'a') return link(part, inner, from)
   return h(part.tag, { id: part.id, start: part.start }, inner)

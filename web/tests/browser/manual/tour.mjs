@@ -1,0 +1,52 @@
+// The tour of the demo city, and the way from a page to its place in the manual.
+import { expect as expectBriefly } from '@playwright/test'
+import { picture, press } from '../hands.mjs'
+import { patience, settled, visit } from '../house.mjs'
+import { expectText } from '../stations.mjs'
+
+const expect = expectBriefly.configure({ timeout: patience })
+
+async function inNewTab(page, name) {
+  const [tab] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name, exact: true }).click()])
+  await tab.setViewportSize(page.viewportSize())
+  return tab
+}
+
+export async function takeTour(page, size) {
+  await page.setViewportSize(size)
+  await visit(page, '/')
+  const within = page.getByRole('region', { name: '演示导览' })
+  await expect(within).toHaveCount(0)
+  await press(page, '导览', { within: page })
+  for (const [at, list] of ['complaints', 'clues', 'tasks', 'inspections', 'cases', 'papers', 'publication'].entries()) {
+    if (at > 0) await press(page, '下一步', { within })
+    await page.waitForURL(`**/${list}/*`)
+    await settled(page)
+    await expectText(page, '商州平湖矿业')
+    await picture(page, `tour-${size.width}-${at + 1}`)
+  }
+  const published = await inNewTab(page, '到公开网站上看')
+  await expectText(published, '商州平湖矿业')
+  await published.close()
+
+  await page.reload()
+  await expect(within).toContainText('第 7 步')
+  await press(page, '上一步', { within })
+  await page.waitForURL('**/papers/*')
+  await press(page, '退出导览', { within })
+  await page.reload()
+  await settled(page)
+  await expect(within).toHaveCount(0)
+}
+
+export async function askForHelp(page, size) {
+  await page.setViewportSize(size)
+  for (const [path, name] of [['/samples', '采样送检'], ['/', '大队长的一天']]) {
+    await visit(page, path)
+    const manual = await inNewTab(page, '帮助')
+    await expect(manual.getByRole('heading', { name })).toBeInViewport()
+    await manual.waitForFunction(() => [...document.images].every(image => image.naturalWidth > 0))
+    await picture(manual, `manual-${size.width}`)
+    await manual.close()
+  }
+}
