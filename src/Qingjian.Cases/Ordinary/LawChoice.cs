@@ -27,11 +27,14 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
     /// <summary>Why the duty of <see cref="Chosen"/> is not the catalogue's; null where it is. Legal review has to see it.</summary>
     public string? DutyReason { get; init; }
 
+    /// <summary>Whether papers name the duty of the earlier law. A choice that was stored without it keeps the duty that its papers have named.</summary>
+    public bool NamesEarlierDuty { get; init; }
+
     /// <summary>The basis whose duty was broken. A lighter new law gives the penalty, but the act broke the law of its own day. It is the chosen one where the
     /// officers wrote the duty themselves, or the earlier law does not name a single one.</summary>
     public LawCandidate Broken()
     {
-        if (Chosen.InForceOnActDay || DutyReason is not null)
+        if (!NamesEarlierDuty || DutyReason is not null)
             return Chosen;
         var earlier = OldOrLighter.Answering(Chosen, Candidates).Where(each => each.ViolatedLaw.Length > 0);
         var nearest = earlier.GroupBy(each => (each.Key == Compared, each.Item == Chosen.Item)).MaxBy(same => same.Key);

@@ -59,6 +59,7 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
             Found = found,
             Condition = found.Count > 0 || chosen.Terms().If is not null ? Typed.Optional(request.Condition) : null,
             Compared = Typed.Optional(request.Compared),
+            NamesEarlierDuty = !chosen.InForceOnActDay,
         };
         if (BasisChoosing.Refuse(basis, file.Party, file.Defied(), work.Strict) is { } barred)
             return barred;

@@ -140,7 +140,9 @@ public sealed class CaseLawTests
             .Earlier(Choice("V040", "V040/code/plan"), Firm, false)
             .ShouldMatch("^行为发生时的规定是《固体废物污染环境防治法》第七十八条第一款、.*第一百一十二条第一款第二项、第二款，罚款为10万元以上100万元以下。$");
         BasisText.Earlier(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldBeEmpty();
-        Choice("V040", "V040/code/plan").Broken().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
+        var stored = Choice("V040", "V040/code/plan");
+        stored.Broken().ShouldBe(stored.Chosen);
+        (stored with { NamesEarlierDuty = true }).Broken().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
         BasisText.Changed(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("新的规定处罚较轻");
         BasisText.Changed(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldNotContain("较轻");
     }
