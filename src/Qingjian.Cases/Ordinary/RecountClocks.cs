@@ -16,7 +16,7 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
         var clocks = await db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null).OrderBy(c => c.OpenedAt).ToListAsync(stop);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
         // One that is paused is worked out when it goes on.
-        foreach (var clock in clocks.Where(clock => clock.Pauses.All(pause => pause.Until is not null)))
+        foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(pause => pause.Until is not null)))
         {
             var was = clock.Shown;
             Clocks.Recount(clock, book, today, because);

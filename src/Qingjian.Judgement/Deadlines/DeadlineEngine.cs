@@ -43,7 +43,6 @@ public sealed class DeadlineEngine
 
     private static DeadlineAnswer ByDays(DeadlineRequest request, DeadlineRule rule, DeadlineSheet sheet)
     {
-        var running = request.Pauses.Any(pause => pause.To is null);
         var pauses = request.Pauses.Select(pause => (pause.From, pause.To ?? request.AsOf!.Value.AddDays(1)));
         var start = request.Start;
         var counting =
@@ -78,7 +77,8 @@ public sealed class DeadlineEngine
             return Unknown(rule, start, raw, missing, sheet);
         sheet.Say($"{(rule.Backwards ? "最迟" : "届满")}日：{DeadlineSheet.Long(last)}{After(rule)}");
         sheet.Close();
-        if (!running)
+        // A pause that begins after the last day cannot move it, however long it lasts.
+        if (!request.Pauses.Any(pause => pause.To is null && pause.From <= raw))
             return Known(rule, start, raw, last, null, counted.Paused, sheet);
         return new DeadlineAnswer.Open(
             rule,

@@ -58,6 +58,15 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         : Act is "issueNotice" or "decide" ? this with { Warning = $"{gaps}没有证据。证据不足的不得处罚（行政处罚法第四十条），可以退回补充调查。" }
         : this;
 
+    /// <summary>The same with the side track that the decision will have to wait for, said before the decision is the goal.</summary>
+    public CaseGoal Awaiting(IReadOnlyList<SideTrack> tracks) =>
+        Act is "submitReport" or "issueNotice" && tracks.Any(track => track.BeforeDeciding(null)?.Code == "crime-pending")
+            ? this with
+            {
+                Warning = $"本案正在移送涉嫌犯罪，公安、司法机关还没有处理结果。罚款原则上等有结果后再决定。{Warning}",
+            }
+            : this;
+
     /// <param name="file">The case.</param>
     /// <param name="evidence">Its evidence.</param>
     /// <param name="pardoned">Numbers of the violations that meet an item of pardon.</param>

@@ -280,6 +280,7 @@ internal static partial class ReadCase
             )
             ?.After(await office.Incomplete(file, stop))
             .Unproven(gaps)
+            .Awaiting(db.Strict ? tracks : [])
             .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, stop));
         return TypedResults.Ok(
             new CaseFile(

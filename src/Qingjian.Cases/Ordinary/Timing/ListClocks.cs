@@ -164,7 +164,7 @@ internal static class ListClocks
                 each.Thing.Path,
                 SideOf(limit).Word,
                 limit.OnExpiry,
-                each.Clock.Pauses.Exists(pause => pause.Until is null),
+                each.Clock.DueOn is null && each.Clock.Pauses.Exists(pause => pause.Until is null),
                 ClockLine.Of(each.Clock)
             ),
         ];

@@ -137,6 +137,8 @@ public class DeadlineEngineTests
             .ShouldBeOfType<DeadlineAnswer.Open>();
         open.Why.Code.ShouldBe("deadline-paused");
         open.NotBefore.ShouldBe(Day("2026-06-05"));
+        Known("decision", "2026-04-01", request => request with { Pauses = [new(Day("2026-08-10"), null, "hearing")], AsOf = Day("2026-09-01") })
+            .End.ShouldBe(Day("2026-06-30"));
         Ask("decision", "2026-03-02", request => request with { Pauses = [new(Day("2026-03-10"), null, "hearing")] }).ShouldBeOfType<DeadlineAnswer.Refused>();
     }
 

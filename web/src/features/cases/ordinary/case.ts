@@ -55,9 +55,9 @@ export const harms: Record<Schemas['HarmDone'], string> = {
 export const lapsed = (clock: Clock) =>
   !clock.doneOn && windows.includes(clock.key) && !!clock.dueOn && clock.dueOn < today()
 
-/** The pause in which a running clock stands on a Beijing day. */
+/** The pause in which a running clock stands on a Beijing day. One that began after the last day stops nothing. */
 export const pauseOf = (clock: Clock, day: string) =>
-  clock.doneOn ? undefined : clock.pauses?.find(pause => pause.from <= day && (!pause.until || pause.until > day))
+  clock.doneOn ? undefined : clock.pauses?.find(pause => pause.from <= day && pause.from <= (clock.unshiftedOn ?? day) && (!pause.until || pause.until > day))
 
 /** The working of a clock, as the 依据 drawer shows it. */
 export const whyOf = (clock: Clock): Why => ({
