@@ -69,7 +69,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
         if (!LeftStanding(track))
         {
             slip.Follows(track.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
-            slip.Follows("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“决定公开”里重新公开");
+            slip.Follows("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“处罚公示”里重新公开");
             slip.Stays("联合惩戒函和典型案例", "已经因此停止或者撤下的不恢复，需要的请重新办理");
             slip.Stays("当事人", "可能已经在企业端看到登记错的结果，请书面告知");
         }
