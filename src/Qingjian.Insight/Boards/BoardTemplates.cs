@@ -34,7 +34,7 @@ internal static class BoardTemplates
                 .. Headlines(Before),
                 Piece("各区县检查", 6, Map, "inspections", "count", "county"),
                 Piece("线索来源", 6, Pie, "clues", "count", "source"),
-                Piece("各区县处罚", 6, Table, "decisions", "count,fines", "county"),
+                Piece("各区县决定（含不予处罚）", 6, Table, "decisions", "count,fines", "county"),
                 Piece("各区县电子督办", 6, Bar, "orders", "count", "county", Before),
                 Piece("本年逐月立案", 12, Line, "cases", "count", "month", YearBefore, AnalysisPeriod.ThisYear),
             ]
@@ -47,7 +47,7 @@ internal static class BoardTemplates
             [
                 .. Headlines(YearBefore),
                 .. Review(),
-                Piece("各行业处罚", 6, Bar, "decisions", "count", "industry"),
+                Piece("各行业决定（含不予处罚）", 6, Bar, "decisions", "count", "industry"),
                 Piece("各区县办案时长", 6, Table, "decisions", "median-days,p90-days", "county"),
             ]
         ),

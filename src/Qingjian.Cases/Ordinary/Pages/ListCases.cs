@@ -45,6 +45,7 @@ internal static class ListCases
         County = c => c.Division,
         FiltersItself = true,
         Topic = "cases",
+        Head = (ListQuery query) => new ExportHead("案件清单", (query.From ?? query.To) is null ? query.Scope : $"{query.Scope}（按发现日期）"),
         Show = Rows,
         ExportReads = c => new
         {

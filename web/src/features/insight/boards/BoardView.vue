@@ -11,7 +11,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateBox from '@/ui/StateBox.vue'
 import { act, confirmAct } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { plainText, today } from '@/ui/words'
 import ArrangeBoard from './ArrangeBoard.vue'
 import BoardPiece from './BoardPiece.vue'
 import ScheduleDialog from './ScheduleDialog.vue'
@@ -26,8 +26,10 @@ const [arranging, scheduling, removing] = [ref(false), ref(false), ref(false)]
 watch(() => boards.changes, () => { if (!removing.value) void load.reload() })
 watch(load.data, board => { if (board) emit('named', board.title) })
 
+// In January the yearly report is written about the year that has ended.
+const preset = () => (props.id === 'yearly' && today().slice(5, 7) === '01' ? 'lastYear' : load.data.value?.period ?? 'thisMonth')
 const days = computed({
-  get: () => daysOf(route.query, load.data.value?.period ?? 'thisMonth'),
+  get: () => daysOf(route.query, preset()),
   set: (chosen: Days) => { void router.replace({ query: addressOf(chosen) }) },
 })
 const counts = computed(() => load.data.value?.pieces.some(piece => piece.question))

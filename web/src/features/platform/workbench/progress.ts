@@ -13,7 +13,8 @@ async function draws(): Promise<Progress[]> {
   const { items } = await get('/api/draws', { state: 'drawn', size: 2 })
   return Promise.all(items.map(async draw => {
     const { all: { done, total, expected } } = await get(`/api/draws/${draw.id}/progress`)
-    return { name: `第${draw.quarter}季度双随机`, path: `/draws/${draw.id}`, done, total, expected, say: pace(done, expected) }
+    const year = draw.year === thisYear() ? '' : `${draw.year}年`
+    return { name: `${year}第${draw.quarter}季度双随机`, path: `/draws/${draw.id}`, done, total, expected, say: pace(done, expected) }
   }))
 }
 
