@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { call } from '@/api/client'
+import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
 import ActDialog from '@/ui/ActDialog.vue'
@@ -9,7 +9,7 @@ import FormField from '@/ui/FormField.vue'
 import { sayDone } from '@/ui/say'
 import { monthAndDay, plainText } from '@/ui/words'
 import { base64Of } from '@/ui/base64'
-import type { LoadedYear } from './calendar'
+import { changedDays, type LoadedYear } from './calendar'
 
 /** An administrator chooses the table of a year and sees what was read of it; what it moves is told afterwards. */
 const open = defineModel<boolean>('open', { required: true })
@@ -20,6 +20,7 @@ let answer: LoadedYear | undefined
 
 const read = shallowRef<Schemas['LoadCalendarYearUnderstood']>()
 const fault = ref('')
+const warning = ref('')
 const lines = computed(() => {
   const named = new Map<string, string[]>()
   for (const { date, workday, name } of read.value?.days ?? []) {
@@ -29,10 +30,20 @@ const lines = computed(() => {
   return [...named]
 })
 
+async function replacing({ year, days }: Schemas['LoadCalendarYearUnderstood']) {
+  if (!(await get('/api/calendar')).some(one => one.year === year && !one.provisional)) return ''
+  const known = await get(`/api/calendar/${year}`)
+  const changed = changedDays(known.days, days).map(day => `${monthAndDay(day.date)}改为${day.workday ? '休息' : '上班'}`)
+  return `${year}年已有正式的工作日历，载入后将被替换：${changed.join('、') || '工作日没有变化'}。`
+}
 async function take(file: File) {
-  [read.value, fault.value] = [undefined, '']
+  [read.value, fault.value, warning.value] = [undefined, '', '']
   model.value.file = await base64Of(file)
-  try { read.value = await call('POST', '/api/calendar/preview', { file: model.value.file }) }
+  try {
+    const understood = await call('POST', '/api/calendar/preview', { file: model.value.file })
+    warning.value = await replacing(understood)
+    read.value = understood
+  }
   catch (thrown) { fault.value = asProblem(thrown).message }
 }
 async function save() {
@@ -54,6 +65,7 @@ function done() {
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <section v-else-if="read && model.file" class="read" aria-label="读到的内容">
       <b>读到 {{ read.year }} 年的安排，请对照通知核对</b>
+      <p v-if="warning" class="fault" role="status">{{ warning }}</p>
       <p v-for="[title, days] in lines" :key="title">{{ title }}：{{ days.join('、') }}</p>
     </section>
     <FormField v-slot="{ id }" field="provisional" label="性质">

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { markOf, monthsOf } from './calendar'
+import { changedDays, markOf, monthsOf } from './calendar'
 
 const day = (date: string, workday: boolean, name = '') => ({ date, workday, name })
 
@@ -9,6 +9,11 @@ it('lays January 2027 out from Monday', () => {
   expect(january.weeks[0]!.map(place => place?.date ?? '')).toEqual(['', '', '', '', '2027-01-01', '2027-01-02', '2027-01-03'])
   expect(january.weeks.every(week => week.length === 7)).toBe(true)
   expect(january.weeks.flat().filter(Boolean)).toHaveLength(31)
+})
+
+it('finds the days that another table changes', () => {
+  const days = [day('2026-10-01', false), day('2026-10-09', true), day('2026-10-10', true), day('2026-10-11', false)]
+  expect(changedDays(days, [day('2026-10-01', false), day('2026-10-09', false)]).map(one => one.date)).toEqual(['2026-10-09', '2026-10-10'])
 })
 
 it('tells a make-up workday, a holiday and a weekend apart', () => {

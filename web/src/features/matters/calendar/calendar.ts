@@ -19,6 +19,10 @@ export function monthsOf(days: readonly CalendarDay[]): Month[] {
   })
 }
 
+/** The days of a year that turn from work to rest or back when its holidays and make-up workdays are replaced. */
+export const changedDays = (days: readonly CalendarDay[], special: readonly Pick<CalendarDay, 'date' | 'workday'>[]) =>
+  days.filter(day => day.workday !== (special.find(one => one.date === day.date)?.workday ?? weekdayOf(day.date) <= 5))
+
 /** How a day is marked: a make-up workday, a named holiday, a plain weekend, or nothing. */
 export function markOf(day: CalendarDay): 'makeup' | 'holiday' | 'weekend' | 'work' {
   const weekend = weekdayOf(day.date) > 5
