@@ -38,11 +38,11 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-async function show(at = '/sources') {
+async function show(at = '/sources', hidden = false) {
   const router = createRouter({ history: createMemoryHistory(), routes: [{ path: '/:rest(.*)*', component: { template: '<i/>' } }] })
   await router.push(at)
   const page = mount(ListPage<'/api/reminders', Row>, {
-    props: { name: 'reminders', title: '苗头提醒', path: '/api/reminders', columns, states: [{ key: 'unseen', word: '企业未查看' }] },
+    props: { name: 'reminders', title: '苗头提醒', path: '/api/reminders', columns, states: [{ key: 'unseen', word: '企业未查看', hidden }] },
     global: { plugins: [router] }, attachTo: document.body,
   })
   shown.push(page)
@@ -53,6 +53,12 @@ async function show(at = '/sources') {
 it('shows what the server answers: names, figures, states by their word, and no blank cell', async () => {
   const text = (await show()).text()
   for (const word of ['清泉污水处理厂', '化学需氧量（mg/L）', '1,234.5', '缺失', '连续上升', '企业未查看2']) expect(text).toContain(word)
+})
+
+it('counts a state without a tab under 全部', async () => {
+  const text = (await show('/sources', true)).text()
+  expect(text).toContain('全部2')
+  expect(text).not.toContain('企业未查看2')
 })
 
 it('tells a refusal with its code and offers to try again', async () => {
