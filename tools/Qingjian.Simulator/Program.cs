@@ -131,6 +131,7 @@ var phones = new Phones(options.Number("messages-port", port + 1), tally);
 var people = options.TextOrNull("pages") is { } pages
     ? new Townspeople(new Uri(pages.TrimEnd('/') + '/'), options.Text("password", "Qingjian-Demo-2026"), phones, new(host, port), clock)
     : null;
+
 // Judging weeks of data would take the processor from the offices.
 var firstRound = people?.FirstRound ?? Task.CompletedTask;
 var loggers = plants.Select((plant, place) => new Logger(plant, place, host, port, clock, tally) { HoldsOlderUntil = firstRound }).ToList();

@@ -19,7 +19,14 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         if (box != InboxBox.Todo || !duties.Any(duty => db.Caller.May(duty)))
             return InboxSlice.Empty;
         var undecided = db.Set<Case>().AsNoTracking().Where(file => CaseLife.Undecided.Contains(file.State));
-        var staffed = await undecided.Select(file => new { file.Id, file.State, file.Roles }).ToListAsync(stop);
+        var staffed = await undecided
+            .Select(file => new
+            {
+                file.Id,
+                file.State,
+                file.Roles,
+            })
+            .ToListAsync(stop);
         var ids = staffed.Where(file => Handles(file.Roles) || Returns(file.State, file.Roles)).Select(file => file.Id).ToList();
         if (ids.Count == 0)
             return InboxSlice.Empty;

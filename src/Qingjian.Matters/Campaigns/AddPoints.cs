@@ -26,7 +26,8 @@ internal static partial class AddPoints
 
     internal sealed record Request(
         [Asks("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或者“重点排污单位”")] string? Label = null,
-        [Asks("粘贴点位", Most = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；写企业全称的，连到它的档案")] string? Places = null,
+        [Asks("粘贴点位", Most = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；写企业全称的，连到它的档案")]
+            string? Places = null,
         [Asks("周边半径（米）", Optional = true, Hint = "把已有点位这个范围内的在产单位也加进来，例如考点周边500米的工地")] int? Around = null,
         [Asks("检查组", Most = 30, Optional = true)] string? Group = null
     );

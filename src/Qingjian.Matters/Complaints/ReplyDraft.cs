@@ -108,8 +108,7 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
 
     // Only what the bureau is bound to by an order that it gave; never the day.
     private static IEnumerable<Piece> Ahead(Known known) =>
-        known.Order is { ReinspectedOn: null } order
-            ? [new("我局将对"), new("改正情况", "责令改正决定书", $"/papers/{order.PaperId}"), new("进行复查。")]
+        known.Order is { ReinspectedOn: null } order ? [new("我局将对"), new("改正情况", "责令改正决定书", $"/papers/{order.PaperId}"), new("进行复查。")]
         : known.Problems.FirstOrDefault(problem => problem is { By: not null, State: not ProblemState.Closed }) is { } open
             ? [new("我局将对"), new("整改情况", "问题清单", $"/problems/{open.Id}"), new("进行验收。")]
         : [];

@@ -17,7 +17,13 @@ internal sealed class PastYear(DateOnly today, IReadOnlyList<Party> parties, Wor
     private readonly Dictionary<(Party, int), int> planned = [];
 
     public PastTable Complaints { get; } =
-        new("past-complaints", "complaint", "信访台账", "访", "举报编号,被反映的企业,区县,收到日期,渠道,类型,地点,反映内容,是否属实,处理结果,办结日期,办理期限,满意度");
+        new(
+            "past-complaints",
+            "complaint",
+            "信访台账",
+            "访",
+            "举报编号,被反映的企业,区县,收到日期,渠道,类型,地点,反映内容,是否属实,处理结果,办结日期,办理期限,满意度"
+        );
 
     public PastTable Visits { get; } =
         new("past-inspections", "inspection", "检查台账", "检", "检查编号,检查对象,区县,检查日期,检查类型,要素,检查人员,是否发现问题,检查情况,处理措施");
@@ -26,7 +32,13 @@ internal sealed class PastYear(DateOnly today, IReadOnlyList<Party> parties, Wor
         new("past-problems", "problem", "整改台账", "整", "问题编号,对象,区县,发现日期,问题,来源,地点,状态,责任单位,整改要求,整改期限,整改情况,销号日期");
 
     public PastTable Decisions { get; } =
-        new("old-decisions", "decision", "处罚台账", "罚", "决定书文号,当事人,区县,决定日期,当事人类别,案由,违法事实,发现日期,立案日期,结案日期,罚款金额（元）,处罚依据,案件来源,承办人");
+        new(
+            "old-decisions",
+            "decision",
+            "处罚台账",
+            "罚",
+            "决定书文号,当事人,区县,决定日期,当事人类别,案由,违法事实,发现日期,立案日期,结案日期,罚款金额（元）,处罚依据,案件来源,承办人"
+        );
 
     public PastYear Play()
     {

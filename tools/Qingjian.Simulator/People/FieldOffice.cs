@@ -28,16 +28,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
 
     private static readonly Visit[] Visits =
     [
-        new(
-            Toured,
-            "zhifa1",
-            "秦佳佳、秦雪峰",
-            "air",
-            "料场扬尘很大",
-            "hotline",
-            "smoke",
-            new("V030", "破碎车间没有密闭，粉尘直接外排", 46_000, Reach.Paid)
-        ),
+        new(Toured, "zhifa1", "秦佳佳、秦雪峰", "air", "料场扬尘很大", "hotline", "smoke", new("V030", "破碎车间没有密闭，粉尘直接外排", 46_000, Reach.Paid)),
         new(
             "洛南青岭食品",
             "zhifa2",
@@ -68,7 +59,16 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             "waste",
             new("V043", "废石堆场没有防渗、防流失措施", 0, Reach.Ordered)
         ),
-        new("商州九成", "zhifa2", "陶雨桐、秦雪峰", "air", "卸料大厅有臭味", "web", "smell", new("V032", "卸料大厅的除臭设施停用，厂界恶臭明显", 24_000, Reach.Published)),
+        new(
+            "商州九成",
+            "zhifa2",
+            "陶雨桐、秦雪峰",
+            "air",
+            "卸料大厅有臭味",
+            "web",
+            "smell",
+            new("V032", "卸料大厅的除臭设施停用，厂界恶臭明显", 24_000, Reach.Published)
+        ),
         new("商州长虹食品", "zhifa2", "秦佳佳、陶雨桐", "water", "核对排污登记", Found: new("V019", "新增的生产线没有填报排污登记信息", 2_000, Reach.OnSpot)),
         new("柞水白露药业", "zhifa1", "秦雪峰、陶雨桐", "air", "检查废气治理设施", Found: new("V029", "溶剂回收工段的废气没有密闭收集", 0, Reach.Filed)),
         new("商南久安食品", "zhifa1", "秦雪峰、陶雨桐", "noise", "冷库机组夜间噪声扰民", "hotline", "noise"),
@@ -217,7 +217,17 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         if (sampled)
         {
             var code = record[^6..].ToUpperInvariant();
-            content["samples"] = new[] { new { bottle = $"YS{code}", seal = $"FT{code}", point = "废水总排口", factors = "化学需氧量、氨氮", at = startedAt } };
+            content["samples"] = new[]
+            {
+                new
+                {
+                    bottle = $"YS{code}",
+                    seal = $"FT{code}",
+                    point = "废水总排口",
+                    factors = "化学需氧量、氨氮",
+                    at = startedAt,
+                },
+            };
         }
         content["found"] = found is not null;
         content["violation"] = found ?? "未发现违法行为";

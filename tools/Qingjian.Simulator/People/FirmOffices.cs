@@ -26,7 +26,16 @@ internal sealed class FirmOffices(Func<string, CancellationToken, Task<Person>> 
             if (!await lead.SeesAny($"api/problems?q={firm.Problem}", stop))
                 await Assign(lead, own, firm, enterpriseId, stop);
             if (!await own.SeesAny("api/material-requests", stop))
-                await lead.Post("api/material-requests", new { enterpriseId, what = "上月的自行监测报告和治理设施运行台账", dueOn = today.AddDays(10) }, stop);
+                await lead.Post(
+                    "api/material-requests",
+                    new
+                    {
+                        enterpriseId,
+                        what = "上月的自行监测报告和治理设施运行台账",
+                        dueOn = today.AddDays(10),
+                    },
+                    stop
+                );
         }
         await Draft(await signIn("yunwei", stop), stop);
     }
@@ -43,12 +52,26 @@ internal sealed class FirmOffices(Func<string, CancellationToken, Task<Person>> 
             where firm != Firms[^1] || back != 2
             select $"\n{firm.Name},DA001,自行监测,{today.AddDays(12 - today.Day).AddMonths(-back):O},{Factor},0.00{(back * 5 + firm.Name.Length) % 7 + 2},mg/m3";
         if (!await officer.SeesAny("api/manual-results", stop))
-            await officer.Import("results", "自行监测结果", $"企业代码或名称,排放口编号,监测类型,采样时间,监测项目,监测结果,单位{string.Concat(results)}", stop);
+            await officer.Import(
+                "results",
+                "自行监测结果",
+                $"企业代码或名称,排放口编号,监测类型,采样时间,监测项目,监测结果,单位{string.Concat(results)}",
+                stop
+            );
     }
 
     private async Task Assign(Person lead, Person own, Firm firm, string enterpriseId, CancellationToken stop)
     {
-        var problem = await lead.Add("api/problems", new { source = "superior", matter = firm.Problem, enterpriseId }, stop);
+        var problem = await lead.Add(
+            "api/problems",
+            new
+            {
+                source = "superior",
+                matter = firm.Problem,
+                enterpriseId,
+            },
+            stop
+        );
         await lead.Take(problem, "assign", new { mendBy = today.AddDays(20), demand = "限期整改，并上传整改后的照片。" }, stop);
         if (firm == Firms[1])
             await own.Take(problem, "answer", new { mending = "已更换标志牌。", afterIds = new[] { await own.StandIn(stop) } }, stop);
@@ -59,7 +82,16 @@ internal sealed class FirmOffices(Func<string, CancellationToken, Task<Person>> 
     {
         if (await clerk.SeesAny("api/submissions", stop))
             return;
-        var contact = new { kind = "contact", answers = new { name = "石立群", role = "运维", phone = "13900000301" } };
+        var contact = new
+        {
+            kind = "contact",
+            answers = new
+            {
+                name = "石立群",
+                role = "运维",
+                phone = "13900000301",
+            },
+        };
         await clerk.Post($"api/sources/{await clerk.Find("api/sources", "", stop)}/entries/own", contact, stop);
     }
 }

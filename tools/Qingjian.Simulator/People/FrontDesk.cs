@@ -20,7 +20,19 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         {
             var receivedAt = clock.GetUtcNow().AddHours(-1 - 9 * at);
             if (!await lead.SeesAny($"api/complaints?q={text[..7]}", stop))
-                await lead.Post("api/complaints", new { channel = "cityLine", kind, division, place, text, receivedAt }, stop);
+                await lead.Post(
+                    "api/complaints",
+                    new
+                    {
+                        channel = "cityLine",
+                        kind,
+                        division,
+                        place,
+                        text,
+                        receivedAt,
+                    },
+                    stop
+                );
         }
         if (!await lead.SeesAny("api/listings", stop))
             await List(lead, stop);
@@ -37,7 +49,16 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         foreach (var firm in PastYear.Blameless)
         {
             var enterpriseId = await officer.Find("api/sources", firm, stop);
-            var listing = await officer.Add("api/listings", new { enterpriseId, list = "positive", reason = "两年内没有受到处罚，历次检查没有发现问题。" }, stop);
+            var listing = await officer.Add(
+                "api/listings",
+                new
+                {
+                    enterpriseId,
+                    list = "positive",
+                    reason = "两年内没有受到处罚，历次检查没有发现问题。",
+                },
+                stop
+            );
             if (firm != PastYear.Blameless[^1])
                 await lead.Take(listing, "admit", new { reason = "符合条件，同意列入。" }, stop);
         }
@@ -66,7 +87,16 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
             return;
         var personId = await Register(stop);
         var (grid, at) = (await worker.Find("api/grids", "西片", stop), clock.GetUtcNow().AddHours(-2));
-        var patrol = await worker.Post($"api/grids/{grid}/patrols", new { at, minutes = 80, seen = "沿河巡查，一处砂石堆场没有苫盖。" }, stop);
+        var patrol = await worker.Post(
+            $"api/grids/{grid}/patrols",
+            new
+            {
+                at,
+                minutes = 80,
+                seen = "沿河巡查，一处砂石堆场没有苫盖。",
+            },
+            stop
+        );
         var report = new
         {
             sourceCode = "routine_inspection",
@@ -90,7 +120,14 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         if (account.Text("personId") is not "" and var known)
             return known;
         var organisationId = await keeper.Find("api/organisations", "商州分局", stop);
-        var person = new { version = 0, name = account.Text("name"), organisationId, phone = "", jobTitle = "网格员" };
+        var person = new
+        {
+            version = 0,
+            name = account.Text("name"),
+            organisationId,
+            phone = "",
+            jobTitle = "网格员",
+        };
         var personId = (await keeper.Post("api/people", person, stop)).Text("id");
         await keeper.Post($"api/accounts/{account.Text("id")}/person", new { personId }, stop);
         return personId;
@@ -103,6 +140,17 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         string[] duties = ["readSources"];
         var lastDay = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(12);
         if (!await keeper.SeesAny("api/api-keys", stop))
-            await keeper.Post("api/api-keys", new { name = "演示市政务数据平台", contact = "市数据局 周某", duties, division = "611000", lastDay }, stop);
+            await keeper.Post(
+                "api/api-keys",
+                new
+                {
+                    name = "演示市政务数据平台",
+                    contact = "市数据局 周某",
+                    duties,
+                    division = "611000",
+                    lastDay,
+                },
+                stop
+            );
     }
 }

@@ -10,9 +10,25 @@ internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> s
         var (leader, officer) = (await signIn("juzhang", stop), await signIn("zhifa1", stop));
         if (await leader.SeesAny("api/official-seals", stop))
             return;
-        var key = await leader.Post("api/signing-keys/make", new { name = "演示用密钥", algorithm = "ecdsaP256", trial = true }, stop);
+        var key = await leader.Post(
+            "api/signing-keys/make",
+            new
+            {
+                name = "演示用密钥",
+                algorithm = "ecdsaP256",
+                trial = true,
+            },
+            stop
+        );
         var agency = (await leader.Get("api/official-seals/choices", stop))[0];
-        var seal = new { name = "演示市生态环境局公章", keyId = key.Text("id"), keeperIds = Ids("陆文清"), approverIds = Ids("沈卫东", "罗文静"), draw = true };
+        var seal = new
+        {
+            name = "演示市生态环境局公章",
+            keyId = key.Text("id"),
+            keeperIds = Ids("陆文清"),
+            approverIds = Ids("沈卫东", "罗文静"),
+            draw = true,
+        };
         var registered = await leader.Add("api/official-seals", new { agencyId = agency.Text("id"), seal }, stop);
         try
         {
@@ -24,7 +40,12 @@ internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> s
             return;
         }
         var file = (await officer.Rows("api/cases?q=柞水白露药业&state=investigating", stop)).First();
-        await officer.Take($"api/cases/{file.Text("id")}", "order-rectification", new { content = "密闭收集溶剂回收工段的废气。", due = today.AddDays(15) }, stop);
+        await officer.Take(
+            $"api/cases/{file.Text("id")}",
+            "order-rectification",
+            new { content = "密闭收集溶剂回收工段的废气。", due = today.AddDays(15) },
+            stop
+        );
 
         string[] Ids(params string[] names) =>
             [.. agency.GetProperty("people").EnumerateArray().Where(one => names.Contains(one.Text("name"))).Select(one => one.Text("id"))];

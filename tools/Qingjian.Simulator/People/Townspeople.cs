@@ -146,10 +146,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
         var person = await As("qiye1", stop);
         foreach (var old in (await person.Get("api/tokens", stop)).EnumerateArray().Where(token => token.GetProperty("name").GetString() == TokenName).ToList())
             await person.Delete($"api/tokens/{old.GetProperty("id").GetString()}", stop);
-        using var system = Person.System(
-            pages,
-            (await person.Post("api/tokens", new { name = TokenName, days = 30 }, stop)).GetProperty("token").GetString()!
-        );
+        using var system = Person.System(pages, (await person.Post("api/tokens", new { name = TokenName, days = 30 }, stop)).GetProperty("token").GetString()!);
         await Mark(system, Incinerator, "maintenance", Day.AddHours(9.5), 30, "DCS自动标记：更换采样探头滤芯，工单WX-0930", stop);
         await Mark(system, Incinerator, "maintenance", Day.AddDays(-2).AddHours(14), 40, "DCS补报：预处理系统检修，当日接口中断未能标记", stop);
         await Mark(system, Incinerator, "maintenance", Day.AddDays(-2).AddHours(20), 30, "DCS补报：全系统校准，校准记录已上传", stop);

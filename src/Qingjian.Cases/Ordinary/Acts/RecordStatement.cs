@@ -12,8 +12,7 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
     /// <param name="FileIds">What it hands in.</param>
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
-    internal sealed record Request([Called("陈述申辩")] string Text, [Called("附件")] IReadOnlyList<string> FileIds, long Version, DateOnly? On = null)
-        : IAsk;
+    internal sealed record Request([Called("陈述申辩")] string Text, [Called("附件")] IReadOnlyList<string> FileIds, long Version, DateOnly? On = null) : IAsk;
 
     protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
 

@@ -29,7 +29,12 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     /// <param name="From">Beginning.</param>
     /// <param name="To">End, exclusive.</param>
     /// <param name="Note">What happened.</param>
-    internal sealed record MarkRequest([Called("")] string Kind, [Called("自")] DateTimeOffset From, [Called("至")] DateTimeOffset To, [Called("")] string Note);
+    internal sealed record MarkRequest(
+        [Called("")] string Kind,
+        [Called("自")] DateTimeOffset From,
+        [Called("至")] DateTimeOffset To,
+        [Called("")] string Note
+    );
 
     // An early warning shows why it needs none.
     public override Task<Refusal?> Not(SupervisionOrder thing, Work work) =>

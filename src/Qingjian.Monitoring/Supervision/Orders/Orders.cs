@@ -17,7 +17,9 @@ internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOr
             return Refusal.Of("order-not-found", "没有找到这张督办单。");
         if (order.State == OrderState.Closed && order.CloseNote == result)
             return await Card(order, stop);
-        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, penalised), stop) is { } why ? why : await Card(order, stop);
+        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, penalised), stop) is { } why
+            ? why
+            : await Card(order, stop);
     }
 
     private async Task<OrderCard> Card(SupervisionOrder order, CancellationToken stop)

@@ -55,7 +55,9 @@ internal static class IdentifyCaller
             return null;
         // All tabs of a browser share one session. A page names the post that it shows, so that it never acts as somebody else.
         if (http.Request.Headers["X-Post"] is [{ } shown] && shown != caller.PostId && caller.Together.All(each => each.PostId != shown))
-            return Refusal.Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。").ToProblem(StatusCodes.Status401Unauthorized);
+            return Refusal
+                .Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。")
+                .ToProblem(StatusCodes.Status401Unauthorized);
         var own = http.Request.Path.StartsWithSegments("/api/session");
         if (!own && session.PasswordDue(account, policy, now))
             return Refusal.Of("password-due", "首次登录、口令被重设或到期后，须先修改口令才能继续。").ToProblem(StatusCodes.Status403Forbidden);

@@ -275,7 +275,10 @@ public abstract partial class PastTests(HostFixture host)
     {
         const string basis = "《中华人民共和国大气污染防治法》第一百零八条第一项";
         var past = await PastStory.Begin(host);
-        await past.Import("old-decisions", $"文号,当事人,违法事实,决定日期,处罚依据\n演{past.Tag}环罚〔2025〕5号,{past.Firm},废气未密闭收集,2025-10-08,{basis}");
+        await past.Import(
+            "old-decisions",
+            $"文号,当事人,违法事实,决定日期,处罚依据\n演{past.Tag}环罚〔2025〕5号,{past.Firm},废气未密闭收集,2025-10-08,{basis}"
+        );
         var row = (await past.Lead.Get($"/api/old-decisions?q={past.Firm}"))["items"]![0]!;
         row["basis"].Word().ShouldBe(basis);
         row["causeName"].Word().ShouldNotContain("扬尘");

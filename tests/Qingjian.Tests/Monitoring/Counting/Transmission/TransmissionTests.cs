@@ -100,7 +100,10 @@ public abstract class TransmissionTests(HostFixture host)
         (gap.GetProperty("hours").GetInt32(), gap.GetProperty("tooLate").GetBoolean(), gap.GetProperty("causeCode").GetString()).ShouldBe(
             (1, true, "too-late")
         );
-        var days = (await engineer.Read($"/api/transmission/calendar?outletId={scene.OutletId}&month=2026-11-01")).GetProperty("days").EnumerateArray().ToList();
+        var days = (await engineer.Read($"/api/transmission/calendar?outletId={scene.OutletId}&month=2026-11-01"))
+            .GetProperty("days")
+            .EnumerateArray()
+            .ToList();
         // The days before the first count are in no rate, so they are not shown as missing.
         days[0].GetProperty("closed").GetBoolean().ShouldBeTrue();
         var day = days.Single(each => each.GetProperty("day").GetString() == "2026-11-18");

@@ -307,9 +307,7 @@ public abstract class OrderTests(HostFixture host)
         province.GetProperty("inSystem").GetBoolean().ShouldBeFalse();
         order.GetProperty("levelName").GetString().ShouldNotBe("省厅");
         order.GetProperty("steps").EnumerateArray().Select(step => step.GetProperty("title").GetString()).ShouldNotContain("逾期未反馈，升级至省厅");
-        var conditions = await host.InScope(all =>
-            ActivatorUtilities.CreateInstance<OrderConditions>(all).Of([scene.EnterpriseId], default)
-        );
+        var conditions = await host.InScope(all => ActivatorUtilities.CreateInstance<OrderConditions>(all).Of([scene.EnterpriseId], default));
         conditions[scene.EnterpriseId].Word.ShouldBe("督办逾期", "the exceedance is eight days old");
         using var lead = await host.As(Role.EnforcementLead);
         (await lead.GetFromJsonAsync<JsonElement>($"/api/clues?enterpriseId={scene.EnterpriseId}")).GetProperty("total").GetInt32().ShouldBe(1);
