@@ -65,10 +65,10 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
         await Day.RunJobs(house, []);
         var phones = new Phones(house.Gateway.Port + 1, tally);
         running.Add(phones.Run(stop.Token));
-        running.Add(
-            new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock).Run(Task.CompletedTask, stop.Token)
-        );
-        stop.CancelAfter(TimeSpan.FromSeconds(20));
+        var people = new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock);
+        running.Add(people.Run(Task.CompletedTask, stop.Token));
+        await Task.WhenAny(people.FirstRound, running[^1]);
+        await stop.CancelAsync();
         await Task.WhenAll(running);
     }
 

@@ -64,7 +64,7 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             yield return Sheet(file, DossierPart.Evidence, "监控设备和记录审核情况", file.Agency.Name, review.On, [form]);
         }
         if (file.Defence is { Statement: { } words, StatedAt: { } stated })
-            yield return OfParty(file, "陈述申辩内容", words, file.Defence.StatedByName, stated);
+            yield return OfParty(file, "陈述申辩内容", words, file.Defence.StatedByName, stated, file.Defence.StatedOn);
         // A waiver on paper lies in the file itself.
         if (file.Defence is { WaiverText: { } waiver, WaivedAt: { } waived, WaiverFileId: null })
             yield return OfParty(file, "放弃陈述申辩声明", waiver, Online(file.Defence.WaivedByName), waived);
@@ -87,14 +87,14 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
     // An officer can enter a waiver only with its paper, so one without a paper came from the party's own account.
     private static string Online(string? account) => $"{account}（登录企业端提交）";
 
-    private static DossierItem OfParty(Case file, string title, string words, string? by, DateTimeOffset at) =>
+    private static DossierItem OfParty(Case file, string title, string words, string? by, DateTimeOffset at, DateOnly? madeOn = null) =>
         Sheet(
             file,
             DossierPart.Notices,
             title,
             file.Party.Name,
-            BeijingTime.DayOf(at),
-            [.. words.Split('\n').Select(Body), Body($"提出人：{by}。记录时间：{PaperWords.Of(at)}。")]
+            madeOn ?? BeijingTime.DayOf(at),
+            [.. words.Split('\n').Select(Body), Body($"提出人：{by}。{(madeOn is { } day ? $"提出日期：{PaperWords.Of(day)}。" : "")}记录时间：{PaperWords.Of(at)}。")]
         );
 
     private static DossierItem Sheet(Case file, DossierPart part, string title, string by, DateOnly day, IReadOnlyList<Block> blocks)

@@ -40,6 +40,7 @@ internal static class RestoreBackup
                         : "现在可以启动。"
                 )
         );
+        Console.WriteLine("此后发出的文书不在备份里。办案以前，请安全管理员在“开通向导 › 机关信息和文号”改正已用的文号，否则会重号。");
         return 0;
     }
 

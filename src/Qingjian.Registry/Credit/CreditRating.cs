@@ -23,7 +23,7 @@ internal enum CreditLevel
 
 internal enum RatingState
 {
-    [Says("已告知初评", Tone.Near)]
+    [Says("已初评", Tone.Near)]
     Told,
 
     [Says("有异议", Tone.Near)]

@@ -185,7 +185,11 @@ internal static class MonitorActs
         if (request.Until < binding.From)
             return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。").ToProblem();
         var check = new FormCheck();
-        await EndOn(request.Until, binding, monitor, "until", db, check, stop);
+        // A program written for the release binds the successor with its next call, which would overlap a binding made here.
+        if (db.Strict)
+            await EndOn(request.Until, binding, monitor, "until", db, check, stop);
+        else
+            binding.Until = request.Until;
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;

@@ -247,6 +247,8 @@ public abstract class PartyWindowTests(HostFixture host)
         };
         await story.Act(story.Officer, "statement", letter);
         ((string?)(await story.Read(story.Leader))["case"]!["defence"]!["statedOn"]).ShouldBe("2026-10-19");
+        var contents = JsonNode.Parse(await story.Leader.GetStringAsync($"/api/cases/{story.Case}/dossier/contents"))!;
+        contents["items"]!.AsArray().Single(item => (string?)item!["title"] == "陈述申辩内容")!.ToJsonString().ShouldContain("2026-10-19");
     }
 
     [Fact]

@@ -34,7 +34,7 @@ const spanOf = (from: string, to: string) => {
         <div class="days">
           <i v-for="tick in ticks" :key="tick" class="grid" :style="{ bottom: part(tick) }" />
           <div v-for="one in data.warnings" :key="one.path" class="warning" :style="spanOf(one.from, one.to)">
-            <RouterLink :to="one.path">{{ one.level }}预警</RouterLink>
+            <RouterLink :to="one.path" :title="`${one.level}预警`">{{ one.level }}预警</RouterLink>
           </div>
           <template v-for="(day, at) in data.days" :key="day.day">
             <component :is="day.behind ? 'RouterLink' : 'span'" :to="day.behind?.path" class="day"
@@ -80,7 +80,7 @@ const spanOf = (from: string, to: string) => {
   white-space: nowrap;
 }
 .warning { position: absolute; top: -16px; bottom: 0; background: #fcf1e6; text-align: center; }
-.warning a { display: block; height: 15px; color: #9a4f06; font-size: 12px; line-height: 15px; white-space: nowrap; }
+.warning a { display: block; height: 15px; color: #9a4f06; font-size: 12px; line-height: 15px; overflow: hidden; background: inherit; }
 .dates { position: relative; flex: none; height: 24px; margin: 0 44px 2px 38px; color: var(--ink-2); font-size: 12px; }
 .dates span { position: absolute; top: 3px; transform: translateX(-50%); white-space: nowrap; }
 .columns { display: flex; flex: 1; align-items: flex-end; gap: 4px; }

@@ -37,6 +37,9 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
       ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
     :looks="{ object: { primary: true }, publish: { primary: true }, review: { primary: true }, repair: { primary: true } }" @act="decide">
     <template #default="{ thing }">
+      <p v-if="thing.state === 'told'" class="hint">异议期满后由大队长或者法制审核人员公布。企业没有账号的，须先书面告知，并等书面告知的异议期也届满。</p>
+      <p v-else-if="thing.state === 'reviewed'" class="hint">等大队长或者法制审核人员公布。</p>
+      <p v-else-if="thing.state !== 'published'" class="hint">等局领导、大队长或者监管科室复核；作出初评的人不能复核。</p>
       <p v-if="thing.fileIds.length">企业提交的材料：<template v-for="(file, at) in thing.fileIds" :key="file">
         <a :href="`/api/files/${file}`" download>附件{{ at + 1 }}</a>{{ at + 1 < thing.fileIds.length ? '、' : '' }}
       </template></p>
