@@ -17,7 +17,6 @@ using Qingjian.Platform.Papers;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.Storage;
-using Qingjian.Platform.Submissions;
 using Qingjian.Platform.Undo;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Cameras;

@@ -1,7 +1,6 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Edge;
-using Qingjian.Platform.Submissions;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Lists;

@@ -6,7 +6,6 @@ using Qingjian.Platform.Lists;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
-using Qingjian.Platform.Submissions;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Search;

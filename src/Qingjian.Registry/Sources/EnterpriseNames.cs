@@ -1,7 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
-using Qingjian.Platform.Submissions;
 
 namespace Qingjian.Registry.Sources;
 

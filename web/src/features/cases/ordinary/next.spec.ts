@@ -72,7 +72,7 @@ describe('what a case waits for', () => {
   it('is nobody’s act where only time has to pass', () => {
     const goal = { act: 'decide', word: '作出处罚决定', by: '局领导', lacks: [], why: null, warning: null }
     expect(thenOf(goal)).toBe('接下来由局领导作出处罚决定。')
-    const lack = { what: '申辩期届满', act: null, by: null, on: '2026-12-23', why: null, path: null, forOthers: false, violation: null }
+    const lack = { what: '申辩期届满', act: null, by: null, on: '2026-12-23', why: null, path: null, forOthers: false, violation: null, personId: null }
     expect(thenOf({ ...goal, lacks: [lack] })).toMatch(/^接下来等.*12月23日申辩期届满。$/)
   })
 })

@@ -1,4 +1,4 @@
-namespace Qingjian.Platform.Submissions;
+namespace Qingjian.Platform.Edge;
 
 /// <summary>Knows enterprises by name. Answered by the room that keeps them.</summary>
 public interface IEnterpriseNames
