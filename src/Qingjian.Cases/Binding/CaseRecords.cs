@@ -94,7 +94,10 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
             title,
             file.Party.Name,
             madeOn ?? BeijingTime.DayOf(at),
-            [.. words.Split('\n').Select(Body), Body($"提出人：{by}。{(madeOn is { } day ? $"提出日期：{PaperWords.Of(day)}。" : "")}记录时间：{PaperWords.Of(at)}。")]
+            [
+                .. words.Split('\n').Select(Body),
+                Body($"提出人：{by}。{(madeOn is { } day ? $"提出日期：{PaperWords.Of(day)}。" : "")}记录时间：{PaperWords.Of(at)}。"),
+            ]
         );
 
     private static DossierItem Sheet(Case file, DossierPart part, string title, string by, DateOnly day, IReadOnlyList<Block> blocks)

@@ -1,7 +1,7 @@
 import type { Schemas } from '@/api/served'
 import { asked, grouped, type Asked } from '@/ui/answers'
 import { cleanAnswer, saidText } from '@/ui/findings'
-import { dateText } from '@/ui/words'
+import { dateText, toMillis } from '@/ui/words'
 import { partyRows } from '../found/party'
 import { readCode } from '../scan/codes'
 import { gaugeText } from './gauge'
@@ -50,7 +50,7 @@ function door({ visit, colleague }: Source, c: Content) {
   const { at, code } = visit.colleague!
   const scanned = `${colleague.name}用本人手机扫码确认`
   // A proof that was made after the inspection began does not tell when the two arrived.
-  const later = new Date(at) > new Date(c.certificateShownAt!)
+  const later = !!c.certificateShownAt && toMillis(at) > toMillis(c.certificateShownAt)
   return [
     (later ? '' : `${clockText(at)}，两名检查人到场（${code ? scanned : '亮证照片附后'}）。`)
     + `${clockText(c.certificateShownAt!)}，检查人出示执法证件；${clockText(c.rightsReadAt!)}，告知被检查人申请回避、陈述申辩的权利和配合检查的义务。`

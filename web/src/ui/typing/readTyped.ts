@@ -1,3 +1,5 @@
+import { monthDays } from '../words'
+
 export type TimeKind = 'date' | 'datetime' | 'month' | 'time'
 
 // Full-width characters and the Chinese full stop are what an input method makes of the same keys.
@@ -23,7 +25,7 @@ export function readTime(typed: string, kind: TimeKind): string | undefined {
     ? /^(\d{4})[-./年]?(\d{1,2})月?$/.exec(text)
     : /^(\d{4})[-./年 ](\d{1,2})[-./月 ](\d{1,2})(?:[日号T\s]+(.*))?$/.exec(text) ?? /^(\d{4})(\d\d)(\d\d)(?:\s+(.*))?$/.exec(text)) ?? []
   const [y, m, d] = [Number(year), Number(month), Number(day)]
-  const real = y >= 1900 && m >= 1 && m <= 12 && d >= 1 && Date.UTC(y, m - 1, d) < Date.UTC(y, m, 1)
+  const real = y >= 1900 && m >= 1 && m <= 12 && d >= 1 && d <= Number(monthDays(`${y}-${two(month)}-01`)[1].slice(8))
   const clock = rest ? readClock(rest) : '00:00:00'
   if (!real || !clock) return undefined
   return kind === 'month' ? `${y}-${two(month)}` : `${y}-${two(month)}-${two(day)}${kind === 'datetime' ? ` ${clock}` : ''}`
