@@ -32,8 +32,11 @@ as_the_service() { export $(sed -n 's/^Environment=//p' scripts/debian/qingjian.
 
 build_server() {
   step "Building the server"
-  quietly dotnet build src/Qingjian.Host -c Release -v q -p:OpenApiGenerateDocumentsOnBuild=true
-  quietly dotnet build tools/Qingjian.Simulator -c Release -v q
+  local options=(-c Release -v q)
+  # The analyzers take minutes, and CI has run them on the code of a fresh clone.
+  [ -d src/Qingjian.Host/bin ] || options+=(-p:RunAnalyzers=false)
+  quietly dotnet build src/Qingjian.Host "${options[@]}" -p:OpenApiGenerateDocumentsOnBuild=true
+  quietly dotnet build tools/Qingjian.Simulator "${options[@]}"
 }
 
 fetch_pages() {
