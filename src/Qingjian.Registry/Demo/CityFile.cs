@@ -46,7 +46,7 @@ internal sealed record CityFile(
         string? LegalCertificate = null
     );
 
-    /// <param name="DaysLeft">For a certificate that shall be about to end: it has so many days at least, whenever the city is made.</param>
+    /// <param name="DaysLeft">The certificate has so many days at least, whenever the city is made.</param>
     internal sealed record Paper(string Number, DateOnly From, DateOnly To, int? DaysLeft = null)
     {
         public DateOnly LastDay(DateOnly today) => DaysLeft is { } days && today.AddDays(days) > To ? today.AddDays(days) : To;

@@ -1,6 +1,6 @@
 namespace Qingjian.Simulator.Past;
 
-/// <summary>The cases that are under way on the first day, so that each desk has one. None is late.</summary>
+/// <summary>The cases that are under way on the first day. None is late, and none is at legal review, since they have no evidence.</summary>
 internal static class OpenCases
 {
     public const string Dumping = "商南启明表面处理",
@@ -23,7 +23,7 @@ internal static class OpenCases
         new("镇安云台纸业", "案件审查", 16, "V044", 60_000),
         new("商州顺达汽车修理部", "案件审查", 17, "V056", 4_000),
         new("洛南嘉禾热电", "事先告知", 19, "V031", 28_000),
-        new("丹凤朝阳纸业", "法制审核", 20, "V003", 240_000),
+        new("丹凤朝阳纸业", "事先告知", 20, "V003", 240_000),
         new("商州凌云水泥", "已作决定", 29, "V030", 38_000),
         new(Contested, "已送达", 32, "V045", 52_000),
     ];

@@ -8,6 +8,7 @@ internal enum Reach
     OnSpot,
     Filed,
     Ordered,
+    LegalReview,
     Decided,
     Published,
     Paid,
@@ -75,6 +76,11 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             },
             stop
         );
+        if (offence.Reach is Reach.LegalReview)
+        {
+            await officer.Take(file, "legal-review/submit", new { }, stop);
+            return;
+        }
         await Serve(file, await leader.Take(file, "decide", new { }, stop), receiver, stop);
         if (offence.Reach is Reach.Paid)
             await officer.Take(
@@ -130,7 +136,10 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
     private async Task Report(string file, Offence offence, CancellationToken stop)
     {
         string[] none = [];
+        await AddEvidence(file, "documentary", "营业执照复印件", "party", "当事人的名称、住所和经营范围", stop);
+        await AddEvidence(file, "partyStatement", "当事人的情况说明", "violation", "生产经营情况，违法行为的经过、持续时间和后果", stop);
         await officer.Take(file, "basis", new { key = $"{offence.Cause}/code", reason = "适用行为发生时的法律。" }, stop);
+        await LinkEvidence(file, stop);
         await officer.Take(
             file,
             "assess",
@@ -157,6 +166,34 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
         await officer.Take(file, "submit-report", report, stop);
     }
 
+    private async Task AddEvidence(string file, string kind, string name, string point, string proves, CancellationToken stop)
+    {
+        var evidence = new
+        {
+            kind,
+            name,
+            point,
+            proves,
+            fileId = await officer.StandIn(stop),
+            takenOn = Today,
+            provider = "当事人",
+            monitoringReport = false,
+        };
+        await officer.Take(file, "evidence", evidence, stop);
+    }
+
+    // The last piece, the party's statement, proves the elements that nothing else does.
+    private async Task LinkEvidence(string file, CancellationToken stop)
+    {
+        var read = await officer.Get(file, stop);
+        var statement = read.GetProperty("evidence").EnumerateArray().Last().GetProperty("evidence").GetProperty("id");
+        var links =
+            from proof in read.GetProperty("elements").EnumerateArray()
+            from evidenceId in proof.GetProperty("evidenceIds").EnumerateArray().DefaultIfEmpty(statement)
+            select new { elementId = proof.GetProperty("element").Text("id"), evidenceId };
+        await officer.Post($"{file}/link-evidence", new { version = read.GetProperty("case").GetProperty("version"), links }, stop);
+    }
+
     private async Task Review(string file, CancellationToken stop)
     {
         var reviewer = await signIn("anshen", stop);
@@ -178,8 +215,8 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
         );
     }
 
-    private Task<JsonElement> Serve(string file, JsonElement made, string receiver, CancellationToken stop) =>
-        officer.Take(
+    private async Task Serve(string file, JsonElement made, string receiver, CancellationToken stop) =>
+        await officer.Take(
             file,
             $"papers/{made.GetProperty("paperId")}/serve",
             new
@@ -188,6 +225,7 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 receiver,
                 place = "当事人办公室",
                 receivedOn = Today,
+                proofFileId = await officer.StandIn(stop),
             },
             stop
         );

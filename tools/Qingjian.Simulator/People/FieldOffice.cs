@@ -37,7 +37,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             "夜间有恶臭",
             "cityLine",
             "smell",
-            new("V032", "污水站没有加盖除臭，厂界恶臭明显", 18_000, Reach.Published)
+            new("V032", "污水站没有加盖除臭，厂界恶臭明显", 18_000, Reach.LegalReview)
         ),
         new(
             "山阳丰泽药业",

@@ -95,7 +95,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
             new("DutyRoom", new DutyRoom(As, clock).HandOver, () => Shift),
         ];
 
-    // The city is ready without these: no post's menu opens on them, and the last three wait for the server's jobs to judge and check the history.
+    // The city is ready without these: no post's menu opens on them, and the last four wait for the server's jobs to judge and check the history.
     private Chore[] Later(Task history) =>
         [
             new("OtherNetworks", new OtherNetworks(As, gateway, clock).Measure, () => clock.GetUtcNow()),
@@ -104,6 +104,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
             new("ReportOffice", stop => new ReportOffice(As, Today).Work(stop)),
             new("QualityOffice", stop => new QualityOffice(As, Today).Work(stop)),
             Awaiting("History", history),
+            new("OrderDesk", new OrderDesk(As).Work),
             new("Laboratory", new Laboratory(As, clock).Analyse),
             new("CountCards", CountCards),
             new("ModelDesk", new ModelDesk(As, clock).Work),
