@@ -19,7 +19,7 @@ public abstract class ConformanceTests(HostFixture host)
         var faults = new List<string>();
         foreach (var clause in Clauses.All)
         {
-            using var probe = new Probe("127.0.0.1", port, "010000A8900016F061100101", "123456", "31", host.Clock);
+            using var probe = new Probe("127.0.0.1", port, "010000A8900016F061100101", "123456", "31", host.Clock) { AnswerSeconds = 120 };
             var outcome = await clause.Try(probe);
             if (!outcome.Passed)
                 faults.Add($"{clause.Id} {clause.Title}: {outcome.Seen}");

@@ -15,6 +15,9 @@ internal sealed class Probe(string host, int port, string mn, string password, s
     public string Password => password;
     public string SystemType => systemType;
 
+    /// <summary>How long the server may take for an answer that it owes.</summary>
+    public double AnswerSeconds { get; init; } = 3;
+
     /// <summary>A QN nobody else used: now, plus a counter of milliseconds.</summary>
     public DateTime NextQn() => Now().AddMilliseconds(++counter);
 
@@ -66,14 +69,14 @@ internal sealed class Probe(string host, int port, string mn, string password, s
     public ValueTask Send(ReadOnlyMemory<byte> bytes) => client.GetStream().WriteAsync(bytes);
 
     /// <summary>All commands that came back within the time, with their QN.</summary>
-    public async Task<List<(int Command, string Qn)>> Answers(int wanted, double seconds = 3)
+    public async Task<List<(int Command, string Qn)>> Answers(int wanted, double? seconds = null)
     {
         var got = new List<(int, string)>();
         using var frames = new FrameReader();
         var packets = new PacketReader();
         var bytes = new List<byte>();
         var buffer = new byte[8192];
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(seconds));
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(seconds ?? AnswerSeconds));
         try
         {
             while (got.Count < wanted)

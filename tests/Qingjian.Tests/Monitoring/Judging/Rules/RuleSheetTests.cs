@@ -197,7 +197,7 @@ public abstract class RuleSheetTests(HostFixture host)
                 await Take(
                     lead,
                     "card-rule",
-                    $"{head}超标天数比例（%）,与超总量的关系,废水因子,整改天数\n某环3号,某办法,某厅,2019-01-01,15%,有一项即可,COD、氨氮,20"
+                    $"{head}超标日均值比例（%）,与超总量的关系,废水因子,整改天数\n某环3号,某办法,某厅,2019-01-01,15%,有一项即可,COD、氨氮,20"
                 )
             )
             .Done();
