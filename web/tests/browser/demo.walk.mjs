@@ -14,7 +14,7 @@ import { ask, inOrder, until } from './stations.mjs'
 // One account for each post.
 const posts = 'xitong anquan shenji gongan jiancha wangge fagui anshen zhifa1 zhidui juzhang shangji qiye1 yunwei jianguan jiankong'.split(' ')
 // No work ever waits for the auditor or the superior who only reads, and a plant without waste water has no sampler.
-const mayBeEmpty = ['shenji /', 'shenji /inbox', 'shangji /overview', 'qiye1 /samplers', 'yunwei /samplers']
+const mayBeEmpty = ['shenji /', 'shangji /overview', 'qiye1 /samplers', 'yunwei /samplers']
 const lists = 'past complaints cases problems draws listings publications seizures crime-transfers emergencies help-requests'.split(' ')
 let folder, origin, server
 

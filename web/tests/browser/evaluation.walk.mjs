@@ -1,5 +1,5 @@
 // A figure of the evaluation opens its rows; a conclusion ends in an improvement; a drill ranks by an entered score.
-import { choose, fill, inDays, picture, press, setDay, submit } from './hands.mjs'
+import { choose, fill, inDays, picture, press, setDay, submit, today } from './hands.mjs'
 import { visit } from './house.mjs'
 import { expectText, inOrder, openLine } from './stations.mjs'
 
@@ -16,7 +16,8 @@ async function conclude() {
   await lead.getByRole('row', { name: /^平均在岗人数/ }).getByRole('link').first().click()
   await expectText(lead, '平均在岗人数明细', '秦雪峰')
 
-  await visit(lead, '/evaluation')
+  // In January the preset period has thirteen months, and the charts then have another heading.
+  await visit(lead, `/evaluation?from=${today().slice(0, 4)}-01-01`)
   await open(lead, '作出评估结论')
   await fill(lead, '名称', '年度执法效能评估')
   await fill(lead, '评估结论', '人均办案量偏低。')

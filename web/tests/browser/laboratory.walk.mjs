@@ -1,18 +1,19 @@
 // A sample in the laboratory: its analysis is typed, another person reviews it, a third signs, and the page shows the whole chain.
 import { choose, doAct, fill, inDays, picture } from './hands.mjs'
-import { base, openWindow, settled, signIn, visit } from './house.mjs'
+import { base, settled, visit } from './house.mjs'
 import { overlaps } from './looks.mjs'
-import { walk } from './stations.mjs'
+import { inOrder, openLine } from './stations.mjs'
+
+const { desk, walks } = openLine()
 
 async function run() {
-  const { page, context, faults } = await openWindow()
+  const page = await desk('jiankong')
   const read = async path => (await page.request.get(`${base}/api/${path}`)).json()
   async function send(path, data) {
     const answer = await page.request.post(`${base}/api/${path}`, { headers: { 'X-Requested-With': 'qingjian' }, data })
     if (!answer.ok()) throw new Error(`${path}: ${await answer.text()}`)
     return answer.status() === 200 && (await answer.json()).id
   }
-  await signIn(page, 'jiankong')
   const [number, anHourAgo] = [`WL-${Date.now() % 1e6}`, new Date(Date.now() - 3_600_000)]
   const laboratoryId = (await read('laboratories'))[0]?.id
     ?? await send('laboratories', { organisationId: (await read('laboratories/organisations')).find(one => one.name.includes('监控中心')).id })
@@ -35,15 +36,15 @@ async function run() {
   await page.getByText('相对偏差2.38%').waitFor()
   await doAct(page, '提交审核')
   for (const [name, word, verb] of [['jianguan', '审核'], ['juzhang', '签发', '签发']]) {
-    await signIn(page, name)
-    await visit(page, sample)
-    await doAct(page, word, undefined, verb)
+    // Each has his own window: a page locks itself when its session goes to another person.
+    const other = await desk(name)
+    await visit(other, sample)
+    await doAct(other, word, undefined, verb)
   }
-  await page.locator('.analysis li', { hasText: '沈卫东' }).waitFor()
-  await picture(page, 'laboratory-chain')
-  faults.push(...await overlaps(page))
-  await context.close()
-  return faults
+  const signer = await desk('juzhang')
+  await signer.locator('.analysis li', { hasText: '沈卫东' }).waitFor()
+  await picture(signer, 'laboratory-chain')
+  return overlaps(signer)
 }
 
-walk('a result is traced from its sample to its signature', run)
+inOrder(walks([['a result is traced from its sample to its signature', run]]))
