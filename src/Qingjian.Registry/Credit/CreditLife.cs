@@ -10,6 +10,12 @@ internal static class CreditLife
 {
     public static readonly Life<CreditRating, RatingState> Table = new Life<CreditRating, RatingState>("credit-rating", "信用评价")
         .Act<ObjectToRating, Plea>("object", "提出异议", Duty.AnswerOrders, From(Told).To(Disputed))
+        .Act<TellRating, TellRating.Request>("tell", "登记书面告知", Duty.EditSources, From(Told))
+        .Together()
+        .Act<UntellRating, Reasoned>("untell", "撤回告知登记", Duty.EditSources, From(Told))
+        .Together()
+        .Act<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Duty.EditSources, From(Told).To(Disputed))
+        .Singly("每家企业的异议不同，须逐件登记。")
         .Act<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Duty.TriageClues, From(Disputed).To(Reviewed))
         .Act<PublishRating, Plain>("publish", "公布", Duty.Publish, From(Told, Reviewed).To(Published))
         .Act<SendMeasures, Plain>("send", "推送联合奖惩建议", Duty.Publish, From(Published))

@@ -71,8 +71,17 @@ internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
     public required string RatedBy { get; init; }
     public DateTimeOffset RatedAt { get; init; }
 
-    /// <summary>Last Beijing day for objections.</summary>
-    public DateOnly ObjectUntil { get; init; }
+    /// <summary>The enterprise had no account when it was rated, so only a notice on paper starts its time for objections.</summary>
+    public bool WithoutAccount { get; init; }
+
+    /// <summary>Beijing day on which it received the result on paper.</summary>
+    public DateOnly? ToldOn { get; set; }
+
+    /// <summary>Nothing shows that it knows the result: neither a notice nor an objection of its own.</summary>
+    public bool Untold => WithoutAccount && ToldOn is null && AskedAt is null;
+
+    /// <summary>Last Beijing day for objections; it does not bind the enterprise while that is <see cref="Untold"/>.</summary>
+    public DateOnly ObjectUntil { get; set; }
     public string Objection { get; set; } = "";
 
     /// <summary>Stored files that prove what the enterprise said last.</summary>
@@ -83,6 +92,22 @@ internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
     public RatingState State { get; set; }
     public long Version { get; set; }
 
+    /// <summary>Counts the time for objections from a notice on paper; without one, from the first result.</summary>
+    public void CountFrom(DateOnly? told)
+    {
+        var rated = BeijingTime.DayOf(RatedAt);
+        ObjectUntil = ObjectUntil.AddDays((told ?? rated).DayNumber - (ToldOn ?? rated).DayNumber);
+        ToldOn = told;
+    }
+
+    /// <summary>Why an objection of that day is too late; null when it is in time.</summary>
+    public Refusal? LateOn(DateOnly day) =>
+        !Untold && day > ObjectUntil ? Refusal.Of("rating-objection-late", $"异议期已于{ObjectUntil:yyyy年M月d日}届满；公布后可以申请信用修复。") : null;
+
+    /// <summary>Refuses the day of a paper that would be older than the first result.</summary>
+    public Refusal? EarlyOn(DateOnly day) =>
+        day < BeijingTime.DayOf(RatedAt) ? Refusal.OfField("rating-day", "on", $"不能早于初评的{BeijingTime.DayOf(RatedAt):yyyy年M月d日}，请核对日期。") : null;
+
     public Standing Standing() =>
         new("credit-rating", "信用评价", $"{EnterpriseName} {Year}年度", $"{Points}分，{Level.InChinese()}", State.InChinese(), $"/credit/{Id}", [.. Turns()]);
 
@@ -92,6 +117,10 @@ internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
         var over = BeijingTime.EndOf(ObjectUntil);
         switch (State)
         {
+            case RatingState.Told when Untold:
+                yield return new Turn("登记书面告知", RatedAt) { Of = Duty.EditSources };
+                yield return new Turn("提出异议", RatedAt) { Of = Duty.AnswerOrders };
+                break;
             case RatingState.Told:
                 yield return new Turn("提出异议", RatedAt)
                 {

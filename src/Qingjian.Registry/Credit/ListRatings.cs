@@ -21,7 +21,9 @@ internal static class ListRatings
         string Answer,
         IReadOnlyList<Deduction> Deductions,
         RatingState State,
-        long Version
+        long Version,
+        bool WithoutAccount,
+        DateOnly? ToldOn
     );
 
     public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Duty.ReadSources, r => r.RatedAt)
@@ -38,5 +40,6 @@ internal static class ListRatings
         ),
         ["objectUntil"] = new("异议截止"),
         ["publishedOn"] = new("公布日期") { None = "未公布" },
+        ["notice"] = new("书面告知", r => r.ToldOn is { } day ? $"{day:yyyy-MM-dd}" : (r.WithoutAccount ? "未登记" : ""), 14),
     };
 }

@@ -26,12 +26,7 @@ internal sealed record Plea(
 /// <summary>提出异议, while the time for it runs.</summary>
 internal sealed class ObjectToRating(FileStore files) : ActOn<CreditRating, Plea>
 {
-    public override Task<Refusal?> Not(CreditRating thing, Work work) =>
-        Task.FromResult(
-            work.Today > thing.ObjectUntil
-                ? Refusal.Of("rating-objection-late", $"异议期已于{thing.ObjectUntil:yyyy年M月d日}届满；公布后可以申请信用修复。")
-                : null
-        );
+    public override Task<Refusal?> Not(CreditRating thing, Work work) => Task.FromResult(thing.LateOn(work.Today));
 
     public override Task<Refusal?> Do(CreditRating thing, Plea ask, Work work) => ask.Enter(thing, files, work);
 }

@@ -8,15 +8,16 @@ internal sealed class PublishRating : ActOn<CreditRating, Plain>
 {
     public override Task<Refusal?> Not(CreditRating thing, Work work) =>
         Task.FromResult(
-            thing.State == RatingState.Told && work.Today <= thing.ObjectUntil
+            work.Strict && thing.Untold ? Refusal.Of("rating-untold", "企业初评时没有账号，异议期还没有起算。请监管科室或者监控中心先登记书面告知。")
+            : thing.State == RatingState.Told && work.Today <= thing.ObjectUntil
                 ? Refusal.Of("rating-objection-runs", $"企业在{thing.ObjectUntil:yyyy年M月d日}以前可以提出异议，请于次日起公布。")
-                : null
+            : null
         );
 
     public override Task<Refusal?> Do(CreditRating thing, Plain ask, Work work)
     {
         thing.PublishedOn = work.Today;
-        work.Say($"公布{thing.Year}年度信用等级：{thing.Level.InChinese()}");
+        work.Say($"公布{thing.Year}年度信用等级：{thing.Level.InChinese()}" + (thing.Untold ? "。公布前没有登记书面告知" : ""));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -74,7 +74,7 @@ internal static class RateEnterprises
 
         string Title(CreditRating rating) =>
             $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}"
-            + (reached.Contains(rating.EnterpriseId) ? "" : "。企业没有账号，系统未能告知，须书面告知");
+            + (rating.WithoutAccount ? "。企业没有账号，系统未能告知，须书面告知" : "");
 
         CreditRating Result(Enterprise firm)
         {
@@ -92,6 +92,7 @@ internal static class RateEnterprises
                 Level = level,
                 RatedBy = db.Caller.PersonId,
                 RatedAt = db.Now,
+                WithoutAccount = !reached.Contains(firm.Id),
                 ObjectUntil = today.AddDays(table.ObjectionDays),
             };
         }

@@ -9,7 +9,17 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Credit;
 
-[Drives(typeof(RateEnterprises), typeof(ObjectToRating), typeof(StrikeDeductions), typeof(PublishRating), typeof(SendMeasures), typeof(AskForRepair))]
+[Drives(
+    typeof(RateEnterprises),
+    typeof(TellRating),
+    typeof(UntellRating),
+    typeof(EnterRatingObjection),
+    typeof(ObjectToRating),
+    typeof(StrikeDeductions),
+    typeof(PublishRating),
+    typeof(SendMeasures),
+    typeof(AskForRepair)
+)]
 public abstract class CreditTests(HostFixture host)
 {
     [Fact]
@@ -99,6 +109,34 @@ public abstract class CreditTests(HostFixture host)
             .EnumerateArray()
             .Select(row => row.Id())
             .ShouldContain(story.EnterpriseId);
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+    }
+
+    [Fact]
+    public async Task A_firm_without_an_account_may_object_from_the_day_on_which_it_is_told_on_paper()
+    {
+        var scene = await SupervisionScene.Kiln(host);
+        host.Clock.SetBeijing(2027, 1, 4);
+        using (var rater = await host.Engineer())
+            await rater.PostAsJsonAsync("/api/credit-ratings", new { year = 2026, enterpriseId = scene.EnterpriseId }).Done();
+        host.Clock.SetBeijing(2027, 3, 1);
+        using var engineer = await host.Engineer();
+        using var lead = await host.As(Role.EnforcementLead, "611000");
+        lead.DefaultRequestHeaders.Add("X-Strict", "1");
+        var rows = (await engineer.GetAsync("/api/credit-ratings").Done()).GetProperty("items").EnumerateArray();
+        var path = $"/api/credit-ratings/{rows.Single(row => row.Text("enterpriseId") == scene.EnterpriseId).Id()}";
+
+        (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
+        (await engineer.Take(path, "tell", new { on = "2027-01-03" }).Code()).ShouldBe("rating-day");
+        await engineer.Take(path, "tell", new { on = "2027-01-10" }).Done();
+        await engineer.Take(path, "untell", new { reason = "选错了企业" }).Done();
+        (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
+        await engineer.Take(path, "tell", new { on = "2027-02-20" }).Done();
+        (await lead.Take(path, "publish").Code()).ShouldBe("rating-objection-runs");
+        await engineer.Take(path, "tell", new { on = "2027-02-02" }).Done();
+        (await engineer.Take(path, "enter-objection", new { on = "2027-02-18", reason = "当日为标准气校准" }).Code()).ShouldBe("rating-objection-late");
+        await engineer.Take(path, "enter-objection", new { on = "2027-02-17", reason = "当日为标准气校准" }).Done();
+        (await lead.GetAsync(path).Done()).GetProperty("thing").Text("state").ShouldBe("disputed");
         host.Clock.SetBeijing(2026, 11, 18, 10);
     }
 }

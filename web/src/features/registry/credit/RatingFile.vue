@@ -5,9 +5,11 @@ import { pathOf, post } from '@/api/client'
 import type { LifeFile, ThingOf } from '@/api/served'
 import { words } from '@/api/words'
 import ActDialog from '@/ui/ActDialog.vue'
+import FileLinks from '@/ui/FileLinks.vue'
 import FormField from '@/ui/FormField.vue'
 import LifePage from '@/ui/LifePage.vue'
 import DeductionTable from './DeductionTable.vue'
+import { objectionEnd } from './objection'
 
 const id = String(useRoute().params.id)
 const path = `/api/credit-ratings/${id}` as const
@@ -33,16 +35,14 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
 <template>
   <LifePage ref="page" :path="path" topic="credit-ratings" :title="rating => rating.enterpriseName" :subtitle="rating => `${rating.year} 年度环境信用评价`"
     :state="rating => words.RatingState[rating.state]"
-    :facts="rating => [['信用等级', words.CreditLevel[rating.level].word], ['得分', `${rating.points} 分`], ['异议截止', rating.objectUntil],
-      ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
+    :facts="rating => [['信用等级', words.CreditLevel[rating.level].word], ['得分', `${rating.points} 分`], ['异议截止', objectionEnd(rating)],
+      ['书面告知', rating.toldOn], ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
     :looks="{ object: { primary: true }, publish: { primary: true }, review: { primary: true }, repair: { primary: true } }" @act="decide">
     <template #default="{ thing }">
-      <p v-if="thing.state === 'told'" class="hint">异议期满后由大队长或者法制审核人员公布。企业没有账号的，须先书面告知，并等书面告知的异议期也届满。</p>
+      <p v-if="thing.state === 'told'" class="hint">异议期满后由大队长或者法制审核人员公布。企业没有账号的，由监管科室或者监控中心登记书面告知，异议期从告知之日起算。</p>
       <p v-else-if="thing.state === 'reviewed'" class="hint">等大队长或者法制审核人员公布。</p>
       <p v-else-if="thing.state !== 'published'" class="hint">等局领导、大队长或者监管科室复核；作出初评的人不能复核。</p>
-      <p v-if="thing.fileIds.length">企业提交的材料：<template v-for="(file, at) in thing.fileIds" :key="file">
-        <a :href="`/api/files/${file}`" download>附件{{ at + 1 }}</a>{{ at + 1 < thing.fileIds.length ? '、' : '' }}
-      </template></p>
+      <p v-if="thing.fileIds.length">企业提交的材料：<FileLinks :ids="thing.fileIds" /></p>
       <h3>扣分情形</h3>
       <DeductionTable :deductions="thing.deductions" />
       <p class="hint">满分 100 分；同一项目扣分有上限，一票否决的直接评为环保不良企业。<RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>

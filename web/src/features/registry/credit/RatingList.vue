@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { plainText, today } from '@/ui/words'
+import { objectionEnd } from './objection'
 
 /** The latest that is over. */
 const lastYear = () => Number(today().slice(0, 4)) - 1
@@ -12,14 +13,15 @@ const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withou
 
 <template>
   <ListPage name="credit" title="信用评价" path="/api/credit-ratings" search-for="企业、异议、答复"
-    :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'objectUntil', 'publishedOn']"
+    :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
+    :looks="{ objectUntil: { text: objectionEnd } }"
     :empty="{ title: '暂无信用评价', detail: '点“开展初评”，按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
     <template #actions="{ reload }">
-      <AskButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="异议期从今天起算。有账号的企业随即收到结果，没有账号的须书面告知。"
+      <AskButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="有账号的企业随即收到结果，异议期从今天起算；没有账号的，从书面告知之日起算。"
         :given="() => ({ year: lastYear() })" @done="answer => { noteUntold(answer); reload() }" />
     </template>
     <template #above>
-      <p v-if="untold.length" role="status">这 {{ untold.length }} 家没有账号，请今天书面告知初评结果和异议期限：{{ untold.map(plainText).join('、') }}</p>
+      <p v-if="untold.length" role="status">这 {{ untold.length }} 家没有账号，请书面告知初评结果和异议期限，再到待办里勾选，登记书面告知：{{ untold.map(plainText).join('、') }}</p>
     </template>
   </ListPage>
 </template>

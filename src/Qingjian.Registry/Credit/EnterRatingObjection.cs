@@ -1,0 +1,23 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Files;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.Credit;
+
+/// <summary>登记书面异议: the day on which the enterprise objected counts, however late the bureau enters it.</summary>
+internal sealed class EnterRatingObjection(FileStore files) : ActOn<CreditRating, EnterRatingObjection.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("提出日期", Past = true, Hint = "企业交来或者寄出异议的那一天。")] DateOnly On,
+        [Asks("企业的理由", Most = 500)] string Reason,
+        [Asks("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
+    ) : IAsk, IReasoned;
+
+    public override async Task<Refusal?> Do(CreditRating thing, Request ask, Work work)
+    {
+        work.Say($"登记企业{ask.On:yyyy年M月d日}提出的书面异议");
+        return thing.EarlyOn(ask.On) ?? thing.LateOn(ask.On) ?? await new Plea(ask.Version, ask.Reason, ask.FileIds).Enter(thing, files, work);
+    }
+}

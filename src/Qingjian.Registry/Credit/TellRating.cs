@@ -1,0 +1,35 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
+
+namespace Qingjian.Registry.Credit;
+
+/// <summary>登记书面告知: the time for objections runs from this day. Entered again, it corrects the day.</summary>
+internal sealed class TellRating : ActOn<CreditRating, TellRating.Request>
+{
+    internal sealed record Request(long Version, [Asks("告知日期", Past = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IAsk;
+
+    public override Task<Refusal?> Do(CreditRating thing, Request ask, Work work)
+    {
+        if (thing.EarlyOn(ask.On) is { } early)
+            return Task.FromResult<Refusal?>(early);
+        var before = thing.ToldOn is { } was ? $"（原登记为{was:yyyy年M月d日}）" : "";
+        thing.CountFrom(ask.On);
+        work.Say($"已于{ask.On:yyyy年M月d日}书面告知{before}，异议期至{thing.ObjectUntil:yyyy年M月d日}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>撤回告知登记, where it was entered for the wrong enterprise.</summary>
+internal sealed class UntellRating : ActOn<CreditRating, Reasoned>
+{
+    public override Task<bool> Useful(CreditRating thing, Work work) => Task.FromResult(thing.ToldOn is not null);
+
+    public override Task<Refusal?> Do(CreditRating thing, Reasoned ask, Work work)
+    {
+        if (thing.ToldOn is null)
+            return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));
+        thing.CountFrom(null);
+        return Task.FromResult<Refusal?>(null);
+    }
+}
