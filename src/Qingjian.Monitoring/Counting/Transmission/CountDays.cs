@@ -60,7 +60,7 @@ internal sealed class CountDays(
                 continue;
             if (damaged.OrNull(() => assessed.ConvertAll(factor => excused.Of(duty.Outlet.Id, factor.Code, day))) is not { } excuses)
                 continue;
-            var stopped = idle.Contains(duty.Outlet.EnterpriseId);
+            var stopped = idle.Contains(duty.Outlet.EnterpriseId) && !SignsOfProduction.On(day, stations.Select(station => station.Mn), readings);
             var present = Join(law, gather.Of(law, 0, 24, decisions, Minutes), arrivals, decisions, null, rule, stopped);
             var then =
                 day < since

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Options;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
@@ -19,6 +20,8 @@ internal sealed class IssueOrder(
     MonitoringDb db,
     Rulebook book,
     ISources sources,
+    GatherHours gather,
+    IReadings readings,
     DeliverOrder deliver,
     IOptions<JudgementOptions> options,
     Desk<SupervisionOrder> desk
@@ -133,7 +136,11 @@ internal sealed class IssueOrder(
         }
         if (await sources.Outlet(cause.OutletId, stop) is not { } outlet)
             return;
-        if (cause.Trigger == "unmarked_gap" && (await sources.IdleOn([outlet.EnterpriseId], day, stop)).Count > 0)
+        if (
+            cause.Trigger == "unmarked_gap"
+            && (await sources.IdleOn([outlet.EnterpriseId], day, stop)).Count > 0
+            && !SignsOfProduction.On(day, gather.StationsOf(outlet.Id, day).Select(station => station.Mn), readings)
+        )
             return;
 
         var order = Order(cause, outlet, trigger, kind, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, stop):D5}号", day, now);

@@ -20,6 +20,7 @@ internal sealed class WatchLinks(
     MonitoringDb db,
     Rulebook book,
     IStations stations,
+    ISources sources,
     LinkBoard links,
     IReadings readings,
     ListeningSince listening,
@@ -68,10 +69,11 @@ internal sealed class WatchLinks(
                 db.ChangeTracker.Clear();
             }
             else if (
-                station is { State: MonitorState.Active, Idle: false }
+                station.State == MonitorState.Active
                 && blamed.OrderDue
                 && now - listening.At >= rule.SilenceOrderAfter
                 && station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(today)) is { } binding
+                && (!station.Idle || await Resumed(station, last!.Value, now, stop))
             )
             {
                 var found = new Silence
@@ -95,6 +97,13 @@ internal sealed class WatchLinks(
             }
         }
     }
+
+    // Its last hour shows production, although its file said 停产 or 关闭 on the day before already.
+    private async Task<bool> Resumed(Station station, DateTimeOffset last, DateTimeOffset now, CancellationToken stop) =>
+        now - last < LookBack
+        && readings.Latest(station.Mn, PeriodKind.Hour, last.AddDays(-1), last) is { } hour
+        && SignsOfProduction.In([hour])
+        && (await sources.IdleOn([station.EnterpriseId], BeijingTime.DayOf(hour.Time).AddDays(-1), stop)).Count > 0;
 
     // Before the time of an order the plant is warned, and told that it is over.
     private async Task Warn(

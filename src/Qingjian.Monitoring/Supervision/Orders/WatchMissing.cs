@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Sharing;
@@ -39,7 +40,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         var warned = known.Keys.Select(key => key.OutletId).ToHashSet();
         var ours = await OurFault.Read(db, stop);
         var due = Enumerable.Range(0, within).Select(at => from.AddHours(at)).Where(at => ours.OfHour(at) is null).ToList();
-        var speaking = stations.All.Where(station => station is { State: MonitorState.Active, Idle: false } && !silent.Contains(station.MonitorId)).ToList();
+        var speaking = stations.All.Where(station => station.State == MonitorState.Active && !silent.Contains(station.MonitorId)).ToList();
         var ahead = readings.Ahead(speaking.Select(station => new ReadingSpan(station.Mn, PeriodKind.Hour, from, until)));
         foreach (var station in speaking)
         {
@@ -47,7 +48,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
                 continue;
             var hours = ahead.Of(new(station.Mn, PeriodKind.Hour, from, until));
             // Nothing at all in that time is a logger that is not connected yet.
-            if (hours.Count == 0)
+            if (hours.Count == 0 || (station.Idle && !SignsOfProduction.In(hours)))
                 continue;
             var first = hours.Min(hour => hour.Time);
             var have = hours.Select(hour => hour.Time).ToHashSet();

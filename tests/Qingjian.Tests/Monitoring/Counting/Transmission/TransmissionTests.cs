@@ -45,7 +45,7 @@ public abstract class TransmissionTests(HostFixture host)
         (row.GetProperty("due").GetInt64(), row.GetProperty("received").GetInt64(), row.GetProperty("valid").GetInt64());
 
     [Fact]
-    public async Task A_stopped_firm_owes_no_hours_from_the_day_on_which_its_file_says_so()
+    public async Task A_stopped_firm_owes_no_hours_from_the_day_on_which_its_file_says_so_unless_it_produces()
     {
         var scene = await Day(5);
         await host.InScope(async all =>
@@ -56,6 +56,10 @@ public abstract class TransmissionTests(HostFixture host)
             return true;
         });
         (await Due(new(2026, 11, 18)), await Due(new(2026, 11, 19))).ShouldBe((72L, 0L));
+        scene.Dust(8, 20m, 19, 'F');
+        (await Due(new(2026, 11, 19))).ShouldBeLessThan(4L);
+        scene.Dust(9, 20m, 19);
+        (await Due(new(2026, 11, 19))).ShouldBe(72L);
 
         async Task<long> Due(DateOnly day) =>
             (await host.InScope(all => all.GetRequiredService<CountDays>().Of(day, [scene.OutletId], day, null, default)))

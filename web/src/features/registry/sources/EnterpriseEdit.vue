@@ -109,7 +109,7 @@ async function save() {
       </el-select>
     </FormField>
     <FormField v-if="firm || source" field="state" label="生产状态"
-      hint="停产、关闭自保存当天起生效：没有上传的数据不计入应传，断线不再督办。此前已经停产的时段，请企业补做停运标记。档案里在办的督办单和线索不会自动结束，请办结或者撤销。">
+      hint="停产、关闭自保存当天起生效：没有上传的数据不计入应传，断线不再督办；仍上传正常数据的日子除外。此前已经停产的时段，请企业补做停运标记。档案里在办的督办单和线索不会自动结束，请办结或者撤销。">
       <el-radio-group aria-label="生产状态" v-model="model.state">
         <el-radio v-for="(state, key) in enterpriseStates" :key="key" :value="key">{{ state.word }}</el-radio>
       </el-radio-group>
