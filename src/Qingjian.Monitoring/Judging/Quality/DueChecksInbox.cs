@@ -4,6 +4,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
+using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Judging.Quality;
 
@@ -24,7 +25,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
             return InboxSlice.Empty;
         var since = db.Now.AddDays(-LayOutOfControl.HistoryDays);
         var entered = db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since);
-        var latest = await entered
+        var latest = await MayBeDue(entered)
             .Where(a => !entered.Any(b => b.OutletId == a.OutletId && b.Factor == a.Factor && b.Kind == a.Kind && b.MadeOn > a.MadeOn))
             .ToListAsync(stop);
         var due = latest.Select(ItemOf).OfType<InboxItem>().OrderBy(item => item.DueAt).ThenBy(item => item.Path, StringComparer.Ordinal).ToList();
@@ -39,6 +40,30 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
             .Select(same => same.First() with { Matter = string.Join('；', same.Select(item => item.Matter)) })
             .ToList();
         return new([.. items.Take(most)], items.Count);
+    }
+
+    // Leaves in the database the passed checks for which today's rule sets no interval, or whose line is not to appear yet.
+    private IQueryable<QualityCheck> MayBeDue(IQueryable<QualityCheck> checks)
+    {
+        foreach (var medium in new[] { Medium.Water, Medium.Air })
+        foreach (var kind in Enum.GetValues<InstrumentCheckKind>())
+        {
+            var water = medium == Medium.Water;
+            var dues = book.InstrumentsOn(medium, db.Today)?.Dues.Where(due => due.Kind == kind).ToList() ?? [];
+            var until = ShownUntil(dues.Count == 0 ? null : dues.Min(due => due.Days));
+            checks = checks.Where(c =>
+                c.Result != InstrumentCheckResult.Passed || c.Kind != kind || EF.Functions.Like(c.Factor, "w%") != water || c.MadeOn <= until
+            );
+            foreach (var due in dues.Where(due => due.Factors.Count > 0))
+            {
+                var (factors, own) = (due.Factors.ToList(), ShownUntil(due.Days));
+                checks = checks.Where(c => c.Result != InstrumentCheckResult.Passed || c.Kind != kind || !factors.Contains(c.Factor) || c.MadeOn <= own);
+            }
+        }
+        return checks;
+
+        DateTimeOffset ShownUntil(int? interval) =>
+            interval is { } days ? db.Now.AddDays(-days) + TimeSpan.FromDays(days) / PartAhead : DateTimeOffset.UnixEpoch;
     }
 
     private InboxItem? ItemOf(QualityCheck check)
