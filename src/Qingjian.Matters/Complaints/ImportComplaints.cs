@@ -98,7 +98,7 @@ internal sealed class ImportComplaints(
             var number = cells.Check.Required(Number, Number, cells.Text(Number), 60);
             var inspected = InspectorateNumber.DayOf(number) is not null && !known.ContainsKey((Channel.CityLine, number));
             var channel = cells.Choice(From, Channels, inspected ? Channel.Superior : Channel.CityLine);
-            cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : Cells.ByDefault);
+            cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : null);
             if (known.TryGetValue((channel, number), out var registered))
                 cells.Known(Number, $"这个工单已经登记：{registered}。");
             else if (number.Length > 0 && !above.TryAdd((channel, number), row.Place()))

@@ -85,7 +85,8 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             division,
             county is not null ? null
                 : source is null ? "没有填写，按您的管辖范围。"
-                : Cells.WhereTheFirmLies
+                : "没有填写，取企业所在地。",
+            byDefault: county is null && source is not null
         );
         if (name.Length == 0 && cells.Text(title).Length + (source?.Name.Length ?? 0) > 0)
             cells.Stores(title, source?.Name ?? "", source is null ? "不是名称，按没有填写处理。" : "按代码找到。");

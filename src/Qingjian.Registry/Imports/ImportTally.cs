@@ -62,9 +62,7 @@ internal sealed class ImportTally
     public static bool IsToCheck(CheckedRow row) =>
         OutcomeOf(row) switch
         {
-            RowOutcome.Added => row.Notes.Count + row.Doubts.Count > 0
-                || row.Effect is not null
-                || row.Stored.Any(value => value.Why is not (Cells.ByDefault or Cells.WhereTheFirmLies)),
+            RowOutcome.Added => row.Notes.Count + row.Doubts.Count > 0 || row.Effect is not null || row.Stored.Any(value => !value.ByDefault),
             RowOutcome.Known => false,
             _ => true,
         };

@@ -9,20 +9,14 @@ public sealed partial class Cells
     /// <summary>The option with which the sender turns down all candidates.</summary>
     public const string NoneOfThem = "都不是";
 
-    /// <summary>Why an empty cell has the value that its column promises. Nobody is asked to check a row for it.</summary>
-    public const string ByDefault = "没有填写，取默认值。";
-
-    /// <summary>The same for a division that is taken from the enterprise.</summary>
-    public const string WhereTheFirmLies = "没有填写，取企业所在地。";
-
     private const string AsChosen = "按您选定的。";
     private const int MostCandidates = 12;
 
-    /// <summary>Says what is stored for a cell that was left empty; nothing where it is filled in.</summary>
-    public void Fills(string title, string? value, string why = ByDefault)
+    /// <summary>Says what is stored for a cell that was left empty; nothing where it is filled in. Without a reason it is the column's default.</summary>
+    public void Fills(string title, string? value, string? why = null)
     {
         if (!string.IsNullOrEmpty(value) && IsEmpty(title))
-            Stores(title, value, why);
+            Stores(title, value, why ?? "没有填写，取默认值。", byDefault: why is null);
     }
 
     /// <summary>The same for a day.</summary>
@@ -42,11 +36,13 @@ public sealed partial class Cells
     /// <param name="divisions">Names.</param>
     /// <param name="code">The division.</param>
     /// <param name="why">Where it comes from, if not from the cell.</param>
-    public void LiesIn(string title, IDivisions divisions, string code, string? why = null)
+    /// <param name="byDefault">As in <see cref="Stores"/>.</param>
+    public void LiesIn(string title, IDivisions divisions, string code, string? why = null, bool byDefault = false)
     {
         ArgumentNullException.ThrowIfNull(divisions);
+        var before = why is null ? stored.GetValueOrDefault(Column(title)) : null;
         if (divisions.Find(code) is { } division && !Typed.NameKey(row.Cells[Column(title)]).EndsWith(Typed.NameKey(division.Name), StringComparison.Ordinal))
-            Stores(title, divisions.NameOf(code), why ?? stored.GetValueOrDefault(Column(title))?.Why);
+            Stores(title, divisions.NameOf(code), why ?? before?.Why, before?.ByDefault ?? byDefault);
     }
 
     /// <summary>Asks which of some registered things a cell means. Null, with a fault of the cell, while none is chosen.</summary>

@@ -52,13 +52,14 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <param name="title">Column.</param>
     /// <param name="value">As the pages will show it.</param>
     /// <param name="why">One short sentence, where the step from cell to value is not plain.</param>
-    public void Stores(string title, string value, string? why = null)
+    /// <param name="byDefault">It is what the column promises for an empty cell, and needs no check.</param>
+    public void Stores(string title, string value, string? why = null, bool byDefault = false)
     {
         var column = Column(title);
         if (value == Typed.Text(row.Cells[column]))
             stored.Remove(column);
         else
-            stored[column] = new(column, value, why);
+            stored[column] = new(column, value, why) { ByDefault = byDefault };
     }
 
     /// <summary>Asks what a word means. It is settled once for all rows that have it in this column; until then the row waits.</summary>

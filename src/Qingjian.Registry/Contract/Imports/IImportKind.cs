@@ -34,7 +34,11 @@ public sealed record CellRemark(int Column, string Message);
 /// <param name="Column">Column of the template, from 0.</param>
 /// <param name="Value">As the pages will show it.</param>
 /// <param name="Why">One short sentence, or null where the step is plain.</param>
-public sealed record CellValue(int Column, string Value, string? Why);
+public sealed record CellValue(int Column, string Value, string? Why)
+{
+    /// <summary>An empty cell has the value that its column promises. Nobody is asked to check a row for it.</summary>
+    internal bool ByDefault { get; init; }
+}
 
 /// <summary>A word that may mean several things.</summary>
 /// <param name="Column">Column of the template, from 0.</param>
