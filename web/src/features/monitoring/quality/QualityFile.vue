@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import type { QualityRow } from './quality'
+import FileLinks from '@/ui/FileLinks.vue'
 import LifePage from '@/ui/LifePage.vue'
 import { fullText } from '@/ui/words'
 import { results, states } from './quality'
@@ -21,7 +22,7 @@ const facts = (row: QualityRow) => [
     :subtitle="row => `${row.enterpriseName} · ${row.outletName}`" :state="row => states[row.state]" :facts="facts" topic="quality"
     :looks="{ accept: { primary: true } }">
     <template #default="{ thing }">
-      <ul v-if="thing.fileIds.length"><li v-for="(file, at) in thing.fileIds" :key="file"><a :href="`/api/files/${file}`" download>附件{{ at + 1 }}</a></li></ul>
+      <p v-if="thing.fileIds.length">附件：<FileLinks :ids="thing.fileIds" /></p>
     </template>
   </LifePage>
 </template>

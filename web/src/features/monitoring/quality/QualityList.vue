@@ -4,6 +4,7 @@ import { call, get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import ActButtons from '@/ui/ActButtons.vue'
 import ActDialog from '@/ui/ActDialog.vue'
+import FileLinks from '@/ui/FileLinks.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
 import LoadState from '@/ui/LoadState.vue'
@@ -67,9 +68,7 @@ async function again() { await Promise.all([list.value?.reload(), control.reload
           <li v-if="row.relativeError !== null && row.relativeError !== undefined">相对误差 {{ row.relativeError }}%</li>
           <li v-if="row.note">备注：{{ row.note }}</li>
           <li v-if="row.fileIds.length">
-            附件：<template v-for="(file, at) in row.fileIds" :key="file">
-              <a :href="`/api/files/${file}`" download>附件{{ at + 1 }}</a>{{ at + 1 < row.fileIds.length ? '、' : '' }}
-            </template>
+            附件：<FileLinks :ids="row.fileIds" />
           </li>
           <li v-if="row.reviewedBy">{{ row.reviewedBy }}审核：{{ row.reviewReason }}</li>
         </ul>

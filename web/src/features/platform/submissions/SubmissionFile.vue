@@ -2,6 +2,7 @@
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
 import { useSession } from '@/frame/session'
+import FileLinks from '@/ui/FileLinks.vue'
 import LifePage from '@/ui/LifePage.vue'
 import { fullText, plainText } from '@/ui/words'
 
@@ -21,9 +22,7 @@ const session = useSession()
       <dl>
         <template v-for="(line, at) in thing.content" :key="at">
           <dt>{{ line.label }}</dt>
-          <dd v-if="line.files.length">
-            <a v-for="(file, number) in line.files" :key="file" :href="`/api/files/${file}`" target="_blank" rel="noopener">附件{{ number + 1 }}</a>
-          </dd>
+          <dd v-if="line.files.length"><FileLinks :ids="line.files" /></dd>
           <dd v-else>{{ plainText(line.value) }}</dd>
         </template>
       </dl>
@@ -37,6 +36,5 @@ h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
 dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: var(--gap-2) var(--gap-4); margin: 0; }
 dt { color: var(--ink-2); } dd { margin: 0; white-space: pre-wrap; overflow-wrap: anywhere; }
 .next { margin-top: var(--gap-3); }
-dd a { margin-right: var(--gap-3); }
 @media (max-width: 700px) { dl { grid-template-columns: minmax(0, 1fr); gap: 2px; } dd { margin-bottom: var(--gap-2); } }
 </style>
