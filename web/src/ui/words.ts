@@ -137,9 +137,11 @@ export const plainText = (text: string) =>
 /** A unit as people write it: mg/m³, not mg/m3. */
 export const unitText = (unit?: string | null) => (unit ?? '').replace('m3', 'm³').replace('ug', 'μg').replace('count/', '个/')
 
+/** Full-width letters, digits and signs in half width. Blanks and case stay as they are. */
+export const halfWidthSigns = (text: string) => text.replace(/[\uff01-\uff5e]/g, sign => String.fromCharCode(sign.charCodeAt(0) - 0xfee0))
+
 /** A code as people type it in half width, without blanks: １１０ becomes 110. The server does the same. */
-export const halfWidth = (text: string) =>
-  text.replace(/[\uff01-\uff5e]/g, sign => String.fromCharCode(sign.charCodeAt(0) - 0xfee0)).replace(/\s/g, '').toUpperCase()
+export const halfWidth = (text: string) => halfWidthSigns(text).replace(/\s/g, '').toUpperCase()
 
 /** A stretch of time in the unit people would use: 25 分钟, 3.5 小时, 4 天. */
 export const hoursText = (hours: number) =>

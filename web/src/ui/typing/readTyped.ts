@@ -1,9 +1,9 @@
-import { monthDays } from '../words'
+import { halfWidthSigns, monthDays } from '../words'
 
 export type TimeKind = 'date' | 'datetime' | 'month' | 'time'
 
 // Full-width characters and the Chinese full stop are what an input method makes of the same keys.
-const plain = (text: string) => text.replace(/[！-～]/g, wide => String.fromCharCode(wide.charCodeAt(0) - 0xfee0)).replace(/。/g, '.').trim()
+const plain = (text: string) => halfWidthSigns(text).replace(/。/g, '.').trim()
 const two = (digits = '0') => digits.padStart(2, '0')
 
 /** The number in plain digits, or undefined. 万 is not worked out, because some fields count in 万 themselves. */
