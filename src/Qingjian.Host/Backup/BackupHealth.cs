@@ -41,16 +41,17 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     {
         const string name = "恢复演练";
         var (now, byItself) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 });
+        var advice = options.Value.CanDrill(house.Kind) ? "请做一次演练。" : "请按备份手册指定演练用的数据库服务器。";
         if (await book.Drills(1, stop) is not [var last])
             return !byItself
                 ? null
                 : Part(name, "还没有演练", "还没有试过备份能否恢复。")
-                    .Unless(!options.Value.CanDrill(house.Kind), Soundness.Doubtful, "请按备份手册指定演练用的数据库服务器。")
-                    .Unless(now - await book.FirstAt(stop) > DrillOverdue, Soundness.Faulty, "备份已有一个多月，还没有演练过。请做一次演练。");
+                    .Unless(!options.Value.CanDrill(house.Kind), Soundness.Doubtful, advice)
+                    .Unless(now - await book.FirstAt(stop) > DrillOverdue, Soundness.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
         return Part(name, Ago(now - last.At), last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。")
             .Unless(last.Fault is not null, Soundness.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
-            .Unless(now - last.At > DrillOverdue, Soundness.Faulty, "一个多月没有演练。请做一次演练。")
+            .Unless(now - last.At > DrillOverdue, Soundness.Faulty, $"一个多月没有演练。{advice}")
             .Unless(last.Seconds > goal, Soundness.Doubtful, "恢复比目标慢。请检查备份盘和网络的速度。");
     }
 

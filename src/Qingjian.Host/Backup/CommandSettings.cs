@@ -10,7 +10,12 @@ internal static class CommandSettings
     /// <summary>The program, not started. A sealing key that a command made would belong to whoever runs it, and the house might not be able to read it.
     /// </summary>
     public static WebApplication Build(string[] settings) =>
-        House.Build(settings, builder => builder.Services.PostConfigure<KeyManagementOptions>(keys => keys.AutoGenerateKeys = false));
+        House.Build(settings, builder =>
+        {
+            builder.Services.PostConfigure<KeyManagementOptions>(keys => keys.AutoGenerateKeys = false);
+            // The framework would warn, in English, that it may not make one.
+            builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection.KeyManagement.KeyRingProvider", LogLevel.None);
+        });
 
     /// <summary>The settings of backups, the stored ones included.</summary>
     public static async Task<BackupOptions> Backups(WebApplication app)

@@ -67,7 +67,7 @@ internal sealed partial class BackupLibrary : IDisposable
         var envelope = Envelope.Of(head == Plain ? null : key);
         return head == HeadOf(envelope)
             ? new(folder, envelope, null)
-            : throw new DataFolderException($"{key?.Called} 不是这份备份的密钥。请换用制作它时的密钥文件，指纹是 {head.Split(' ')[^1].Trim()}。");
+            : throw new DataFolderException($"“{key?.Called}”不是这份备份的密钥。请换用制作它时的密钥文件，指纹是 {head.Split(' ')[^1].Trim()}。");
     }
 
     /// <summary>Opens a library for writing, and begins one in a new folder.</summary>
