@@ -15,6 +15,7 @@ using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Exports;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Files;
+using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Lives;
@@ -81,7 +82,7 @@ public static class PlatformModule
         services.AddSingleton<PhotoDecoders>().AddScoped<MarkedCopies>().AddRecurring<ForgetAbandonedParts>(ForgetAbandonedParts.Every);
         services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Every);
         services.AddSingleton<HouseClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every);
-        services.AddScoped<IInboxSource, JumpInbox>();
+        services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>();
         services.AddScoped<WholeInbox>().AddSetting(Menu.MenuModule.Parts);
         services.AddSingleton<Dispatcher>();
         if (Background.Wanted)

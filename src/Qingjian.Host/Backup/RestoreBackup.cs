@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Papers;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
@@ -27,6 +28,7 @@ internal static class RestoreBackup
             Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {house.Folder} 查看详情；查明之前不要启动。");
             return Damaged;
         }
+        await DemandNumberChecks(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         // Only the restored data know the second place that was chosen on the page.
         await app.Services.RecallSettings(CancellationToken.None);
@@ -40,7 +42,7 @@ internal static class RestoreBackup
                         : "现在可以启动。"
                 )
         );
-        Console.WriteLine("此后发出的文书不在备份里。办案以前，请安全管理员在“开通向导 › 机关信息和文号”改正已用的文号，否则会重号。");
+        Console.WriteLine("此后发出的文书不在备份里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。");
         return 0;
     }
 
@@ -73,6 +75,19 @@ internal static class RestoreBackup
         if (report.Verdict == Verdict.Intact)
             File.Delete(marker);
         return report;
+    }
+
+    /// <summary>Every agency that can number papers has to say how far it had come. Plain SQL, because the data may be of an older version.</summary>
+    public static async Task DemandNumberChecks(HouseStore house, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken stop)
+    {
+        if (!await house.HasTable("registry_organisation", stop))
+            return;
+        var agencies = await house.Rows(
+            "SELECT id, division FROM registry_organisation WHERE NOT closed AND document_prefix <> '' AND lower(kind) IN ('bureau', 'branch')",
+            row => (row.GetString(0), row.GetString(1)),
+            stop
+        );
+        await NumberCheck.Demand(house, agencies, backupAt, now, stop);
     }
 
     private static async Task Demand(HouseStore house, OpenedBackup backup)

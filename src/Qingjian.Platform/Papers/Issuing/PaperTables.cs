@@ -22,6 +22,7 @@ internal static class PaperTables
         model.Entity<StampedFiles>().ToTable("platform_stamped_files");
         model.Entity<HandSignature>().ToTable("platform_hand_signature");
         model.Entity<PaperTemplate>().ToTable("platform_paper_template");
+        model.Entity<NumberCheck>().ToTable("platform_number_check");
         model.Entity<NumberForm>().ToTable("platform_number_form").HasKey(form => new { form.Division, form.Kind });
         model
             .Entity<NumberStart>()

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
 
@@ -33,9 +34,10 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     [GeneratedRegex(@"^[\p{L}0-9（）()]{1,20}$")]
     private static partial Regex Fit { get; }
 
-    /// <summary>Whether somebody has said where the series of an agency go on. Until then its first paper might repeat a number.</summary>
-    public static Task<bool> IsChecked(ModuleDb db, string division, CancellationToken stop) =>
-        db.Set<NumberStart>().AnyAsync(start => start.Division == division, stop);
+    /// <summary>Whether somebody has said where the series of an agency go on, and again after a restore. Until then a paper might repeat a number.</summary>
+    public static async Task<bool> IsChecked(ModuleDb db, string division, CancellationToken stop) =>
+        await db.Set<NumberStart>().AnyAsync(start => start.Division == division, stop)
+        && !await db.Set<NumberCheck>().AnyAsync(check => check.Division == division, stop);
 
     /// <summary>Adds to the pending change that an agency has given no number elsewhere.</summary>
     public static void BeginAtOne(ModuleDb db, string division) =>
@@ -124,6 +126,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
                 ).Entity;
             (start.Lead, start.Used) = (now.Lead, now.Entered ?? 0);
         }
+        db.Set<NumberCheck>().RemoveRange(await db.Set<NumberCheck>().Where(check => check.Division == agency.Division).ToListAsync(stop));
         return null;
     }
 
@@ -162,8 +165,11 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     }
 
     /// <summary>Takes the next number of a kind of paper in the transaction of the pending change: above all that were given here or elsewhere.</summary>
+    /// <exception cref="RefusedException">The caller is strict, and nobody has checked the numbers since a restore.</exception>
     internal async Task<string> Take(ModuleDb db, Agency agency, PaperKind kind, string paperId, int year, CancellationToken stop)
     {
+        if (db.Strict && await db.Set<NumberCheck>().AsNoTracking().SingleOrDefaultAsync(check => check.Id == agency.Id, stop) is { } open)
+            throw new RefusedException(open.Refuse(agency));
         var word = kind.NumberWord!;
         var form = await db.Set<NumberForm>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == agency.Division && each.Kind == word, stop);
         var written = form?.Over(kind) ?? kind;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Host.Backup;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
@@ -133,6 +134,34 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.Act(story.Leader, "decide", new { });
         (await story.Read(story.Leader))["case"]!["decision"]!["number"]!.GetValue<string>().ShouldBe("演环罚〔2026〕42号");
         (await story.Text("DOC25")).ShouldContain("向演示市人民政府申请行政复议");
+        await ARestoreStopsNumberingUntilItIsChecked(bureau.Id());
+    }
+
+    private async Task ARestoreStopsNumberingUntilItIsChecked(string bureau)
+    {
+        using var keeper = await host.As(Role.SecurityAdministrator);
+        var (now, path) = (host.Services.GetRequiredService<TimeProvider>().GetUtcNow(), $"/api/organisations/{bureau}/numbers");
+        await RestoreBackup.DemandNumberChecks(host.Services.GetRequiredService<HouseStore>(), now, now, default);
+        (await keeper.Box("todo")).ShouldContain($"numbers-{bureau}");
+        (await keeper.Read(path)).GetProperty("checked").GetBoolean().ShouldBeFalse();
+        (await Should.ThrowAsync<RefusedException>(() => Next(strict: true))).Refusal.Code.ShouldBe("numbers-restored");
+        (await Next(strict: false)).ShouldBe("演环罚〔2026〕43号");
+
+        await keeper.PutAsJsonAsync(path, new { series = new[] { new SeriesEntry("罚", "演环罚", 45) } }).Done();
+        (await keeper.Box("todo")).ShouldNotContain($"numbers-{bureau}");
+        (await Next(strict: true)).ShouldBe("演环罚〔2026〕46号");
+
+        Task<string> Next(bool strict) =>
+            host.InScope(async all =>
+            {
+                all.GetRequiredService<CallerContext>().Strict = strict;
+                var db = all.GetRequiredService<PlatformDb>();
+                var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
+                var kind = all.GetRequiredService<PaperDesk>().KindOf("DOC25", db.Today);
+                var number = await all.GetRequiredService<NumberBook>().Take(db, agency, kind, "next", 2026, default);
+                await db.Forget();
+                return number;
+            });
     }
 
     [Fact]

@@ -44,6 +44,9 @@ async function save() {
       <template #default="{ data }">
         <h2>{{ data.year }} 年已用的文号 <StateTag v-bind="data.checked ? { word: '已核对', tone: 'good' } : { word: '尚未核对', tone: 'bad' }" /></h2>
         <p class="hint">启用本系统以前，每种文书今年编到了第几号，系统就从下一号接着编；没有用过的填 0。代字要与原来的写法一致。</p>
+        <p v-if="!data.checked" class="hint">
+          刚从备份恢复的：请向办案人员查明每种文书实际发出的最后一号，填入“已用到”，并展开下方的其他文书一并核对。“下一个文号”必须是没有用过的。
+        </p>
         <table>
           <thead><tr><th scope="col">文书</th><th scope="col">代字</th><th scope="col">已用到</th><th scope="col">下一个文号</th></tr></thead>
           <tbody>

@@ -1,0 +1,35 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.OfficialSeals;
+using Qingjian.Platform.Papers;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Guide;
+
+/// <summary>After a restore, asks the security administrator for the last document numbers of each agency in his area.</summary>
+internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : IInboxSource
+{
+    private const string Kind = "系统";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.ManagePeople))
+            return InboxSlice.Empty;
+        var open = await db.Set<NumberCheck>().AsNoTracking().ToListAsync(stop);
+        if (open.Count == 0)
+            return InboxSlice.Empty;
+        var mine = (await officials.Agencies(stop)).Where(agency => agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
+        var lines = mine.Join(open, agency => agency.Id, check => check.Id, Line).ToList();
+        return new([.. lines.Take(most)], lines.Count);
+    }
+
+    private static InboxItem Line(Agency agency, NumberCheck check) =>
+        new(Kind, $"numbers-{agency.Id}", $"{agency.Name}的文书暂停编号", "核对已用的文号", "恢复备份", check.RestoredAt, null, "待核对", check.Page())
+        {
+            Matter = check.Cause(),
+        };
+}
