@@ -115,16 +115,16 @@ public abstract class CreditTests(HostFixture host)
     [Fact]
     public async Task A_firm_without_an_account_may_object_from_the_day_on_which_it_is_told_on_paper()
     {
-        var scene = await SupervisionScene.Kiln(host);
         host.Clock.SetBeijing(2027, 1, 4);
-        using (var rater = await host.Engineer())
-            await rater.PostAsJsonAsync("/api/credit-ratings", new { year = 2026, enterpriseId = scene.EnterpriseId }).Done();
+        using var rater = await host.Engineer();
+        var firm = await rater.NewEnterprise("洛水砖瓦有限公司");
+        await rater.PostAsJsonAsync("/api/credit-ratings", new { year = 2026, enterpriseId = firm }).Done();
         host.Clock.SetBeijing(2027, 3, 1);
         using var engineer = await host.Engineer();
         using var lead = await host.As(Role.EnforcementLead, "611000");
         lead.DefaultRequestHeaders.Add("X-Strict", "1");
         var rows = (await engineer.GetAsync("/api/credit-ratings").Done()).GetProperty("items").EnumerateArray();
-        var path = $"/api/credit-ratings/{rows.Single(row => row.Text("enterpriseId") == scene.EnterpriseId).Id()}";
+        var path = $"/api/credit-ratings/{rows.Single(row => row.Text("enterpriseId") == firm).Id()}";
 
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
         (await engineer.Take(path, "tell", new { on = "2027-01-03" }).Code()).ShouldBe("rating-day");
