@@ -17,6 +17,9 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     /// <summary>The other law is lighter, or no longer punishes the act.</summary>
     public bool OtherIsLighter { get; init; }
 
+    /// <summary>The chosen range is lower at one end and higher at neither.</summary>
+    internal bool ChosenIsLighter { get; init; }
+
     /// <summary>The old law was chosen all the same, or although the new one ends lower: the decision has to say why.</summary>
     public bool NeedsReason { get; init; }
 
@@ -129,6 +132,7 @@ internal static class OldOrLighter
         return result with
         {
             OtherIsLighter = lighter,
+            ChosenIsLighter = own.LighterThan(theirs),
             NeedsReason = old && (lighter || ceiling is not null),
             Ceiling = ceiling,
             Said =

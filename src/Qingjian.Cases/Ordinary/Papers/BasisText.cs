@@ -42,11 +42,11 @@ internal static partial class BasisText
         return $"行为发生时的规定是{CaseText.Article($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{fine}。";
     }
 
-    /// <summary>Which law is applied after a change, in the words of 处罚法 art 37. A new law with the same range is not called lighter.</summary>
+    /// <summary>Which law is applied after a change, in the words of 处罚法 art 37. A range that is the same or crosses is not called lighter.</summary>
     public static string Changed(LawChoice law, Party party, bool defied)
     {
-        var old = law.Chosen.InForceOnActDay ? null : OldOrLighter.Compare(law, law.Candidates, party, defied, BeijingTime.DayOf(law.At))?.Other;
-        var lighter = old is not null && old.Range(law.Counted) != law.Range() ? "且新的规定处罚较轻，" : "";
+        var compared = law.Chosen.InForceOnActDay ? null : OldOrLighter.Compare(law, law.Candidates, party, defied, BeijingTime.DayOf(law.At));
+        var lighter = compared is { ChosenIsLighter: true } ? "且新的规定处罚较轻，" : "";
         var applied = law.Chosen.InForceOnActDay ? "行为发生时" : "新";
         return $"行为发生后法律已被修改或者废止，{lighter}依照《行政处罚法》第三十七条的规定，适用{applied}的规定。";
     }

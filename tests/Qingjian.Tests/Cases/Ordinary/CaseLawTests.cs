@@ -145,6 +145,9 @@ public sealed class CaseLawTests
         (stored with { NamesEarlierDuty = true }).Broken().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
         BasisText.Changed(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("新的规定处罚较轻");
         BasisText.Changed(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldNotContain("较轻");
+        var tier = stored.Chosen.Terms();
+        var crossing = stored.Chosen with { FineMax = 2_000_000, Tier = tier with { Fine = tier.Fine! with { Max = 2_000_000 } } };
+        BasisText.Changed(stored with { Chosen = crossing }, Firm, false).ShouldNotContain("较轻");
     }
 
     [Theory]
