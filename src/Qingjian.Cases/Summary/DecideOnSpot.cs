@@ -325,7 +325,7 @@ internal sealed class DecideOnSpot(
             return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
         if (BasisChoosing.Unfitting(basis, party, db.Strict) is { } unfitting)
             return Refusal.OfField(unfitting.Code, "basisKey", $"{CaseText.Article(basis.PenaltyLaw)}的这一档不适用于这一类当事人，请重新选择。");
-        var choice = new LawChoice(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now);
+        var choice = new LawChoice(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now) { NamesEarlierDuty = !basis.InForceOnActDay };
         var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today);
         if (compared?.Refuse(ask.Fine, "fine") is { } heavier)
             return heavier;
@@ -342,7 +342,7 @@ internal sealed class DecideOnSpot(
                 $"{CaseText.Article(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
                     + "请核对；不能当场处罚的按普通程序办理（行政处罚法第五十一条）。"
             );
-        return (basis.ViolatedLaw, basis.PenaltyLaw);
+        return (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
 
         static bool Cites(string? text) => text is { Length: <= 200 } && Regex.IsMatch(text, @"^\s*\S.*第.+条") && !Regex.IsMatch(text, "[0-9]{5}");
     }
