@@ -15,23 +15,17 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
     {
-        Duty[] duties = [Duty.InvestigateCases, Duty.ReviewCases, Duty.LegalReview, Duty.DecideCases];
-        if (box != InboxBox.Todo || !duties.Any(duty => db.Caller.May(duty)))
+        var (investigates, returnable) = (db.Caller.May(Duty.InvestigateCases), CaseLife.Undecided.Where(MayReturn).ToList());
+        if (box != InboxBox.Todo || (!investigates && returnable.Count == 0))
             return InboxSlice.Empty;
-        var undecided = db.Set<Case>().AsNoTracking().Where(file => CaseLife.Undecided.Contains(file.State));
-        var staffed = await undecided
-            .Select(file => new
-            {
-                file.Id,
-                file.State,
-                file.Roles,
-            })
+        var named = $"%\"{db.Caller.PersonId}\"%";
+        var files = await db.Set<Case>()
+            .AsNoTracking()
+            .Where(file => CaseLife.Undecided.Contains(file.State) && file.State != CaseState.Filed)
+            .Where(file => returnable.Contains(file.State) || (investigates && EF.Functions.Like((string)(object)file.Roles, named)))
             .ToListAsync(stop);
-        var ids = staffed.Where(file => Handles(file.Roles) || Returns(file.State, file.Roles)).Select(file => file.Id).ToList();
-        if (ids.Count == 0)
-            return InboxSlice.Empty;
         var lines = new List<InboxItem>();
-        foreach (var each in await undecided.Where(file => ids.Contains(file.Id)).ToListAsync(stop))
+        foreach (var each in files.Where(file => Handles(file.Roles) || Returns(file)))
             if (await StepOf(each, stop) is { } step)
                 lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", each.ActedAt, null, "待处理", $"/cases/{each.Id}"));
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
@@ -49,9 +43,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && role.PersonId == db.Caller.PersonId);
 
-    private bool Returns(CaseState state, List<CaseRole> roles)
-    {
-        var (duty, role, _) = ChangedLaw.Returner(state);
-        return state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(duty) && CaseSeparation.Check(roles, db.Caller, role) is null;
-    }
+    private bool MayReturn(CaseState state) => state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.Returner(state).Duty);
+
+    private bool Returns(Case file) => MayReturn(file.State) && CaseSeparation.Check(file.Roles, db.Caller, ChangedLaw.Returner(file.State).Role) is null;
 }
