@@ -3,11 +3,15 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mending;
 
-/// <summary>An order to rectify that was served on the visit takes the place of 交办, and its re-inspection that of 销号.</summary>
+/// <summary>An order to rectify that was served takes the place of 交办, and its re-inspection that of 销号.</summary>
 internal sealed class FollowOrder(ProblemLaw law) : ActOn<Problem, FollowOrder.Ordered>
 {
     /// <param name="CorrectedOn">Day of the re-inspection that found it corrected.</param>
-    internal sealed record Ordered(string Number, string Demand, DateOnly MendBy, bool Revoked, DateOnly? CorrectedOn, string? ReinspectedBy);
+    internal sealed record Ordered(string Number, string Demand, DateOnly MendBy, bool Revoked, DateOnly? CorrectedOn, string? ReinspectedBy)
+    {
+        /// <summary>The problem still bears the terms of a revoked order, whose place this one has taken.</summary>
+        public bool Replaces { get; init; }
+    }
 
     /// <summary>The state to which the order brings the problem; null where it stays. What a person has handed out or closed is not taken back.</summary>
     public static ProblemState? Next(Problem problem, Ordered order)
@@ -17,12 +21,15 @@ internal sealed class FollowOrder(ProblemLaw law) : ActOn<Problem, FollowOrder.O
             return follows && problem.State == ProblemState.Assigned ? ProblemState.Listed : null;
         if (order.CorrectedOn is not null)
             return problem is { AssignedIn: null, State: not (ProblemState.Closed or ProblemState.HandedOver) } ? ProblemState.Closed : null;
-        return problem.State == ProblemState.Listed || (follows && problem.State == ProblemState.Closed) ? ProblemState.Assigned : null;
+        var outdated = problem.State == ProblemState.Closed || (order.Replaces && problem.State == ProblemState.Assigned);
+        return problem.State == ProblemState.Listed || (follows && outdated) ? ProblemState.Assigned : null;
     }
 
     public override Task<Refusal?> Do(Problem thing, Ordered ask, Work work)
     {
         thing.State = Next(thing, ask) ?? thing.State;
+        if (ask.Replaces)
+            (thing.Demand, thing.MendBy) = (ask.Demand, ask.MendBy);
         (thing.Owner, thing.Demand, thing.MendBy) = (thing.Owner ?? thing.Target, thing.Demand ?? ask.Demand, thing.MendBy ?? ask.MendBy);
         (thing.ClosedBy, thing.ClosedAt, thing.RecheckOn) = (null, null, null);
         if (ask.Revoked)

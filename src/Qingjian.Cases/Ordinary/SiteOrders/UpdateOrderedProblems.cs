@@ -13,30 +13,45 @@ internal sealed class UpdateOrderedProblems(MattersDb db, Desk<Problem> desk) : 
     public async Task Run(CancellationToken stop)
     {
         var problems = db.Set<Problem>().Where(each => each.State != ProblemState.Withdrawn);
-        var withOne = problems.GroupBy(each => each.TaskId).Where(same => same.Count() == 1).Select(same => same.Key);
         var valid = db.Set<SiteOrder>().Where(each => each.State != SiteOrderState.Revoked);
+        var revoked = db.Set<SiteOrder>().Where(each => each.State == SiteOrderState.Revoked);
+        var underway = db.Set<Case>().Where(each => CaseLife.Underway.Contains(each.State));
+        // Only pairs that may be out of step are read.
         var pairs =
             from order in db.Set<SiteOrder>()
             join visit in db.Inspections on order.NotebookId equals visit.NotebookId
             join problem in problems on visit.TaskId equals problem.TaskId
             where problem.AssignedIn == null
-            where problem.State != ProblemState.Closed || (order.CaseId == null && order.Finding != ReinspectionFinding.Corrected)
-            where withOne.Contains(visit.TaskId)
+            where problem.State != ProblemState.HandedOver
+            where order.State != SiteOrderState.Revoked || problem.State == ProblemState.Assigned
+            where problem.State != ProblemState.Closed || problem.MendedAt == null
+            where problem.State != ProblemState.Closed || order.CaseId != null || order.Finding != ReinspectionFinding.Corrected
+            where problem.State != ProblemState.Closed || order.CaseId == null || underway.Any(file => file.Id == order.CaseId)
+            where !problems.Any(other => other.TaskId == problem.TaskId && other.Id != problem.Id)
             where !valid.Any(other => other.NotebookId == order.NotebookId && other.Id != order.Id)
-            select new { Order = order, Problem = problem };
+            select new
+            {
+                Order = order,
+                Problem = problem,
+                Replaces = (problem.Demand != order.Demand || problem.MendBy != order.MendBy)
+                    && revoked.Any(old => old.NotebookId == order.NotebookId && old.Demand == problem.Demand && old.MendBy == problem.MendBy),
+            };
         foreach (var pair in await pairs.AsNoTracking().ToListAsync(stop))
         {
-            var ordered = await Read(pair.Order, stop);
+            var ordered = await Read(pair.Order, stop) with { Replaces = pair.Replaces };
             if (FollowOrder.Next(pair.Problem, ordered) is not null)
                 await desk.Each<FollowOrder, FollowOrder.Ordered>([pair.Problem.Id], row => FollowOrder.Next(row, ordered) is null ? null : ordered, stop);
         }
     }
 
-    // Once the order has joined a case, its re-inspection is recorded there.
+    // Once the order has joined a case, its re-inspection is recorded there, or with the case's own order that follows it.
     private async Task<FollowOrder.Ordered> Read(SiteOrder order, CancellationToken stop)
     {
-        var file = order.CaseId is { } id ? await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) : null;
-        var (finding, day, officer) = file?.Orders().FirstOrDefault(each => each.SiteOrderId == order.Id) is { } round
+        var ofCase = db.Set<Case>().Where(each => each.Id == order.CaseId).Select(each => new { each.EarlierOrders, each.Rectification });
+        var file = order.CaseId is null ? null : await ofCase.SingleOrDefaultAsync(stop);
+        List<Rectification> all = file?.Rectification is { } last ? [.. file.EarlierOrders, last] : [];
+        var rounds = all.SkipWhile(each => each.SiteOrderId != order.Id).TakeWhile(each => each.SiteOrderId is null || each.SiteOrderId == order.Id);
+        var (finding, day, officer) = rounds.MaxBy(each => each.Finding == ReinspectionFinding.Corrected) is { } round
             ? (round.Finding, round.ReinspectedOn, round.ReinspectedByName)
             : (order.Finding, order.ReinspectedOn, order.ReinspectedBy);
         var corrected = finding == ReinspectionFinding.Corrected ? day : null;

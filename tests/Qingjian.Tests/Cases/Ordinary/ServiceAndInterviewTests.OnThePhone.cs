@@ -108,6 +108,10 @@ public abstract partial class ServiceAndInterviewTests
         await Reinspect("2026-09-20", "continuing").Done();
         (await story.Leader.Read(path)).GetProperty("thing").Text("state").ShouldBe("open");
         (await StateOfProblem()).ShouldBe("assigned");
+        var assigned = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Problem>().SingleAsync(each => each.Id == problem));
+        var second = new FollowOrder.Ordered("第二份", "停止排放", new(2026, 10, 20), false, null, null);
+        FollowOrder.Next(assigned, second).ShouldBeNull();
+        FollowOrder.Next(assigned, second with { Replaces = true }).ShouldBe(ProblemState.Assigned);
         await Reinspect("2026-09-28", "corrected").Done();
         (await StateOfProblem()).ShouldBe("closed");
         await story.Leader.Take(path, "reopen", new { reason = "结果选错" }).Done();
