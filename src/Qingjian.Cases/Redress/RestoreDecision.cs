@@ -49,6 +49,8 @@ internal sealed class RestoreDecision(CaseOffice office, Debts debts) : ActOnCas
             return why;
         await debts.Settle(work);
         var (decision, how) = (undone.Decision, undone.How.InChinese());
+        if (file.Undone.Append(undone).Any(each => each.ClosedOn is not null))
+            await work.Ends($"案件{file.Number}的{decision.Number}恢复原状：{Slip}");
         var unlawful = file.Undone.Exists(each => each.Decision.PaperId == decision.PaperId);
         work.Act.Tell(new CaseDecisionRestored(file.Id, decision.PaperId, decision.Number, undone.On, how, undone.PaperId, unlawful));
         work.Say($"撤回登记错的“{how}”，{decision.Number}恢复原状", Slip);

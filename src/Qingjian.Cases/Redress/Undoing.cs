@@ -70,6 +70,8 @@ internal sealed class Undoing(Debts debts)
         var file = work.Case;
         await End(work, undone, 0);
         (file.Decision, file.Execution) = (null, null);
+        if (!file.OnTheSpot && file.Undone.Exists(each => each.ClosedOn is not null))
+            await work.Ends($"案件{file.Number}的{undone.Decision.Number}不再有效（{undone.How.InChinese()}）");
         await debts.Settle(work);
     }
 

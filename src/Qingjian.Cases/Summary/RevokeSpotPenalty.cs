@@ -10,12 +10,12 @@ namespace Qingjian.Cases.Summary;
 [Issues("REVOKE")]
 internal sealed class RevokeSpotPenalty(SpotCases cases, RevokeDecision act, MattersDb db, Clocks clocks) : AsOnCase<RevokeDecision.Request>(cases, act)
 {
-    /// <summary>What is left to do when it is revoked, by whomever; its state is still the one before.</summary>
+    /// <summary>What is left to do when it is revoked, by whomever.</summary>
     public static async Task<Refusal?> WindUp(MattersDb db, Clocks clocks, SpotPenalty spot, Work work)
     {
         await clocks.End(spot.Id, "summary_filing", work.Today, "决定已撤销", work.Stop);
         spot.Acted(work.Now, await clocks.Running(spot.Id, work.Stop));
-        return spot.State == SpotState.Closed ? null : await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", stands: false, work);
+        return await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", stands: false, work);
     }
 
     public override async Task<Refusal?> Do(SpotPenalty thing, RevokeDecision.Request ask, Work work) =>

@@ -13,7 +13,7 @@ internal sealed class CloseOrder : ActOn<SupervisionOrder, CloseOrder.Result>
 
     public override Task<Refusal?> Do(SupervisionOrder thing, Result ask, Work work)
     {
-        (thing.ClosedAt, thing.CloseNote, thing.Penalised) = (work.Now, ask.Note, ask.Penalised);
+        (thing.ClosedAt, thing.CloseNote, thing.Penalised) = (thing.ClosedAt ?? work.Now, ask.Note, ask.Penalised);
         work.Say(ask.Line);
         if (ask.Path is { } path)
             work.At(path);

@@ -59,7 +59,7 @@ internal static class OrderLife
         .Act<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Duty.CheckOrders, From(Reminded, Issued, SentBack, Answered).To(Withdrawn))
         .House<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(Issued, SentBack))
         .House<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
-        .House<CloseOrder, CloseOrder.Result>("close", "办结", From(Reminded, Upheld).To(Closed));
+        .House<CloseOrder, CloseOrder.Result>("close", "办结", From(Reminded, Upheld, Closed).To(Closed));
 
     /// <summary>States that wait for the enterprise.</summary>
     public static readonly OrderState[] Waiting = [Issued, SentBack];

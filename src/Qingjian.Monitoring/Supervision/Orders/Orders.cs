@@ -15,7 +15,8 @@ internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOr
     {
         if (await db.Orders.FirstOrDefaultAsync(o => o.Id == orderId, stop) is not { } order)
             return Refusal.Of("order-not-found", "没有找到这张督办单。");
-        if (order.State == OrderState.Closed && order.CloseNote == result)
+        // A closed order hears again only that the penalty has fallen, or stands once more.
+        if (order.State == OrderState.Closed && order.Penalised == penalised)
             return await Card(order, stop);
         return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, penalised), stop) is { } why
             ? why

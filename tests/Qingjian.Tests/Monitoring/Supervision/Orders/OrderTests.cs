@@ -223,6 +223,9 @@ public abstract class OrderTests(HostFixture host)
 
         var conduct = scope.ServiceProvider.GetServices<IConduct>().OfType<SupervisionConduct>().Single();
         (await conduct.Of("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(counted);
+
+        await scope.ServiceProvider.GetRequiredService<IOrders>().CloseOrder(id, "决定有变", "/cases", !penalised, default);
+        (await conduct.Of("exceedance", [scene.EnterpriseId], new(2026, 1, 1), new(2027, 12, 31), default)).Count.ShouldBe(1 - counted);
     }
 
     [Fact]
