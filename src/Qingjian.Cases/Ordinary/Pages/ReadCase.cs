@@ -81,6 +81,9 @@ internal static partial class ReadCase
         /// <summary>The grounds of closing that the file bears out; none before it can be closed.</summary>
         public required IReadOnlyList<string> ClosingGrounds { get; init; }
 
+        /// <summary>The problems of its visits that are still open; none before it can be closed.</summary>
+        public required IReadOnlyList<CaseProblems.OpenProblem> OpenProblems { get; init; }
+
         /// <summary>Only the team of its special case finds it.</summary>
         public bool Sealed { get; init; }
 
@@ -309,6 +312,7 @@ internal static partial class ReadCase
                 Tracks = [.. tracks.Select(track => TrackLine.For(track, db.Caller, db.Now))],
                 Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, stop),
                 ClosingGrounds = CaseLife.Closable.Contains(file.State) ? ClosingGrounds.Fitting(file, (await debts.Book(file, stop)).On(today), tracks) : [],
+                OpenProblems = CaseLife.Closable.Contains(file.State) || file.State == CaseState.Closed ? await CaseProblems.Open(db, file, stop) : [],
                 Elements = elements,
                 Ordered = mandates.Penalties(file, tracks, today),
                 AllowedKinds = [.. file.Violations().SelectMany(one => law.Allowed(file, one, today)).Distinct()],

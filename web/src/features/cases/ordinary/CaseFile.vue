@@ -18,6 +18,7 @@ import ActDrawer from './ActDrawer.vue'
 import BasisDrawer from './BasisDrawer.vue'
 import CaseFacts from './CaseFacts.vue'
 import CaseHead from './CaseHead.vue'
+import CaseProblems from './CaseProblems.vue'
 import CaseStages from './CaseStages.vue'
 import ClockTable from './ClockTable.vue'
 import EvidenceTable from './EvidenceTable.vue'
@@ -166,6 +167,7 @@ const linking = (file: CaseFileView) => offersOf(file).find(one => one.act === '
         <ProcedureBar :procedure="file.procedure" />
         <UnfitInRecords :ids="recordsOf(file)" named />
         <ReturnedNotes :matter="id" />
+        <CaseProblems :file="file" />
         <div class="grid">
           <NextSteps :file="file" :choices="choices.data.value" :done="done" @take="take" />
           <div class="column">

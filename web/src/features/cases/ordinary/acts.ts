@@ -321,7 +321,7 @@ export function formOf(act: string, view: CaseFileView, offered: Choices, send =
         },
         body => send('POST', `${at}/propose-closing`, body),
       ),
-    close: () => form({}, body => send('POST', `${at}/close`, body), '制作结案审批表，案件办结。'),
+    close: () => form({}, body => send('POST', `${at}/close`, body), '制作结案审批表，案件办结；已经反馈的检查任务随之办结。'),
   }
   const asked = forms[act]?.() ?? ownAsks.get(act)?.(view)
   const warning = view.goal?.act === act ? view.goal.warning ?? view.goal.lacks.find(lack => lack.act === 'linkEvidence')?.why : null
