@@ -96,7 +96,7 @@ const acceptedBy = computed(() => load.data.value?.steps.find(step => step.kind.
         <div class="columns">
           <div><CameIn :one="data.thing" :beside="data.beside" :progress="data.progress" :suspects="proposal?.suspects" /></div>
           <div v-if="!withdrawn || data.thing.acceptedAt">
-            <DispatchCard v-if="due === 'dispatch'" :key="data.thing.state" :one="data.thing" :version="data.version" :others="inCard"
+            <DispatchCard v-if="due === 'dispatch'" :key="data.thing.state" :one="data.thing" :version="data.version" :others="inCard" :like="data.beside.like"
               :dispatches="may('acceptDispatch') || may('dispatch')" :returned="data.progress.task?.returnReason" @act="press" @done="load.reload()"
               @proposed="now => { proposal = now }" />
             <template v-else>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
+import { fieldsOf, fitted } from '@/ui/asked'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { useLive } from '@/ui/useLive'
@@ -15,6 +16,13 @@ const [session, divisions] = [useSession(), useDivisions()]
 const rates = useLoad(() => get('/api/complaints/rates', { from: today(-365), ...divisions.scope }))
 watch(() => divisions.scope, () => void rates.reload())
 useLive('complaints', () => void rates.reload())
+const running = useLoad(() => get('/api/complaints', { state: 'accepted', size: 200 }), session.may('triageClues'))
+useLive('complaints', () => { if (session.may('triageClues')) void running.reload() })
+const forms = computed(() => {
+  const joinable = (running.data.value?.items ?? []).filter(one => one.clueId)
+  const choices = Object.fromEntries(joinable.map(one => [one.number, plainText(`${one.number} ${one.enterpriseName ?? one.place}：${one.gist}`)]))
+  return { accept: fitted(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } }) }
+})
 const entering = ref(false)
 const share = (part: number, of: number) => `${Math.round(part / of * 100)}%`
 const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', query: { from: today(-365), to: today(), ...query } })
@@ -22,7 +30,7 @@ const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', q
 
 <template>
   <ListPage read-back name="complaints" title="信访举报" path="/api/complaints" by-division sort="pressing" :row-path="row => `/complaints/${row.id}`"
-    search-for="内容、地点、企业或工单号" :behind="['from']"
+    search-for="内容、地点、企业或工单号" :behind="['from']" :many-forms="forms"
     :shows="['text', 'dueAt', 'state', 'enterpriseName', 'kind', 'channel', 'place', 'receivedAt', 'county', 'number']"
     :looks="{
       text: { label: '反映的问题', minWidth: 260, text: row => row.gist + (row.importedOn ? '（历史导入）' : '') }, dueAt: { label: '期限' },

@@ -12,11 +12,11 @@ import type { FileAct } from '@/ui/next'
 import { sayDone } from '@/ui/say'
 import { plainText } from '@/ui/words'
 import AssistantSuggestion from './AssistantSuggestion.vue'
-import { sourcesChosen, wholeDay, type Complaint, type Proposal } from './complaint'
+import { sourcesChosen, wholeDay, type Beside, type Complaint, type Proposal } from './complaint'
 import StepCard from './StepCard.vue'
 
 /** 受理并派发, filled in from what is known. Whoever may not dispatch only accepts; a complaint that was accepted before is only dispatched. */
-const props = defineProps<{ one: Complaint, version: number, dispatches: boolean, others: FileAct[], returned?: string | null }>()
+const props = defineProps<{ one: Complaint, version: number, dispatches: boolean, like: Beside['like'], others: FileAct[], returned?: string | null }>()
 const emit = defineEmits<{ done: [], act: [key: string], proposed: [proposal: Proposal] }>()
 const NONE = 'none'
 const fresh = props.one.state === 'received'
@@ -27,7 +27,7 @@ const choosing = ref(false)
 const assistant = useAssistantOn()
 const model = reactive({
   firm: null as string | null, matter: '', place: '', crew: [] as string[], visitOn: '', feedbackBy: null as string | null | undefined,
-  matters: [] as string[], instruction: '', joins: false,
+  matters: [] as string[], instruction: '', joins: null as string | null,
 })
 provide(formTie, { errors: computed(() => problem.value?.errors ?? {}), name: () => {} })
 /** What a person has chosen himself is not proposed anew. */
@@ -44,7 +44,7 @@ async function propose() {
     if (first) Object.assign(model, { firm: answer.enterpriseId, matter: answer.matter, place: answer.place, instruction: answer.instruction })
     const unlisted = model.firm !== null && !answer.suspects.some(firm => firm.id === model.firm)
     if (unlisted || answer.suspects.length === 0) choosing.value = true
-    if (answer.running?.id !== proposal.value?.running?.id) model.joins = Boolean(answer.running)
+    if (answer.running?.id !== proposal.value?.running?.id) model.joins = answer.running?.number ?? null
     const free = answer.officers.map(officer => officer.personId)
     model.crew = own.crew ? model.crew.filter(id => free.includes(id)) : free.slice(0, 2)
     model.visitOn = answer.visitOn
@@ -62,6 +62,12 @@ function choose(firm: string | null) {
 }
 watch(model, () => { if (!busy.value) problem.value = undefined })
 
+/** The complaint that is proposed to be joined, then the like ones that are being handled. */
+const joinable = computed(() => {
+  const running = proposal.value?.running
+  const like = props.like.filter(other => other.state === 'accepted' && other.id !== running?.id)
+  return [...running ? [running] : [], ...like.map(other => ({ number: other.number, gist: other.place }))]
+})
 const sends = computed(() => props.dispatches && !model.joins)
 const verb = computed(() => (model.joins ? '受理并入' : !fresh ? '派发' : sends.value ? '受理并派发' : '受理'))
 const lacking = computed(() => (!sends.value || model.crew.length === 2 || !proposal.value ? ''
@@ -75,7 +81,7 @@ async function send() {
   }
   busy.value = true
   try {
-    if (!sends.value) await call('POST', `${at}/accept`, { ...accepted, joinNumber: model.joins ? proposal.value?.running?.number : null })
+    if (!sends.value) await call('POST', `${at}/accept`, { ...accepted, joinNumber: model.joins })
     else if (fresh) await call('POST', `${at}/accept-dispatch`, sent)
     else await call('POST', `${at}/dispatch`, sent)
     sayDone(`已${verb.value}`)
@@ -110,8 +116,9 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         <FormField v-if="!model.firm && !model.joins" v-slot="{ id }" field="place" label="检查地点" class="noted">
           <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" maxlength="200" />
         </FormField>
-        <el-checkbox v-if="proposal.running" v-model="model.joins" class="joins">
-          并入正在办理的{{ proposal.running.number }}，一次检查，一并答复<small>{{ plainText(proposal.running.gist) }}</small>
+        <el-checkbox v-for="other in joinable" :key="other.number" :model-value="model.joins === other.number" class="joins"
+          @update:model-value="on => { model.joins = on ? other.number : null }">
+          并入正在办理的{{ other.number }}，一次检查，一并答复<small>{{ plainText(other.gist) }}</small>
         </el-checkbox>
         <FormField v-slot="{ id }" field="matter" label="核查事项" class="noted">
           <span class="note">写进任务和审批表，不要能认出举报人</span>
