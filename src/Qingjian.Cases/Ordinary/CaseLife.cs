@@ -157,6 +157,7 @@ internal static class CaseLife
             )
             .Act<DecideRecusal, DecideRecusal.Request>("decide-recusal", "决定回避", Duty.DecideCases, From(Underway))
             .Act<ReplaceOfficer, ReplaceOfficer.Request>("replace-officer", "更换承办人", Duty.DecideCases, From(Underway))
+            .Together()
             // 责令改正 and its re-inspection run beside the penalty, whatever its state (art 9)
             .Act<OrderRectification, OrderRectification.Request>("order-rectification", "责令改正", Duty.InvestigateCases, From(Underway))
             .House<TakeSiteOrder, SiteOrder>("take-site-order", "现场责令改正入卷", From(Underway))

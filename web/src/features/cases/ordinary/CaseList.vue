@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
@@ -8,6 +8,7 @@ import ListPage from '@/ui/ListPage.vue'
 import DueClock from '@/ui/DueClock.vue'
 import Money from '@/ui/Money.vue'
 import { tabsOf } from '@/ui/list/columns'
+import { ownField } from '@/ui/many/offers'
 import { useLoad } from '@/ui/useLoad'
 import { caseStates } from './case'
 import CaseLabelForm from './CaseLabelForm.vue'
@@ -17,6 +18,18 @@ const router = useRouter()
 const divisions = useDivisions()
 const labelling = ref(false)
 const labels = useLoad(() => get('/api/case-labels/names'))
+const people = useLoad(() => get('/api/people', { size: 200 }), session.may('decideCases'))
+const forms = computed(() => {
+  const all = people.data.value?.items ?? []
+  const named = (some: typeof all) => Object.fromEntries(some.map(one => [one.id, `${one.name}（${one.organisation}）`]))
+  return {
+    replaceOfficer: [
+      { ...ownField('personId', '不再承办', 'choice'), choices: named(all) },
+      { ...ownField('successorId', '接替的承办人', 'choice'), choices: named(all.filter(one => one.onPost)) },
+      ownField('reason', '理由', 'long'),
+    ],
+  }
+})
 
 // The usual stages as tabs; rare ones are found by the filter.
 const rare: readonly string[] = [
@@ -31,7 +44,7 @@ const others = stages.filter(one => rare.includes(one.key))
 
 <template>
   <ListPage read-back name="cases" title="案件" path="/api/cases" :states="tabs" :row-path="row => `/cases/${row.id}`" search-for="案由、当事人、文号、线索号"
-    :shows="['title', 'number', 'state', 'clockDue', 'fine', 'officers', 'foundOn', 'filedOn', 'labels']"
+    :shows="['title', 'number', 'state', 'clockDue', 'fine', 'officers', 'foundOn', 'filedOn', 'labels']" :many-forms="forms"
     :looks="{ clockDue: { minWidth: 200 }, labels: { text: row => [...row.importedOn ? ['历史导入'] : [], ...row.labels].join('、') } }"
     :empty="{ title: '暂无案件', detail: '现场检查查实的线索，可由执法人员在线索页“提请立案”。' }">
     <template #filters="{ filter, state }">
