@@ -61,7 +61,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
             {
                 TaskState.Triaged => ("还没有派发", "按抽取派发", own ? $"/draws/{draw.Id}" : $"{list}&state=triaged"),
                 TaskState.Dispatched => ("排给了您", "接受抽查任务", $"{list}&state=dispatched&mine=true&tick=all"),
-                _ => ("未发现问题，还没有审核", "审核抽查结果", $"{list}&state=toReview&result=clean&tick=all"),
+                _ => ("未发现问题，还没有核验", "核验抽查结果", $"{list}&state=toReview&result=clean&tick=all"),
             };
             var (since, due) = (same.Min(task => task.StepSince), same.Min(task => task.StepDue));
             return new InboxItem(Kind, $"{draw.Id}-{same.Key.Step}", $"{draw.Number}：{same.Count()}家{words}", step, draw.Agency, since, due, "检查中", path);

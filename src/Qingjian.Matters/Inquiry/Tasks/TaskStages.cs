@@ -11,7 +11,7 @@ internal static class TaskStages
         ("toDispatch", "待派发", [Initiated, Triaged, Returned]),
         ("toVisit", "待检查", [Dispatched, Accepted]),
         ("visiting", "检查中", [OnSite, Remote, Rework]),
-        ("toReview", "待审核", [Feedback, Verified]),
+        ("toReview", "待核验办结", [Feedback, Verified]),
         ("ended", "已办结", TaskLife.Ended),
     ];
 

@@ -74,18 +74,18 @@ async function press(cause: Cause) {
       </el-button>
     </li>
     <li v-if="clean.length" class="near">
-      <button type="button" class="what" @click="emit('show', { title: '未发现问题，尚未审核', visits: clean })">
+      <button type="button" class="what" @click="emit('show', { title: '未发现问题，尚未核验', visits: clean })">
         <span class="count">{{ clean.length }}<small> 家</small></span>
-        <span><b>未发现问题，尚未审核</b><span class="hint">{{ waited ? `最久已等 ${waited} 天 · ` : '' }}可以攒在一起，公开以前审完</span></span>
+        <span><b>未发现问题，尚未核验</b><span class="hint">{{ waited ? `最久已等 ${waited} 天 · ` : '' }}可以攒在一起，公开以前核验完</span></span>
       </button>
-      <ManyButton :things="picked(clean)" act="finish" word="批量审核" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
+      <ManyButton :things="picked(clean)" act="finish" word="批量核验" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
     </li>
     <li v-if="found.length" class="near">
       <button type="button" class="what" @click="emit('show', { title: '发现问题，尚未办结', visits: found })">
         <span class="count">{{ found.length }}<small> 家</small></span>
-        <span><b>发现问题，尚未办结</b><span class="hint">须逐件审核</span></span>
+        <span><b>发现问题，尚未办结</b><span class="hint">须逐件核验</span></span>
       </button>
-      <el-button @click="emit('show', { title: '发现问题，尚未办结', visits: found })">逐件审核</el-button>
+      <el-button @click="emit('show', { title: '发现问题，尚未办结', visits: found })">逐件核验</el-button>
     </li>
     <li v-if="shut.visits.length" class="near">
       <button type="button" class="what" @click="emit('show', shut)">

@@ -57,7 +57,7 @@ function steps({ all, calledOff }: Progress) {
   return [
     { word: '封存名录', share: 1, text: `${dayText(props.draw.preparedAt)} · ${numberText(objects)} 家` },
     { word: '随机抽取', share: 1, text: `${dayText(props.draw.drawnAt!)} · ${calledOff ? `另有 ${calledOff} 家已撤销` : '两人见证'}` },
-    part('派发', all.total - all.toDispatch), part('检查', all.done), part('审核办结', all.closed),
+    part('派发', all.total - all.toDispatch), part('检查', all.done), part('核验办结', all.closed),
   ]
 }
 

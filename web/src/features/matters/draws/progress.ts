@@ -11,7 +11,7 @@ export interface Shown { title: string, visits: OpenVisit[] }
 /** The stages of the list of tasks, finished first, each with its tab there. */
 export const stages = [
   { key: 'closed', word: '已办结', state: 'closed' },
-  { key: 'toReview', word: '待审核', state: 'toReview' },
+  { key: 'toReview', word: '待核验办结', state: 'toReview' },
   { key: 'visiting', word: '检查中', state: 'visiting' },
   { key: 'toVisit', word: '待检查', state: 'toVisit' },
   { key: 'toDispatch', word: '待派发', state: 'toDispatch' },

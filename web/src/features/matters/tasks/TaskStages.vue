@@ -61,7 +61,7 @@ const chips = computed(() => {
   <div v-if="shown" class="chips no-print">
     <button v-for="chip in chips" :key="chip.word" type="button" :aria-pressed="chip.state === state && chip.result === (result ?? '')"
       @click="emit('show', chip.state, chip.result)">{{ chip.word }} {{ chip.count }}</button>
-    <span v-if="shown.key === 'toReview'" class="hint">发现问题的须逐件审核</span>
+    <span v-if="shown.key === 'toReview'" class="hint">发现问题的须逐件核验</span>
   </div>
 </template>
 

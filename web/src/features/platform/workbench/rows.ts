@@ -55,7 +55,7 @@ const works: [string, (item: Item) => boolean][] = [
   ['接受任务', item => step('task', /接受/)(item) || item.step === '接受抽查任务'],
   ['答复群众', step('complaint', /答复|回访|意见/)],
   ['派人', item => step('complaint', /受理/)(item) || step('task', /研判|派发/)(item) || step('clue', /初核/)(item)],
-  ['审核检查', item => step('task', /核验|审核|办结/)(item) || item.step === '审核抽查结果'],
+  ['核验检查', item => step('task', /核验|审核|办结/)(item) || item.step === '核验抽查结果'],
   ['审批案件', step('case', /审批|批准|^作出|决定回避|意见|审查|^法制审核|^集体讨论/)],
   ['办理案件', item => cases.test(item.kind) || step('clue', /立案/)(item)],
   ['交办问题', item => item.type === 'problem'],
@@ -95,7 +95,7 @@ function together(items: Item[], alike: string, on?: string): Omit<Row, 'key' | 
     return { lead, about: names, tag, word: '逐件办理', path: first.path }
   }
   if (alike === 'accept') return { lead: `${count} 项新任务`, about: tags, word: '全部接受', many: 'accept' }
-  if (alike === 'review') return { lead: `${count} 家未发现问题`, about: `${names} · 审核前随机点出几家，请先打开看`, tag, word: '批量审核', many: 'finish' }
+  if (alike === 'review') return { lead: `${count} 家未发现问题`, about: `${names} · 核验前随机点出几家，请先打开看`, tag, word: '批量核验', many: 'finish' }
   if (alike === 'close') return { lead: `${count} 家未发现问题，已经审核`, about: names, tag, word: '批量办结', many: 'close' }
   if (alike.startsWith('send:')) {
     const path = `/${first.tag === '双随机' ? 'draws' : 'campaigns'}/${alike.slice('send:'.length)}`
