@@ -4,8 +4,10 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Matters.Mending;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
+using Qingjian.Platform.Lives;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
@@ -139,7 +141,17 @@ public abstract class WorkedChainTests(HostFixture host)
                 await lead.PostAsJsonAsync($"/api/tasks/{task}/send-back", new { version = await MattersScene.TaskVersion(lead, task), reason = "照片不清" })
             )
         ).ShouldBe("task-in-case");
+        var problem = await host.InScope(async all =>
+        {
+            var what = new ListProblem.What(ProblemSource.Inspection, CaseStory.County, story.EnterpriseId, "某公司", "总排口", "超标", new(2026, 9, 9));
+            var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = task }, default);
+            var desk = all.GetRequiredService<Desk<Problem>>();
+            await desk.Keep(made, desk.Begin(made, "list", "测试数据", default));
+            return made.Id;
+        });
+        (await story.Read(story.Leader))["openProblems"]![0]!["id"]!.GetValue<string>().ShouldBe(problem);
         await story.Act(story.Leader, "close", new { });
+        (await story.Read(story.Leader))["openProblems"]!.AsArray().ShouldBeEmpty();
         (await lead.GetFromJsonAsync<JsonNode>($"/api/tasks/{task}"))!["state"]!.GetValue<string>().ShouldBe("closed");
         (await story.Read(story.Leader))["case"]!["state"]!.GetValue<string>().ShouldBe("closed");
 
