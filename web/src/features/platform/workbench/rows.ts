@@ -96,7 +96,7 @@ function together(items: Item[], alike: string, on?: string): Omit<Row, 'key' | 
   }
   if (alike === 'accept') return { lead: `${count} 项新任务`, about: tags, word: '全部接受', many: 'accept' }
   if (alike === 'review') return { lead: `${count} 家未发现问题`, about: `${names} · 核验前随机点出几家，请先打开看`, tag, word: '批量核验', many: 'finish' }
-  if (alike === 'close') return { lead: `${count} 家未发现问题，已经审核`, about: names, tag, word: '批量办结', many: 'close' }
+  if (alike === 'close') return { lead: `${count} 家未发现问题，已经核验`, about: names, tag, word: '批量办结', many: 'close' }
   if (alike.startsWith('send:')) {
     const path = `/${first.tag === '双随机' ? 'draws' : 'campaigns'}/${alike.slice('send:'.length)}`
     return { lead: `${count} 项${first.tag}任务尚未派人`, about: names, tag, word: '去派发', path }
