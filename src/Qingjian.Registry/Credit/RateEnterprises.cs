@@ -73,8 +73,7 @@ internal static class RateEnterprises
         return TypedResults.Ok(new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]));
 
         string Title(CreditRating rating) =>
-            $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}"
-            + (rating.WithoutAccount ? "。企业没有账号，系统未能告知，须书面告知" : "");
+            $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}" + (rating.WithoutAccount ? "。企业没有账号，系统未能告知，须书面告知" : "");
 
         CreditRating Result(Enterprise firm)
         {
