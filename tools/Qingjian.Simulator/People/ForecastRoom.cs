@@ -21,9 +21,8 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
     public async Task<bool> Work(CancellationToken stop)
     {
         var forecaster = await signIn("jiankong", stop);
-        // The house may have issued today's by itself, but never those of past days.
-        if (await Total(forecaster, $"api/forecasts?from={today:O}", stop) == 0 || await Total(forecaster, "api/forecasts?reforecast=true", stop) == 0)
-            await forecaster.Post("api/forecasts", new { from = today.AddDays(-DaysBack), to = today }, stop);
+        if (await Total(forecaster, $"api/forecasts?from={today:O}", stop) == 0)
+            await forecaster.Post("api/forecasts", new { from = today, to = today }, stop);
         if ((await forecaster.Get("api/forecasts/outlook", stop)).GetArrayLength() == 0)
             await EnterOfficial(forecaster, stop);
         if (await Total(forecaster, "api/emission-cuts", stop) == 0)
@@ -31,6 +30,14 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
         if (await Total(forecaster, "api/episodes", stop) == 0)
             await Warn(forecaster, stop);
         return true;
+    }
+
+    /// <summary>The server issues today's forecasts by itself, but never those of past days.</summary>
+    public async Task Reforecast(CancellationToken stop)
+    {
+        var forecaster = await signIn("jiankong", stop);
+        if (await Total(forecaster, "api/forecasts?reforecast=true", stop) == 0)
+            await forecaster.Post("api/forecasts", new { from = today.AddDays(-DaysBack), to = today.AddDays(-1) }, stop);
     }
 
     private static async Task<int> Total(Person person, string list, CancellationToken stop) => (await person.Get(list, stop)).GetProperty("total").GetInt32();
