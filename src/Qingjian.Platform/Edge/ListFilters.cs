@@ -2,6 +2,7 @@ using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Storage;
 
@@ -58,7 +59,8 @@ public static class ListFilters
 
     /// <summary>Whether such rows store the id of their enterprise.</summary>
     internal static bool HasEnterprise<T>() =>
-        typeof(T).IsAssignableTo(typeof(IOfEnterprise)) && typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId)) is { CanWrite: true };
+        (typeof(T).IsAssignableTo(typeof(IOfEnterprise)) || typeof(T).IsAssignableTo(typeof(ILiving)))
+        && typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId)) is { CanWrite: true };
 
     /// <summary>Speeds up a condition of the caller's own that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not take
     /// the place of that condition.</summary>

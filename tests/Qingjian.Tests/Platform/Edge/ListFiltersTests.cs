@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Platform.Edge;
@@ -59,6 +60,16 @@ public abstract class ListFiltersTests(HostFixture host)
             await db.Commit(new Act("test.list", "list", list, "试列表"), default);
             return await ask(db.Messages.AsNoTracking().Being(m => m.ChannelId, list));
         });
+    }
+
+    [Fact]
+    public async Task Tasks_are_also_asked_for_by_the_id_of_a_renamed_enterprise()
+    {
+        var query = new ListQuery("鼎盛") { Renamed = ["renamed-firm"] };
+        var asked = await host.InScope(services =>
+            Task.FromResult(services.GetRequiredService<MattersDb>().Tasks.Saying(query, task => task.Target).ToQueryString())
+        );
+        asked.ShouldContain("renamed-firm");
     }
 
     [Fact]
