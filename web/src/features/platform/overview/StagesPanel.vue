@@ -31,7 +31,8 @@ function change({ days, daysBefore }: Stage) {
 </script>
 
 <template>
-  <OverviewPanel title="从督办到案件" hint="近 90 天的件数，和每一步用的天数（中位）" :load="load" to="/orders/statistics" more="督办统计" :waits-for="waitsFor">
+  <OverviewPanel title="从督办到案件" hint="近 90 天的件数和每步天数（中位）；柱下是累计未办完的" :load="load"
+    to="/orders/statistics" more="督办统计" :waits-for="waitsFor">
     <template #default="{ data }">
       <ol>
         <li v-for="(stage, at) in data" :key="stage.order">
