@@ -43,6 +43,7 @@ function open(code: string) {
 <style scoped>
 .both { display: flex; flex: 1; gap: var(--gap-4); min-height: 0; }
 .map { position: relative; flex: 3; }
+.map:empty { display: none; }
 .map svg { position: absolute; width: 100%; }
 ol { flex: 2; max-height: 100%; margin: auto 0; padding: 0; overflow-y: auto; font-size: 13px; list-style: none; }
 li { display: grid; grid-template-columns: 6em 1fr 4.5em; align-items: center; gap: 4px; padding: 3px 0; }
