@@ -64,6 +64,15 @@ it.each([['text', '一二三四五', '最后 2 个字'], ['money', '1.239', '1.2
   expect(notice()).toContain(said)
 })
 
+it('lets a form with a refused field be closed', async () => {
+  await typeInto('day', '11-31')
+  const closed = vi.fn()
+  const box = mount({ render: () => h('div', { class: 'el-message-box' }, [h('button', { onClick: closed }, '关闭')]) }, { attachTo: document.body })
+  await box.find('button').trigger('click')
+  box.unmount()
+  expect(closed).toHaveBeenCalledOnce()
+})
+
 it('leaves to the input method the Enter that ends a composition', async () => {
   const [{ input }, heard] = [await typeInto('text', '信'), vi.fn()]
   input.addEventListener('keydown', heard)

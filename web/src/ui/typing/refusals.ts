@@ -10,7 +10,7 @@ let timer: ReturnType<typeof setInterval> | undefined
 /** Says why a field does not hold what was typed. The sentence stays until the field changes or the person confirms that he has read it. */
 export function refuse(field: Field, why: string) {
   release(field)
-  const label = field.getAttribute('aria-label') ?? field.labels?.[0]?.textContent?.trim()
+  const label = field.getAttribute('aria-label') ?? field.labels?.[0]?.textContent?.replace(/必填$/, '').trim()
   const line = Object.assign(document.createElement('p'), { textContent: `${label ? `${label}：` : ''}${why}改正或者点“知道了”以后才能提交。` })
   line.append(Object.assign(document.createElement('button'), { type: 'button', textContent: '知道了', onclick: () => release(field) }))
   refused.set(field, { left: field.value, line })
