@@ -6,7 +6,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
 import { plainText, shortText, toMillis } from '@/ui/words'
-import { aboutOf, clockOf, leadOf, single } from '../workbench/rows'
+import { aboutOf, clockOf, isLate, leadOf, single } from '../workbench/rows'
 import OverviewPanel from './OverviewPanel.vue'
 
 /** 优先办理: at most five of what waits for this post, the most urgent first. */
@@ -16,7 +16,11 @@ const now = useNow()
 const load = useLoad(async () => {
   const [urged, waiting] = await Promise.all([get('/api/inbox', { box: 'urged', size: most }), get('/api/inbox', { size: most })])
   const items = [...urged.items, ...waiting.items].filter((item, at, all) => all.findIndex(one => one.id === item.id && one.kind === item.kind) === at)
-  return { total: waiting.total, items: items.sort((a, b) => due(a) - due(b) || toMillis(a.arrivedAt) - toMillis(b.arrivedAt)).slice(0, most) }
+  // As on the workbench, his own late work comes before what he is only urged about.
+  const late = waiting.items.filter(item => !item.ofAnotherPost && isLate(item, now.value))
+  const rank = (item: Item) => (late.some(own => own.id === item.id) ? 0 : item.ofAnotherPost ? 2 : 1)
+  items.sort((a, b) => rank(a) - rank(b) || due(a) - due(b) || toMillis(a.arrivedAt) - toMillis(b.arrivedAt))
+  return { total: waiting.total, items: items.slice(0, most) }
 })
 useLive('inbox', () => void load.reload())
 
