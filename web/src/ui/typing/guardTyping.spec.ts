@@ -64,10 +64,10 @@ it.each([['text', '一二三四五', '最后 2 个字'], ['money', '1.239', '1.2
   expect(notice()).toContain(said)
 })
 
-it('lets a form with a refused field be closed', async () => {
+it.each(['el-message-box', 'page-lock'])('does not hold the buttons of the %s over a refused field', async cover => {
   await typeInto('day', '11-31')
   const closed = vi.fn()
-  const box = mount({ render: () => h('div', { class: 'el-message-box' }, [h('button', { onClick: closed }, '关闭')]) }, { attachTo: document.body })
+  const box = mount({ render: () => h('div', { class: cover }, [h('button', { onClick: closed }, '关闭')]) }, { attachTo: document.body })
   await box.find('button').trigger('click')
   box.unmount()
   expect(closed).toHaveBeenCalledOnce()

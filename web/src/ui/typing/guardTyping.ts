@@ -114,8 +114,8 @@ function holdBack(event: Event) {
     const button = event.target instanceof Element ? event.target.closest('button') : null
     if (!button || button.closest('.typing-refusals, .el-picker-panel, .el-dialog__headerbtn, .el-drawer__close-btn')) return
     if (button.textContent?.trim() === '取消') return
-    // The question whether to close the form has to be answerable.
-    if (button.closest('.el-message-box')?.querySelector('[data-refused]') === null) return
+    // The question whether to close the form, and the cover of a locked page, submit nothing of it.
+    if (button.closest('.el-message-box, .page-lock')?.querySelector('[data-refused]') === null) return
   }
   // Enter in a field, or a tap on a phone, submits without leaving the field.
   const active = document.activeElement
