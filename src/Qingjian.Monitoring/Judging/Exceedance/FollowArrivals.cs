@@ -7,6 +7,7 @@ using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
@@ -20,7 +21,11 @@ internal sealed record Arrivals(
     Lanes Lanes,
     IReadOnlyDictionary<string, long> States,
     IReadOnlyList<(string Key, long Value)> Positions
-);
+)
+{
+    /// <summary>The changes of loggers that speak for no outlet today. Such a logger is in the lane of its own id.</summary>
+    public IReadOnlyList<(Station Logger, ReadingChange Change)> Unbound { get; init; } = [];
+}
 
 /// <summary>Work that follows hour and minute values as they arrive, stretch by stretch; what fails is tried again. A program that serves alone keeps one
 /// position, a worker one for each of his lanes; of the two the further one counts.</summary>
@@ -80,8 +85,14 @@ internal abstract partial class FollowArrivals(
             await stations.Reload(stop);
         var behind = places.Behind(last.Position);
         var keys = own.Shared ? behind.Numbers.Select(lane => $"{cursor}-{lane}") : [cursor];
+        var today = BeijingTime.DayOf(clock.GetUtcNow());
+        // These first: a logger that is bound at this moment is then in both lists, and never in neither.
+        List<(Station Logger, ReadingChange Change)> unbound = [];
+        foreach (var change in changes)
+            if (stations.Find(change.Mn) is { } logger && !logger.Bindings.Any(binding => binding.Holds(today)) && behind.Carry(logger.MonitorId))
+                unbound.Add((logger, change));
         var ours = changes.Where(change => stations.Find(change.Mn)?.Bindings.Any(binding => behind.Carry(binding.OutletId)) == true);
-        await Work(new([.. ours], behind, states, [.. keys.Select(key => (key, last.Position))]), scope.ServiceProvider, stop);
+        await Work(new([.. ours], behind, states, [.. keys.Select(key => (key, last.Position))]) { Unbound = unbound }, scope.ServiceProvider, stop);
         if (waiting.Count == ChangesInView || last.Position < waiting[^1].Position)
         {
             waiting.RemoveAll(change => change.Position <= last.Position);

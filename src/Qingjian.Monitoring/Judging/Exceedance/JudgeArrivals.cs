@@ -46,6 +46,8 @@ internal sealed class JudgeArrivals(
         List<UnjudgedDay> unjudged = [];
         var judged = await services.GetRequiredService<JudgeDays>().Judge(wanted.FindAll(each => arrivals.Lanes.Carry(each.OutletId)), unjudged, stop);
         // Noted before the position moves on, so that none is forgotten.
+        if (arrivals.Unbound.Count > 0)
+            await services.GetRequiredService<NoteUnjudged>().WriteUnbound(arrivals.Unbound, stop);
         var noted = unjudged.Count == 0 ? [] : await services.GetRequiredService<NoteUnjudged>().Write(unjudged, stop);
         await services
             .GetRequiredService<WriteVerdicts>()

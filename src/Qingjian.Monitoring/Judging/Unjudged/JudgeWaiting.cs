@@ -1,14 +1,11 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;
 
@@ -27,7 +24,6 @@ internal sealed class JudgeWaiting(
     JudgingTurn turn,
     ISources sources,
     IStations stations,
-    IReadings readings,
     Rulebook book,
     LiveSignals live
 ) : IRecurring
@@ -39,17 +35,14 @@ internal sealed class JudgeWaiting(
     private const int OutletsAtOnce = 20,
         DaysAtOnce = 31,
         DaysOnArrival = 3;
-    private static readonly TimeSpan UnboundBack = TimeSpan.FromHours(3);
 
     public async Task Run(CancellationToken stop)
     {
         var ids = round.Next(await db.Set<UnjudgedFactor>().Select(row => row.SubjectId).Distinct().ToListAsync(stop));
         var subjects = await find.Of(ids, stop);
-        var (unbound, bound) = (await Unbound(stop), Bound(subjects));
-        if (unbound.Count > 0 || bound.Count > 0)
+        if (Bound(subjects) is { Count: > 0 } bound)
         {
             await using var mine = await turn.Take(db, stop);
-            await note.Write(unbound, stop);
             await HandToOutlets(bound, stop);
             subjects = await find.Of(ids, stop);
         }
@@ -109,30 +102,6 @@ internal sealed class JudgeWaiting(
         foreach (var row in await Rows(outlets).ToListAsync(stop))
             Shorten(row, left.GetValueOrDefault((row.SubjectId, row.Code), row.LastDay));
         await Commit($"补判{days.DistinctBy(each => each.Outlet).Count()}个排放口，共{days.Count}天", stop);
-    }
-
-    // Arrivals pass over a logger that speaks for no outlet, so it is looked for here.
-    private async Task<List<UnjudgedDay>> Unbound(CancellationToken stop)
-    {
-        var (now, today) = (db.Now, db.Today);
-        var loose = (await find.Loggers(stop))
-            .Where(station => !station.Bindings.Any(binding => binding.Holds(today)))
-            .ToDictionary(station => station.Mn, StringComparer.OrdinalIgnoreCase);
-        if (loose.Count == 0)
-            return [];
-        var noted = await Rows([.. loose.Values.Select(station => station.MonitorId)])
-            .AsNoTracking()
-            .ToDictionaryAsync(row => (row.SubjectId, row.Code), row => row.LastDay, stop);
-        return
-        [
-            .. from reading in readings.All(PeriodKind.Hour, now - UnboundBack, now, loose.Keys.ToHashSet(StringComparer.OrdinalIgnoreCase))
-            let station = loose[reading.Mn]
-            let day = BeijingTime.DayOf(reading.Time)
-            from factor in reading.Factors
-            where UnjudgedFactor.IsPollutant(factor.Code) && station.OutletOf(factor.Code, day) is null
-            where noted.GetValueOrDefault((station.MonitorId, factor.Code)) < day
-            select new UnjudgedDay(station.MonitorId, factor.Code, day),
-        ];
     }
 
     private List<Station> Bound(List<UnjudgedSubject> subjects)

@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Live;
@@ -12,7 +13,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 namespace Qingjian.Monitoring.Judging.Unjudged;
 
 /// <summary>Remembers on which days values came that were not judged. It writes when a factor or a day is new, not for each hour.</summary>
-internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, StoredReadings readings, DamagedHours damaged, LiveSignals live)
+internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations stations, StoredReadings readings, DamagedHours damaged, LiveSignals live)
 {
     /// <summary>How many days before its first sighting a factor is looked for.</summary>
     private const int DaysBack = 30;
@@ -62,6 +63,24 @@ internal sealed class NoteUnjudged(MonitoringDb db, IStations stations, StoredRe
         }
         db.ChangeTracker.Clear();
         return [.. changed];
+    }
+
+    /// <summary>The same for hours that came from loggers without an outlet.</summary>
+    public async Task WriteUnbound(IReadOnlyList<(Station Logger, ReadingChange Change)> arrived, CancellationToken stop)
+    {
+        var hours = arrived.Where(each => each.Change.Kind == PeriodKind.Hour).ToList();
+        if (hours.Count == 0)
+            return;
+        var inUse = (await find.Loggers(stop)).Select(logger => logger.MonitorId).ToHashSet();
+        var days =
+            from each in hours.Select(hour => (hour.Logger, Day: BeijingTime.DayOf(hour.Change.Time))).DistinctBy(one => (one.Logger.MonitorId, one.Day))
+            where inUse.Contains(each.Logger.MonitorId)
+            let start = BeijingTime.StartOf(each.Day)
+            from reading in damaged.OrNull(() => readings.Of(each.Logger.Mn, PeriodKind.Hour, start, start.AddDays(1))) ?? []
+            from factor in reading.Factors
+            where UnjudgedFactor.IsPollutant(factor.Code) && each.Logger.OutletOf(factor.Code, each.Day) is null
+            select new UnjudgedDay(each.Logger.MonitorId, factor.Code, each.Day);
+        await Write([.. days], stop);
     }
 
     /// <summary>Lets a row cover some days, or adds it; the caller commits. False when it did already.</summary>

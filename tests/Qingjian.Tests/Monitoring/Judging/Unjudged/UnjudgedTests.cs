@@ -121,9 +121,9 @@ public abstract class UnjudgedTests(HostFixture host)
         var scene = await Imported($"{Standard} 一级A", bound: false);
         using var engineer = await host.Engineer();
         scene.Hour(9, Over, day: 17);
-        scene.Hour(9, Over);
+        // No hour is recent, and no job runs before the logger is bound.
+        scene.Hour(2, Over);
         await scene.Judge();
-        await scene.Run<JudgeWaiting>();
         var row = (await Rows(engineer, scene)).ShouldHaveSingleItem();
         (row.Text("reason"), row.Text("firstDay")).ShouldBe(("noOutlet", "2026-11-17"));
 
