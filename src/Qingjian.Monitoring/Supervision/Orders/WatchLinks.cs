@@ -4,6 +4,7 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Outages;
+using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -23,6 +24,7 @@ internal sealed class WatchLinks(
     ISources sources,
     LinkBoard links,
     IReadings readings,
+    DamagedHours damaged,
     ListeningSince listening,
     TellEvents tell,
     TimeProvider clock
@@ -56,12 +58,13 @@ internal sealed class WatchLinks(
                 await Warn(station, last, blamed, rule, warned, now, stop);
             if (open.TryGetValue(station.MonitorId, out var silence))
             {
-                if (last <= silence.Since || link.State == Judgement.LinkState.Silent)
+                var back = last > silence.Since && link.State != Judgement.LinkState.Silent ? last : TakenOver(station, silence, now);
+                if (back is null)
                     continue;
-                db.Attach(silence).Entity.EndedAt = last;
+                db.Attach(silence).Entity.EndedAt = back;
                 await db.Commit(
                     new Act("link.back", "monitor", station.MonitorId, $"{station.Name} 恢复通讯").Tell(
-                        new LinkBack(silence.Id, silence.OutletId, silence.Since, last!.Value)
+                        new LinkBack(silence.Id, silence.OutletId, silence.Since, back.Value)
                     ),
                     stop
                 );
@@ -96,6 +99,22 @@ internal sealed class WatchLinks(
                 db.ChangeTracker.Clear();
             }
         }
+    }
+
+    // A logger that was replaced never speaks again. Its silence ended when the first hour of the outlet's present logger arrived.
+    private DateTimeOffset? TakenOver(Station silent, Silence silence, DateTimeOffset now)
+    {
+        if (OfRecord(silent))
+            return null;
+        var arrivals =
+            from next in stations.SpeakingFor(silence.OutletId).Where(OfRecord)
+            from hour in damaged.OrNull(() => readings.Take(next.Mn, PeriodKind.Hour, silence.Since, now, 1, newestFirst: false)) ?? []
+            from factor in hour.Factors
+            select (DateTimeOffset?)factor.ReceivedAt;
+        return arrivals.Min();
+
+        bool OfRecord(Station logger) =>
+            logger.Bindings.Any(binding => binding.OutletId == silence.OutletId && binding.Record && binding.Holds(BeijingTime.DayOf(now)));
     }
 
     // Its last hour shows production, although its file said 停产 or 关闭 on the day before already.

@@ -9,6 +9,7 @@ using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 
@@ -407,6 +408,39 @@ public abstract class OrderTests(HostFixture host)
         scene.Store(Qingjian.Monitoring.Contract.PeriodKind.Realtime, new DateTime(2026, 11, 18, 13, 0, 0), "a34013:Rtd=20");
         await scene.Run<WatchLinks>();
         (await scene.Order(officer)).GetProperty("ongoing").GetBoolean().ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task The_silence_of_a_replaced_logger_ends_with_the_first_hour_of_its_successor()
+    {
+        var scene = await SupervisionScene.Kiln(host);
+        scene.Store(Qingjian.Monitoring.Contract.PeriodKind.Realtime, new DateTime(2026, 11, 18, 10, 0, 0), "a34013:Rtd=20");
+        host.Clock.SetBeijing(2026, 11, 18, 13);
+        await scene.Run<WatchLinks>();
+        using var engineer = await host.Engineer();
+        var old = (await engineer.Read($"/api/sources/{scene.EnterpriseId}")).GetProperty("monitors")[0];
+        var next = new SupervisionScene
+        {
+            Host = host,
+            EnterpriseId = scene.EnterpriseId,
+            OutletId = scene.OutletId,
+            Mn = "010000A8900016F000169E77",
+        };
+        var unbound = new
+        {
+            monitor = RegistryHosts.Monitor(next.Mn),
+            outletId = (string?)null,
+            from = (string?)null,
+        };
+        var successor = (await engineer.PostAsJsonAsync($"/api/sources/{scene.EnterpriseId}/monitors", unbound).Done()).Id();
+        var scrapped = JsonSerializer.SerializeToNode(RegistryHosts.Monitor(scene.Mn, state: "retired", version: old.GetProperty("version").GetInt64()))!;
+        (scrapped["successorId"], scrapped["lastDay"]) = (successor, "2026-11-17");
+        engineer.DefaultRequestHeaders.Add("X-Strict", "1");
+        await engineer.PutAsJsonAsync($"/api/monitors/{old.Id()}", scrapped).Done();
+
+        next.Dust(12, 20m);
+        await scene.Run<WatchLinks>();
+        (await scene.Order(engineer)).GetProperty("ongoing").GetBoolean().ShouldBeFalse();
     }
 
     [Fact]
