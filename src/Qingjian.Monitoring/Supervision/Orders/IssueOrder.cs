@@ -255,6 +255,6 @@ internal sealed class IssueOrder(
             "silence" => "数据传输中断",
             "hour_warning" or "day_warning" => $"{factorName}预警",
             "trend" => factorName + trigger.Name,
-            _ => trigger.Name + (times > 1 ? $"{times}次" : ""),
+            _ => (trigger.Verdict == "constant_value" ? factorName : "") + trigger.Name + (times > 1 ? $"{times}次" : ""),
         };
 }
