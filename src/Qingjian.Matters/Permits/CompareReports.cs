@@ -50,6 +50,8 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
             .OrderByDescending(line => line.EnteredAt)
             .DistinctBy(line => (line.EnterpriseId, line.Place, line.Factor))
             .ToLookup(line => line.EnterpriseId);
+        var duties =
+            stated.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, stop) : null;
         var rule = law.Checks.On(period.Last).Body;
         return firms.ToDictionary(
             firm => firm,
@@ -85,6 +87,10 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
                 )
                 {
                     Match = AmountMatch.NotEntered,
+                    Permitted =
+                        place != ReportedAmount.Plant && parts is [var only]
+                            ? duties?.GetValueOrDefault(only.OutletId)?.Factors.FirstOrDefault(each => each.Code == factor)?.YearlyTonnes
+                            : null,
                 };
                 yield return own.Count == 0 ? compared : compared with { Match = compared.Judge(rule) };
             }

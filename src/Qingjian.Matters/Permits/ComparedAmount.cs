@@ -50,6 +50,12 @@ internal sealed record ComparedAmount(
 {
     public required AmountMatch Match { get; init; }
 
+    /// <summary>许可年排放量 of the outlet; only in a report on a whole year.</summary>
+    internal decimal? Permitted { get; init; }
+
+    // No percentage excuses a report that keeps within the permit where the measurement does not.
+    private bool HidesExcess => Permitted > 0 && Reported <= Permitted && Measured > Permitted;
+
     /// <summary>Tonnes as sentences and lists give them. Some grams are not rounded to nought.</summary>
     public static decimal Shown(decimal? tonnes) => Typed.Trimmed(Math.Round(tonnes.GetValueOrDefault(), tonnes < 0.001m ? 9 : 4));
 
@@ -60,7 +66,7 @@ internal sealed record ComparedAmount(
         if (Reported is not { } reported)
             return AmountMatch.Blank;
         var tolerance = Math.Max(rule.LeastGapTonnes, measured * rule.TolerancePercent / 100);
-        return measured - reported > tolerance ? AmountMatch.Understated
+        return measured - reported > (HidesExcess ? rule.LeastGapTonnes : tolerance) ? AmountMatch.Understated
             : measured - reported > measured * rule.TolerancePercent / 100 ? AmountMatch.SlightlyLower
             : ValidPercent < rule.EnoughValidPercent ? AmountMatch.TooFewData
             : reported - measured - Substituted <= tolerance ? AmountMatch.Agrees
@@ -70,5 +76,6 @@ internal sealed record ComparedAmount(
 
     public string InWords() =>
         $"{Place}{FactorName}报告{Shown(Reported)}吨，自动监测有效数据累计{Shown(Measured)}吨"
-        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{Shown(Measured - Reported)}吨";
+        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{Shown(Measured - Reported)}吨"
+        + (HidesExcess ? $"，实测已超过许可年排放量{Shown(Permitted)}吨" : "");
 }

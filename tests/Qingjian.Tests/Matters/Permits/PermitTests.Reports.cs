@@ -184,6 +184,15 @@ public abstract partial class PermitTests
             .InWords()
             .ShouldContain("报告0.00002吨");
 
+    [Theory]
+    [InlineData(39, false)]
+    [InlineData(40, true)]
+    [InlineData(43, false)]
+    public void A_small_gap_is_listed_where_the_permitted_amount_lies_within_it(int permitted, bool listed) =>
+        new ComparedAmount("DA001", "a21026", "二氧化硫", 39.5m, 42.7m, 0, 100) { Match = AmountMatch.NotEntered, Permitted = permitted }
+            .Judge(new(10, 0.01m, 75, []))
+            .ShouldBe(listed ? AmountMatch.Understated : AmountMatch.Agrees);
+
     [Fact]
     public void Nought_does_not_agree_with_some_kilograms_of_a_metal() =>
         new ComparedAmount("DW001", "w20121", "总镍", 0, 0.009m, 0, 100) { Match = AmountMatch.NotEntered }
