@@ -21,7 +21,11 @@ const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withou
         :given="() => ({ year: lastYear() })" @done="answer => { noteUntold(answer); reload() }" />
     </template>
     <template #above>
-      <p v-if="untold.length" role="status">这 {{ untold.length }} 家没有账号，请书面告知初评结果和异议期限，再到待办里勾选，登记书面告知：{{ untold.map(plainText).join('、') }}</p>
+      <p v-if="untold.length" class="note" role="status">这 {{ untold.length }} 家没有账号，请书面告知初评结果和异议期限，再在下表勾选，登记书面告知：{{ untold.map(plainText).join('、') }}</p>
     </template>
   </ListPage>
 </template>
+
+<style scoped>
+.note { padding: var(--gap-2) var(--gap-4); }
+</style>
