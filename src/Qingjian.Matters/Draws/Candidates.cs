@@ -134,6 +134,9 @@ internal sealed class Candidates(
         return lists with { Avoidances = [.. recused.Union(lastTime.Where(each => !needed.Contains(each.EnterpriseId)))] };
     }
 
+    /// <summary>How many inspectors a draw among these areas would count today.</summary>
+    public async Task<int> Inspectors(List<string> areas, CancellationToken stop) => (await AreasOf(areas, db.Today, [], stop)).Count;
+
     // Inspectors of the caller's own area; those of the bureau above have draws of their own.
     private async Task<ILookup<Officer, string>> AreasOf(List<string> areas, DateOnly lastVisit, List<LeftOut> leftOut, CancellationToken stop)
     {

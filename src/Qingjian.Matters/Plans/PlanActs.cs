@@ -54,7 +54,7 @@ internal static class DraftPlan
         MattersDb db,
         ISources sources,
         IListings listings,
-        IOfficers officers,
+        Candidates candidates,
         IDivisions divisions,
         DrawLaw law,
         InquiryLaw inquiry,
@@ -75,9 +75,7 @@ internal static class DraftPlan
             .Where(firm => firm.State == EnterpriseState.Operating)
             .ToLookup(firm => firm.Division[..Math.Min(6, firm.Division.Length)]);
         var counties = working.OrderBy(each => each.Key, StringComparer.Ordinal).ToList();
-        var inspectors = new HashSet<string>();
-        foreach (var county in counties)
-            inspectors.UnionWith((await officers.Qualified(county.Key, db.Now, stop)).Select(officer => officer.PersonId));
+        var inspectors = await candidates.Inspectors(counties.ConvertAll(county => county.Key), stop);
         var classes = counties.ConvertAll(county =>
             county.ToLookup(firm =>
                 listed[firm.Id].Any(entry => entry.ExemptsFromVisit) ? "listed"
@@ -89,7 +87,7 @@ internal static class DraftPlan
         // Whoever stands on the positive list is checked off-site and takes no visit.
         var shares = law.On(today)
             .Classes.Where(each => each.Code != "listed")
-            .Select(each => each.For(db.Caller.DivisionCode).Shares(classes.ConvertAll(firms => firms[each.Code].Count()), inspectors.Count))
+            .Select(each => each.For(db.Caller.DivisionCode).Shares(classes.ConvertAll(firms => firms[each.Code].Count()), inspectors))
             .ToList();
         var lines = counties
             .Select((county, at) => new PlanLine(county.Key, divisions.NameOf(county.Key), county.Count(), [.. Enumerable.Repeat(shares.Sum(s => s[at]), 4)]))
