@@ -177,7 +177,7 @@ internal sealed class ComplaintProgress(
             clue is { State: ClueState.Confirmed, FilingDone: null } ? clue.FilingDue : null,
             await Before(one, stop),
             seen is null ? await LastVisit(db, one.EnterpriseId, taskId, stop) : null,
-            [.. together.OrderBy(each => each.ReceivedAt).Select(each => new ProposeDispatch.Running(each.Id, each.Number, ListComplaints.GistOf(each.Text)))],
+            [.. together.OrderBy(each => each.ReceivedAt).Select(ProposeDispatch.Running.Of)],
             one is { OuterNumber: { } outer, AcceptedAt: { } accepted, State: ComplaintState.Accepted }
                 ? $"工单{outer}已由{agency}于{BeijingTime.InChinese(BeijingTime.DayOf(accepted))}受理（{one.Number}），核查后答复。"
                 : null,

@@ -84,7 +84,7 @@ internal static class ListComplaints
 
     internal sealed record FileLine(string Id, string Name, string Type);
 
-    internal sealed record Similar(string Id, string Number, string Place, int? Metres, DateTimeOffset ReceivedAt, ComplaintState State);
+    internal sealed record Similar(string Id, string Number, string Place, int? Metres, DateTimeOffset ReceivedAt, ComplaintState State, string? ClueId);
 
     /// <param name="AssignBy">Last moment to send somebody (环保举报热线工作管理办法 arts 9, 10); null once that is done or not needed.</param>
     internal sealed record ClueLine(string Id, string Number, string State, DateTimeOffset? AssignBy)
@@ -218,7 +218,8 @@ internal static class ListComplaints
                         each.Complaint.Place,
                         each.Metres,
                         each.Complaint.ReceivedAt,
-                        each.Complaint.State
+                        each.Complaint.State,
+                        each.Complaint.ClueId
                     )),
                 ],
                 clue is null

@@ -42,8 +42,11 @@ internal sealed partial class ProposeDispatch(
     /// <param name="Busy">Visits that he has on the day.</param>
     internal sealed record Candidate(string PersonId, string Name, string Unit, int Busy);
 
-    /// <summary>A complaint about the same enterprise or place that is being looked into.</summary>
-    internal sealed record Running(string Id, string Number, string Gist);
+    /// <summary>A complaint about the same enterprise or place whose visit answers this one too.</summary>
+    internal sealed record Running(string Id, string Number, string Gist, string? ClueId, ComplaintState State)
+    {
+        public static Running Of(Complaint one) => new(one.Id, one.Number, ListComplaints.GistOf(one.Text), one.ClueId, one.State);
+    }
 
     /// <param name="EnterpriseId">The one that the rest is worked out for.</param>
     /// <param name="Matter">The complaint without what its writer says of himself.</param>
@@ -171,20 +174,17 @@ internal sealed partial class ProposeDispatch(
     {
         var same = like.Where(each => each.EnterpriseId is null).Select(each => each.Id).ToList();
         // A visit that is over still answers what was reported before it.
-        var open = db.Clues.Where(clue =>
-            clue.State == ClueState.Registered
-            || clue.State == ClueState.Verified
-            || clue.State == ClueState.Inspecting
-            || db.Tasks.Any(task => task.Id == clue.TaskId && task.ArrivedAt > received)
-        );
+        var visited = db.Clues.Where(clue => db.Tasks.Any(task => task.Id == clue.TaskId && task.ArrivedAt > received));
+        var open = db.Clues.Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting);
         var other = await db.Set<Complaint>()
             .AsNoTracking()
-            .Where(each => each.State == ComplaintState.Accepted && open.Any(clue => clue.Id == each.ClueId))
+            .Where(each => each.State == ComplaintState.Accepted || each.State == ComplaintState.Replied)
+            .Where(each => visited.Any(clue => clue.Id == each.ClueId) || (each.State == ComplaintState.Accepted && open.Any(clue => clue.Id == each.ClueId)))
             .Where(each => firm == null ? same.Contains(each.Id) : each.EnterpriseId == firm)
             .OrderByDescending(each => each.ReceivedAt)
             .ThenBy(each => each.Id)
             .FirstOrDefaultAsync(stop);
-        return other is null ? null : new(other.Id, other.Number, ListComplaints.GistOf(other.Text));
+        return other is null ? null : Running.Of(other);
     }
 
     [GeneratedRegex(@"[^，,。；;！!？?\n]+[，,。；;！!？?\n]*")]

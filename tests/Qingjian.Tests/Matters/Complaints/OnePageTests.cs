@@ -69,6 +69,11 @@ public sealed class OnePageTests(SqliteHost host) : IClassFixture<SqliteHost>
         task = await lead.Read($"/api/tasks/{id}");
         (task.Text("state"), task.GetProperty("outerDueAt").ValueKind).ShouldBe(("closed", JsonValueKind.Null));
         (await lead.Read(second)).GetProperty("thing").Text("state").ShouldBe("replied");
+        var overlooked = await Enter(lead, "SL0013", $"{firm}的料场有灰", Day(25, 17), Day(14, 9));
+        var answered = (await lead.Read($"{overlooked}/proposal")).GetProperty("running");
+        answered.Text("state").ShouldBe("replied");
+        await lead.Take(overlooked, "accept", new { matter = "料场起灰", joinNumber = answered.Text("number") }).Done();
+        (await lead.Read($"{overlooked}/progress")).GetProperty("draft").ToString().ShouldContain("脱硫设施停运约三小时");
 
         Task<HttpResponseMessage> Reply(long taskVersion) =>
             lead.Take(

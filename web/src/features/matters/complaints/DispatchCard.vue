@@ -62,11 +62,11 @@ function choose(firm: string | null) {
 }
 watch(model, () => { if (!busy.value) problem.value = undefined })
 
-/** The complaint that is proposed to be joined, then the like ones that are being handled. */
+/** The complaint that is proposed to be joined, then the like ones that are being handled; one for each clue. */
 const joinable = computed(() => {
   const running = proposal.value?.running
-  const like = props.like.filter(other => other.state === 'accepted' && other.id !== running?.id)
-  return [...running ? [running] : [], ...like.map(other => ({ number: other.number, gist: other.place }))]
+  const like = props.like.filter(other => other.state === 'accepted' && other.clueId).map(other => ({ ...other, gist: other.place }))
+  return [...running ? [running] : [], ...like].filter((one, at, all) => all.findIndex(other => other.clueId === one.clueId) === at)
 })
 const sends = computed(() => props.dispatches && !model.joins)
 const verb = computed(() => (model.joins ? '受理并入' : !fresh ? '派发' : sends.value ? '受理并派发' : '受理'))
@@ -118,7 +118,8 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         </FormField>
         <el-checkbox v-for="other in joinable" :key="other.number" :model-value="model.joins === other.number" class="joins"
           @update:model-value="on => { model.joins = on ? other.number : null }">
-          并入正在办理的{{ other.number }}，一次检查，一并答复<small>{{ plainText(other.gist) }}</small>
+          {{ other.state === 'replied' ? `并入已答复的${other.number}，按那次检查答复` : `并入正在办理的${other.number}，一次检查，一并答复` }}
+          <small>{{ plainText(other.gist) }}</small>
         </el-checkbox>
         <FormField v-slot="{ id }" field="matter" label="核查事项" class="noted">
           <span class="note">写进任务和审批表，不要能认出举报人</span>
