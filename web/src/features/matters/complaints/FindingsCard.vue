@@ -10,6 +10,7 @@ import StepCard from './StepCard.vue'
 /** 核查情况: what the officers recorded and what was ordered since; until then, what the last visit found. */
 const props = defineProps<{ beside?: Beside, progress: Progress, lastVisit?: Progress['lastVisit'], due?: boolean }>()
 const seen = computed(() => props.progress.seen)
+const furtherFaults = computed(() => seen.value?.faults.filter(fault => !seen.value?.findings.some(finding => finding.includes(fault))) ?? [])
 const order = computed(() => props.progress.case?.order ?? props.progress.siteOrder)
 const last = computed(() => props.lastVisit ?? props.progress.lastVisit)
 const note = computed(() => {
@@ -29,7 +30,7 @@ const note = computed(() => {
       </p>
       <ul class="found">
         <li v-for="(finding, at) in seen.findings" :key="at" :class="seen.found ? 'bad' : 'good'">{{ plainText(finding) }}</li>
-        <li v-for="(fault, at) in seen.faults" :key="`f${at}`" class="bad">{{ plainText(fault) }}</li>
+        <li v-for="(fault, at) in furtherFaults" :key="`f${at}`" class="bad">{{ plainText(fault) }}</li>
         <li v-if="seen.faults.length && seen.asked > seen.faults.length" class="good">其余 {{ seen.asked - seen.faults.length }} 项没有记下问题</li>
       </ul>
       <div v-if="seen.photos.length" class="photos">
