@@ -53,7 +53,7 @@ internal sealed class ImportComplaints(
                 Also = ["工单号", "受理编号", "来源编号", "编号"],
             },
             new(From, "不填为12345热线。", Choices: [.. Enum.GetValues<Channel>().Select(each => each.InChinese())], Width: 12) { Also = ["来源渠道"] },
-            new(Kind, ComplaintKinds.Hint, Width: 12) { Also = ["污染类型", "问题分类", "事项分类", "类别"] },
+            new(Kind, ComplaintKinds.Hint, Width: 12) { Also = ["污染类型", "问题分类", "问题类别", "事项分类", "类别"] },
             new(Division, "县（市、区）的名称或者6位代码。", Required: true, Width: 14)
             {
                 Also = ["所在区县", "所属区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"],

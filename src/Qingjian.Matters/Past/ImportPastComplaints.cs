@@ -80,7 +80,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             {
                 Also = ["经过", "诉求内容", "举报内容", "投诉内容", "交办问题基本情况", "内容"],
             },
-            new(Nuisance, ComplaintKinds.Hint, Width: 12) { Also = ["污染类型", "问题分类", "类别"] },
+            new(Nuisance, ComplaintKinds.Hint, Width: 12) { Also = ["污染类型", "问题分类", "问题类别", "类别"] },
             new(Place, "事情发生在哪里。", Width: 30) { Also = ["事发地点", "事发地址", "详细地址", "地址"] },
             new(Firm, "涉及企业的填写全称。", Width: 30) { Also = ["被举报单位", "举报对象", "企业名称", "单位名称"] },
             .. PastReader.PartyColumns,
