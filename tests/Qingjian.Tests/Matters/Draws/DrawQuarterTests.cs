@@ -93,6 +93,7 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
         using var deputy = await host.As(Role.EnforcementLead, personId: scene.Li);
         head.DefaultRequestHeaders.Add(Strictness.Header, "1");
         (await LeftOut(head), await LeftOut(deputy)).ShouldBe((2, 0), "a released caller keeps his list");
+        (await Planned(head)).ShouldBeLessThan(await Planned(deputy), "a plan counts only those whom a draw counts");
         var task = await head.PostAsJsonAsync(
                 "/api/tasks",
                 new
@@ -108,6 +109,15 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
         using var asOfficer = await scene.Officer(scene.Li, "李执法");
         (await LeftOut(head)).ShouldBe(1);
         await head.Take(path, "dispatch", crew).Done();
+
+        async Task<int> Planned(HttpClient who)
+        {
+            using var leader = await host.As(Role.BureauLeader);
+            var plan = $"/api/year-plans/{(await who.PostAsJsonAsync("/api/year-plans", new { year = 2027 }).Done()).Id()}";
+            var lines = (await who.Read(plan)).GetProperty("thing").GetProperty("lines");
+            await leader.Take(plan, "drop", new { reason = "重做" }).Done();
+            return lines.EnumerateArray().Sum(line => line.GetProperty("quarters")[0].GetInt32());
+        }
 
         static async Task<int> LeftOut(HttpClient who) =>
             (await who.Read("/api/draws/proposal")).Each("leftOut", "reason").Count(why => why == RecordWriters.Lacking);
