@@ -56,7 +56,7 @@ internal static class ChangedLaw
             _ => (Duty.DecideCases, CaseRoleKind.Decider, "局领导"),
         };
 
-    /// <summary>The title of a table that holds now and that a fine was weighed without, or null. One that was left aside on purpose does not count.</summary>
+    /// <summary>Names a table that holds now and that a fine was weighed without, or gives null. One left aside on purpose does not count.</summary>
     public static async Task<string?> UnusedTable(this IWeighing weighing, Case file, CancellationToken stop)
     {
         if (!MayPunish(file))
@@ -66,8 +66,11 @@ internal static class ChangedLaw
             if (one.Assessment is not { } weighed || weighed is { TableId: "", BeyondTable: true })
                 continue;
             var binding = (await weighing.Tables(file, one, stop)).Where(table => !table.ExampleOnly).ToList();
-            if (binding.Count > 0 && binding.TrueForAll(table => table.Rule.Id != weighed.TableId))
-                return binding[0].Rule.Title;
+            // The version of the act's day stays on offer beside a revision.
+            if (binding.RemoveAll(table => table.Rule.Id == weighed.TableId) > 0)
+                binding.RemoveAll(table => table.Rule.InForceFrom <= BeijingTime.DayOf(weighed.At));
+            if (binding is [{ Rule: var rule }, ..])
+                return $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》";
         }
         return null;
     }

@@ -396,6 +396,12 @@ internal static class OwnData
         var weighed = await story.Assessment();
         (weighed["suggested"].Amount(), weighed["exampleOnly"]!.GetValue<bool>(), weighed["deviation"]).ShouldBe((220000m, false, null));
 
+        story.Day(9, 18);
+        var revised = (await lead.ImportTable(Table("2026/9/18", 20)).Done()).Id();
+        await Confirm(revised);
+        (await story.Officer.Get("/api/inbox?box=todo&kind=依据变化"))["items"].With("id", story.Case)["step"].Word().ShouldContain("新的裁量表");
+        await MattersScene.Post(story.Legal, $"/api/discretion-tables/{revised}/retire", new { version = 2, reason = "文件已经撤回" });
+
         async Task<List<string>> Offered() => [.. (await story.Ask("choices"))["tables"]!.AsArray().Select(table => table!["id"].Word())];
 
         Task Confirm(string id) => MattersScene.Post(story.Legal, $"/api/discretion-tables/{id}/confirm", new { version = 1, source = "省厅公布的文本" });
