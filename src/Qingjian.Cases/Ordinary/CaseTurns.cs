@@ -71,13 +71,13 @@ internal static class CaseTurns
         {
             Box = InboxBox.Urged,
             ShowsFrom = BeijingTime.StartOf(last.AddDays(-DeadlineInstance.WarnDays)),
-            Due = BeijingTime.EndOf(last),
+            Due = file.WorkDue(),
         };
         yield return file.By(Duty.DispatchTasks, null, "法定期限已到") with
         {
             Box = InboxBox.Urged,
             ShowsFrom = BeijingTime.StartOf(last),
-            Due = BeijingTime.EndOf(last),
+            Due = file.WorkDue(),
         };
     }
 
@@ -254,11 +254,13 @@ internal static class CaseTurns
         };
 
     // The party's last day is no deadline of the heads: theirs is the time to decide.
-    private static Turn Decides(this Case file, string step) =>
-        file.By(Duty.DecideCases, CaseRoleKind.Decider, step) with
-        {
-            Due = file.WorkDueOn is { } last ? BeijingTime.EndOf(last) : null,
-        };
+    private static Turn Decides(this Case file, string step) => file.By(Duty.DecideCases, CaseRoleKind.Decider, step) with { Due = file.WorkDue() };
+
+    // A limit that ends on a day off is missed only after the next working day (ruling U3). DueOn is that day unless another limit ends earlier.
+    private static DateTimeOffset? WorkDue(this Case file) =>
+        file.WorkDueOn is not { } last ? null
+        : file.DueOn > last ? file.Due()
+        : BeijingTime.EndOf(last);
 
     // Everybody with the duty whose part in the case does not exclude the role.
     private static Turn By(this Case file, Duty duty, CaseRoleKind? role, string step, params IEnumerable<string> except) =>

@@ -37,7 +37,7 @@ internal static class ListUndecided
                 file.State,
                 file.Roles,
                 file.FiledOn,
-                DueOn = toDecide.Where(clock => clock.OwnerId == file.Id).Min(clock => clock.UnshiftedOn) ?? file.WorkDueOn,
+                DueOn = toDecide.Where(clock => clock.OwnerId == file.Id).Min(clock => clock.DueOn) ?? file.WorkDueOn,
                 file.Party,
             });
         var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(stop), stop);

@@ -61,6 +61,7 @@ public abstract class CaseInboxTests(HostFixture host)
         await story.ProposeFiling();
         (await Step(story, story.Leader)).ShouldBe("审批立案");
         (await Step(story, story.Officer)).ShouldBeNull();
+        story.Day(9, 21);
         await story.Act(story.Leader, "approve-filing", new { opinion = "同意立案" });
         (await Step(story, story.Second)).ShouldBe("开始调查");
         (await Step(story, stranger)).ShouldBeNull();
@@ -103,6 +104,8 @@ public abstract class CaseInboxTests(HostFixture host)
         (await Step(story, story.Leader)).ShouldBe("期满后作出决定");
         (await Line(story, story.Party)).ShouldBeNull();
         (await Line(story, story.Officer))!["dueAt"]!.GetValue<DateTimeOffset>().ShouldBeGreaterThan(story.Host.Clock.GetUtcNow());
+        // The ninetieth day is a Sunday.
+        $"{(await Line(story, story.Leader))!["dueAt"]}".ShouldStartWith("2026-12-21");
 
         // An extension that nobody answered before the decision waits no longer.
         await story.Act(story.Officer, "extension", new { reason = "等待结果" });
