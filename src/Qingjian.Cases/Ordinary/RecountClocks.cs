@@ -15,8 +15,8 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
         var today = db.Today;
         var clocks = await db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null).OrderBy(c => c.OpenedAt).ToListAsync(stop);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
-        // One that is paused is worked out when it goes on.
-        foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(pause => pause.Until is not null)))
+        // One that is paused is worked out when it goes on, unless it had run out before the pause.
+        foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(p => p.Until is not null || p.From > clock.NotBefore)))
         {
             var was = clock.Shown;
             Clocks.Recount(clock, book, today, because);
