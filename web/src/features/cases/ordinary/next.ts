@@ -97,7 +97,7 @@ export function hintOf({ act, paper, violation }: Offer, file: CaseFileView, cho
   const it = file.case
   if (violation) return file.violations[violation - 1]?.causeName ?? ''
   if (act === file.goal?.act && file.goal.why) return file.goal.why
-  if (act === 'answerStatement' && it.defence?.statedAt) return `申辩 ${dayText(it.defence.statedAt)}收到，待逐条答复`
+  if (act === 'answerStatement' && it.defence?.statedAt) return `申辩 ${dayText(it.defence.statedOn ?? it.defence.statedAt)}提出，待逐条答复`
   if (act === 'recordReinspection' && it.rectification) {
     return `责令改正${it.rectification.servedOn ? ` ${dayText(it.rectification.servedOn)}送达` : '尚未送达'}，到场看是否改正`
   }
