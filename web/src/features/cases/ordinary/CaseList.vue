@@ -44,7 +44,7 @@ const others = stages.filter(one => rare.includes(one.key))
 
 <template>
   <ListPage read-back name="cases" title="案件" path="/api/cases" :states="tabs" :row-path="row => `/cases/${row.id}`" search-for="案由、当事人、文号、线索号"
-    :shows="['title', 'number', 'state', 'clockDue', 'fine', 'officers', 'foundOn', 'filedOn', 'labels']" :many-forms="forms"
+    :shows="['title', 'number', 'state', 'clockDue', 'officers', 'fine', 'foundOn', 'filedOn', 'labels']" :many-forms="forms"
     :looks="{ clockDue: { minWidth: 200 }, labels: { text: row => [...row.importedOn ? ['历史导入'] : [], ...row.labels].join('、') } }"
     :empty="{ title: '暂无案件', detail: '现场检查查实的线索，可由执法人员在线索页“提请立案”。' }">
     <template #filters="{ filter, state }">
