@@ -29,6 +29,11 @@ const over = computed(() => props.procedure.stages.every(stage => stage.standing
 const todayAt = computed(() => Math.max(drawn.value.at(props.procedure.today), drawn.value.boxes.find(one => one.standing === 'now')?.left ?? 0))
 /** The first day makes way for it. */
 const startsAt = computed(() => (over.value || todayAt.value > 116 ? 0 : todayAt.value + 40))
+/** A limit long past has no room for its words before its mark; they go behind it, clear of the first day. */
+const limitWords = computed(() => {
+  const at = props.procedure.limit ? drawn.value.at(props.procedure.limit) : Infinity
+  return at < ROOM + 100 && todayAt.value > at + ROOM ? { left: `${Math.max(6, 150 - at)}px`, right: 'auto' } : undefined
+})
 </script>
 
 <template>
@@ -44,7 +49,7 @@ const startsAt = computed(() => (over.value || todayAt.value > 116 ? 0 : todayAt
           {{ dayText(procedure.from) }}{{ procedure.stages[0]?.name === '立案审批' ? ' 发现' : ' 立案' }}
         </span>
         <span v-if="procedure.limit" class="limit" :class="{ late: left! < 0 }" :style="{ left: `${drawn.at(procedure.limit)}px` }">
-          <b>{{ dayText(procedure.limit) }} {{ procedure.limitWord }}期满{{ procedure.provisional ? '（暂定）' : '' }}</b>
+          <b :style="limitWords">{{ dayText(procedure.limit) }} {{ procedure.limitWord }}期满{{ procedure.provisional ? '（暂定）' : '' }}</b>
         </span>
         <ol class="boxes">
           <li v-for="(one, at) in drawn.boxes" :key="at" :class="[one.standing, { undone: one.undone }]"
