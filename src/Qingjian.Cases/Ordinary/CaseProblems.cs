@@ -7,8 +7,8 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>The problems that were listed on the visits that a case came from.</summary>
 internal static class CaseProblems
 {
-    /// <param name="ClosesWithCase">Closing the case closes it, with the result of the case's re-inspection.</param>
-    internal sealed record OpenProblem(string Id, string Number, ProblemState State, bool ClosesWithCase);
+    /// <param name="FollowsCase">Closing the case submits it for 销号, with the result of the case's re-inspection.</param>
+    internal sealed record OpenProblem(string Id, string Number, ProblemState State, bool FollowsCase);
 
     public static async Task<List<OpenProblem>> Open(MattersDb db, Case file, CancellationToken stop)
     {
@@ -17,7 +17,7 @@ internal static class CaseProblems
         return [.. all.Where(each => each.State != ProblemState.Closed).Select(each => new OpenProblem(each.Id, each.Number, each.State, settled))];
     }
 
-    public static async Task<Refusal?> Close(CaseWork work)
+    public static async Task<Refusal?> Submit(CaseWork work)
     {
         var all = await Of(work.Db, work.Case).ToListAsync(work.Stop);
         return Settled(work.Case, all) is { } order ? await work.Along<Problem, FollowOrder, FollowOrder.Ordered>(all[0], order) : null;

@@ -14,17 +14,12 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
 
     public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        Close(thing, work.Caller.Name, law, work);
-        work.Because(ask.Opinion);
-        return Task.FromResult<Refusal?>(null);
-    }
-
-    public static void Close(Problem thing, string? by, ProblemLaw rules, Work work)
-    {
-        (thing.ClosedBy, thing.ClosedAt) = (by, work.Now);
-        var steps = rules.On(work.Today);
+        (thing.ClosedBy, thing.ClosedAt) = (work.Caller.Name, work.Now);
+        var steps = law.On(work.Today);
         // What came back once is always looked at again.
         if (thing.EnterpriseId is not null && (thing.RecurrenceOf is not null || steps.IsSampled(thing.Id)))
             thing.RecheckOn = work.Today.AddDays(steps.LookBackAfter);
+        work.Because(ask.Opinion);
+        return Task.FromResult<Refusal?>(null);
     }
 }

@@ -44,7 +44,7 @@ internal static class ProblemLife
         .House<RouteProblem, NamedUnit>("route", "对应责任单位", From(Open))
         .House<WithdrawProblem, Plain>("call-off", "撤销", From([Listed, .. Open, Mended, Closed]).To(Withdrawn))
         .House<RelieveProblem, Plain>("relieve", "恢复为整改中", From(Urged, Summoned, HandedOver).To(Assigned))
-        .House<FollowOrder, FollowOrder.Ordered>("follow-order", "随责令改正更新", From([Listed, .. Open, Mended, Closed]).Or(Listed, Assigned, Closed))
+        .House<FollowOrder, FollowOrder.Ordered>("follow-order", "随责令改正更新", From([Listed, .. Open, Mended]).Or(Listed, Assigned, Mended))
         .House<LookBack, LookBack.Due>("look-back", "发起回头看", From(Closed))
         .House<EndLookBack, EndLookBack.Result>("looked-back", "回头看结果", From(Closed));
 }

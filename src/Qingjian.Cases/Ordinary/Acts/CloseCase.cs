@@ -29,7 +29,7 @@ internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plai
         var tracks = await work.Tracks();
         var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(file, papers, tracks, work.Caller.Name, work.Today));
         file.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
-        if ((await EndTasks(work) ?? await CaseProblems.Close(work)) is { } open)
+        if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
             return open;
         await work.Clocks.Close(file.Id, work.Today, "已结案", work.Stop);
         work.Act.Tell(new CaseClosed(file.Id, file.Number, file.Division, work.Today));

@@ -15,18 +15,14 @@ internal sealed class UpdateOrderedProblems(MattersDb db, Desk<Problem> desk) : 
         var problems = db.Set<Problem>().Where(each => each.State != ProblemState.Withdrawn);
         var valid = db.Set<SiteOrder>().Where(each => each.State != SiteOrderState.Revoked);
         var revoked = db.Set<SiteOrder>().Where(each => each.State == SiteOrderState.Revoked);
-        var underway = db.Set<Case>().Where(each => CaseLife.Underway.Contains(each.State));
         // Only pairs that may be out of step are read.
         var pairs =
             from order in db.Set<SiteOrder>()
             join visit in db.Inspections on order.NotebookId equals visit.NotebookId
             join problem in problems on visit.TaskId equals problem.TaskId
             where problem.AssignedIn == null
-            where problem.State != ProblemState.HandedOver
+            where problem.State != ProblemState.HandedOver && problem.State != ProblemState.Closed
             where order.State != SiteOrderState.Revoked || problem.State == ProblemState.Assigned
-            where problem.State != ProblemState.Closed || problem.MendedAt == null
-            where problem.State != ProblemState.Closed || order.CaseId != null || order.Finding != ReinspectionFinding.Corrected
-            where problem.State != ProblemState.Closed || order.CaseId == null || underway.Any(file => file.Id == order.CaseId)
             where !problems.Any(other => other.TaskId == problem.TaskId && other.Id != problem.Id)
             where !valid.Any(other => other.NotebookId == order.NotebookId && other.Id != order.Id)
             select new

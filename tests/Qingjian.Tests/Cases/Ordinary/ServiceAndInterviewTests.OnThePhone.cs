@@ -113,7 +113,10 @@ public abstract partial class ServiceAndInterviewTests
         FollowOrder.Next(assigned, second).ShouldBeNull();
         FollowOrder.Next(assigned, second with { Replaces = true }).ShouldBe(ProblemState.Assigned);
         await Reinspect("2026-09-28", "corrected").Done();
-        (await StateOfProblem()).ShouldBe("closed");
+        (await StateOfProblem()).ShouldBe("mended");
+        // After 退回整改 the same re-inspection does not submit it again.
+        assigned.MendedAt = assigned.ListedAt;
+        FollowOrder.Next(assigned, second with { CorrectedOn = new DateOnly(2026, 9, 28) }).ShouldBeNull();
         await story.Leader.Take(path, "reopen", new { reason = "结果选错" }).Done();
         (await StateOfProblem()).ShouldBe("assigned");
         await Reinspect("2026-09-28", "continuing").Done();

@@ -151,7 +151,7 @@ public abstract class WorkedChainTests(HostFixture host)
         });
         (await story.Read(story.Leader))["openProblems"]![0]!["id"]!.GetValue<string>().ShouldBe(problem);
         await story.Act(story.Leader, "close", new { });
-        (await story.Read(story.Leader))["openProblems"]!.AsArray().ShouldBeEmpty();
+        (await story.Read(story.Leader))["openProblems"]![0]!["state"]!.GetValue<string>().ShouldBe("mended");
         (await lead.GetFromJsonAsync<JsonNode>($"/api/tasks/{task}"))!["state"]!.GetValue<string>().ShouldBe("closed");
         (await story.Read(story.Leader))["case"]!["state"]!.GetValue<string>().ShouldBe("closed");
 
