@@ -147,7 +147,7 @@ internal sealed record Pressing(
             overdue.Id,
             overdue.EnterpriseName ?? overdue.Number,
             overdue.Division,
-            $"{overdue.Kind.InChinese()}投诉已逾期",
+            $"{overdue.Kind.InChinese()}投诉",
             Attention.Nobody,
             overdue.State == ComplaintState.Received ? "没人受理" : "没有答复",
             overdue.ReceivedAt,
