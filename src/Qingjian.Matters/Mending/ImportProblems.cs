@@ -112,7 +112,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
             cells.Fills(Source, source.InChinese());
             cells.Fills(Found, found, "没有填写，取导入当天。");
             var place = cells.Optional(Place) ?? firm?.Address ?? divisions.NameOf(division);
-            cells.Fills(Place, place, firm is null ? "没有填写，取区县。" : "没有填写，取企业地址。");
+            cells.Fills(Place, place, firm is null ? "没有填写，取区县。" : "没有填写，取企业地址。", byDefault: true);
             cells.Fills(Source, source.InChinese());
             cells.Fills(Found, found, "没有填写，取今天。");
             if (firm is not null && cells.Optional(Division) is not null)

@@ -147,7 +147,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             cells.Choice(Rating, RatingsOrNone, null)
         );
         var place = cells.Check.Optional(Place, Place, cells.Text(Place)) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
-        cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。");
+        cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
         cells.Fills(Ending, state.InChinese());
         var mask = InformantMask.Sparing([party.Source?.ContactPhone ?? ""], "", "", text, place);
         var masked = FreeTexts

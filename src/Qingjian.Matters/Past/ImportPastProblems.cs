@@ -91,7 +91,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
             cells.Fault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
         else if (state is { } open && ProblemLife.Open.Contains(open) && due < Db.Today)
             cells.Check.Note(MendBy, "期限已经过去，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
-        cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。");
+        cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
         cells.Fills(State, state?.InChinese(), "没有填写，有销号日期。");
         var key =
             day is not { } on ? null

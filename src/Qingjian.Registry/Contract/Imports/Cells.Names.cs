@@ -13,10 +13,10 @@ public sealed partial class Cells
     private const int MostCandidates = 12;
 
     /// <summary>Says what is stored for a cell that was left empty; nothing where it is filled in. Without a reason it is the column's default.</summary>
-    public void Fills(string title, string? value, string? why = null)
+    public void Fills(string title, string? value, string? why = null, bool byDefault = false)
     {
         if (!string.IsNullOrEmpty(value) && IsEmpty(title))
-            Stores(title, value, why ?? "没有填写，取默认值。", byDefault: why is null);
+            Stores(title, value, why ?? "没有填写，取默认值。", byDefault || why is null);
     }
 
     /// <summary>The same for a day.</summary>
