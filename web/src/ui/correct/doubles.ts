@@ -32,7 +32,7 @@ export async function askForDoubles(path: string, body: unknown) {
     linesOf(one.matter.text),
   ])))
   const title = type === 'task' ? '这家企业已有没去的任务，可以一次检查' : '可能已经登记过'
-  const goesOn = await ElMessageBox.confirm(message, title, { confirmButtonText: '不是重复，继续', cancelButtonText: '先不登记', type: 'warning' })
+  const goesOn = await ElMessageBox.confirm(message, title, { confirmButtonText: '仍然登记', cancelButtonText: '先不登记', type: 'warning' })
     .then(() => true, () => false)
   if (!goesOn) throw new Problem(422, 'likely-double', '尚未登记', `可能与${found[0]!.number}重复。核对后可以再提交。`)
 }
