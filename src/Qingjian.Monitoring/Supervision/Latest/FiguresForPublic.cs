@@ -31,10 +31,18 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         string? Unit
     );
 
-    public async Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken stop) =>
-        (await latest.Of(PeriodKind.Hour, null, stop))
-            .GroupBy(row => row.EnterpriseId)
-            .ToDictionary(same => same.Key, same => same.First().State is var worst && worst == LatestState.Over ? "高于限值" : worst.InChinese());
+    public async Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken stop)
+    {
+        var worst = (await latest.Of(PeriodKind.Hour, null, stop)).DistinctBy(row => row.EnterpriseId).ToList();
+        var idle = await sources.Enterprises([.. worst.Where(row => row.State == LatestState.Stopped).Select(row => row.EnterpriseId)], stop);
+        return worst.ToDictionary(
+            row => row.EnterpriseId,
+            row =>
+                row.State == LatestState.Over ? "高于限值"
+                : idle.GetValueOrDefault(row.EnterpriseId) is { State: EnterpriseState.Closed } ? "关闭"
+                : row.State.InChinese()
+        );
+    }
 
     public async Task<PublicFigures> Of(string enterpriseId, CancellationToken stop)
     {
