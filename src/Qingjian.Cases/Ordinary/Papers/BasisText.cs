@@ -39,6 +39,9 @@ internal static partial class BasisText
         if (compared is not { Undecided: false, Options.Count: > 0, Other: { } old })
             return "";
         var fine = old.Terms().Fine is { } terms && (terms.Min ?? terms.Max) is not null ? $"，罚款为{terms.InWords()}" : "";
+        // The sentence before this one has named the duty.
+        if (law.Broken().ViolatedLaw == old.ViolatedLaw)
+            return $"行为发生时的处罚依据是{CaseText.Article(old.PenaltyLaw)}{fine}。";
         return $"行为发生时的规定是{CaseText.Article($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{fine}。";
     }
 

@@ -142,6 +142,7 @@ public sealed class CaseLawTests
         BasisText.Earlier(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldBeEmpty();
         var stored = Choice("V040", "V040/code/plan");
         stored.Broken().ShouldBe(stored.Chosen);
+        BasisText.Earlier(stored with { NamesEarlierDuty = true }, Firm, false).ShouldNotContain("第七十八条");
         (stored with { NamesEarlierDuty = true }).Broken().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
         BasisText.Changed(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("新的规定处罚较轻");
         BasisText.Changed(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldNotContain("较轻");
