@@ -1,9 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Matters;
+using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Access;
@@ -113,6 +115,19 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         shown["year"]!["loadings"]!.AsArray().Count.ShouldBe(2);
         shown["days"]!.AsArray().Single(d => d!["date"]!.GetValue<string>() == "2027-01-14")!["workday"]!.GetValue<bool>().ShouldBeFalse();
         await host.TellFacts();
+
+        // A clock that was stored as paused, although it had run out before the pause, gets its last day back.
+        var recounted = await host.InScope(async all =>
+        {
+            var clocks = all.GetRequiredService<MattersDb>().Set<DeadlineInstance>();
+            var clock = await clocks.SingleAsync(each => each.OwnerId == story.Case && each.Key == "decision");
+            (clock.DueOn, clock.NotBefore) = (null, new DateOnly(2027, 1, 14));
+            clock.Pauses = [new(new(2027, 2, 1), null, "crime_transfer", "移送")];
+            var running = all.GetServices<IRunningDeadlines>().OfType<Qingjian.Cases.Ordinary.RecountClocks>().Single();
+            await running.Recount(all.GetRequiredService<ILawInForce>().Book, "测试", default);
+            return clock;
+        });
+        recounted.DueOn.ShouldBe(new(2027, 1, 18));
     }
 
     private static readonly string Shipped = Path.Combine(HostFixture.Repository, "law", "calendar", "2027.json");
