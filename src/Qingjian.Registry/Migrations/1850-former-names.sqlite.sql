@@ -1,5 +1,5 @@
 -- A firm that was renamed earlier is found by its former names, and its posts and accounts take its present one.
-CREATE TEMP TABLE renamed_firm AS
+CREATE TABLE renamed_firm AS
   SELECT DISTINCT firm.id, firm.name, former.row ->> 'name' AS was
   FROM platform_former former JOIN registry_enterprise firm ON firm.id = former.object_id
   WHERE former.kind = 'registry.enterprise' AND (former.row ->> 'name') <> firm.name;
