@@ -117,6 +117,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         await host.TellFacts();
 
         // A clock that was stored as paused, although it had run out before the pause, gets its last day back.
+        host.Clock.SetBeijing(2027, 3, 1);
         var recounted = await host.InScope(async all =>
         {
             var clocks = all.GetRequiredService<MattersDb>().Set<DeadlineInstance>();
@@ -127,6 +128,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
             await running.Recount(all.GetRequiredService<ILawInForce>().Book, "测试", default);
             return clock;
         });
+        story.Day(10, 12);
         recounted.DueOn.ShouldBe(new(2027, 1, 18));
     }
 
