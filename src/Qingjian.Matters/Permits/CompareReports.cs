@@ -50,8 +50,7 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
             .OrderByDescending(line => line.EnteredAt)
             .DistinctBy(line => (line.EnterpriseId, line.Place, line.Factor))
             .ToLookup(line => line.EnterpriseId);
-        var duties =
-            stated.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, stop) : null;
+        var duties = stated.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, stop) : null;
         var rule = law.Checks.On(period.Last).Body;
         return firms.ToDictionary(
             firm => firm,
