@@ -94,7 +94,7 @@ async function disputed() {
   await submit(page, '开展初评')
   const enterprise = await desk('qiye1')
   await visit(enterprise, '/credit')
-  await enterprise.locator('.el-table__body tr.el-table__row', { hasText: year }).locator('td').first().locator('button, a').first().click()
+  await enterprise.locator('.el-table__body tr.el-table__row', { hasText: year }).locator('button, a').first().click()
   await expectText(enterprise, `${year} 年度环境信用评价`, '扣分情形')
   await doAct(enterprise, '提出异议', () => fill(enterprise, '理由', '督办单所列时段为标准气校准'), '提出异议')
   await expectText(enterprise, '有异议')
