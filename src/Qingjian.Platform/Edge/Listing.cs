@@ -38,6 +38,10 @@ public sealed record ListQuery(
     /// <summary>Ids of the enterprises that the free text finds by a new name, which their older matters do not bear.</summary>
     internal List<string>? Renamed { get; init; }
 
+    /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
+    public async Task<ListQuery> WithRenamed(IEnterpriseNames names, CancellationToken stop) =>
+        Text is { } text ? this with { Renamed = [.. await names.RenamedTo(text, stop)] } : this;
+
     internal int Skip => Whole ? 0 : (Math.Clamp(Page, 1, 1_000_000) - 1) * Take;
     internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
 

@@ -12,11 +12,10 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
     public ListQuery Query { get; private set; } = query;
     public CancellationToken Stop => stop;
 
-    /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
     public async Task FindRenamed()
     {
-        if (Query.Text is { } text && services.GetService<IEnterpriseNames>() is { } names)
-            Query = Query with { Renamed = [.. await names.RenamedTo(text, stop)] };
+        if (Query.Text is not null && services.GetService<IEnterpriseNames>() is { } names)
+            Query = await Query.WithRenamed(names, stop);
     }
 
     /// <summary>Calls a method and waits for its result.</summary>

@@ -101,9 +101,9 @@ internal static class ListOutreach
         ));
     }
 
-    private static async Task<Ok<Totals>> Sum([AsParameters] ListQuery query, string? material, MattersDb db, CancellationToken stop)
+    private static async Task<Ok<Totals>> Sum([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken stop)
     {
-        var visits = Register.Narrowed(Visits(db, new(material)), query);
+        var visits = Register.Narrowed(Visits(db, new(material)), await query.WithRenamed(names, stop));
         var copies = db.Set<OutreachHandout>().Where(each => visits.Any(task => task.Id == each.TaskId)).Being(each => each.MaterialId, material);
         return TypedResults.Ok(
             new Totals(

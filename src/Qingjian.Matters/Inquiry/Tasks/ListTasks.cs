@@ -131,8 +131,13 @@ internal static class ListTasks
         [AsParameters] ListQuery query,
         [AsParameters] Filter filter,
         MattersDb db,
+        IEnterpriseNames names,
         CancellationToken stop
-    ) => TypedResults.Ok(await TaskStages.Count(Register.Narrowed(Rows(db, filter with { Result = null }, query with { State = null }), query), db.Now, stop));
+    )
+    {
+        var rows = Rows(db, filter with { Result = null }, query with { State = null });
+        return TypedResults.Ok(await TaskStages.Count(Register.Narrowed(rows, await query.WithRenamed(names, stop)), db.Now, stop));
+    }
 
     private static IQueryable<FieldTask> Rows(MattersDb db, Filter filter, ListQuery query)
     {

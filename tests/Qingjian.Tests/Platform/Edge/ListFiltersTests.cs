@@ -1,12 +1,14 @@
+using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Matters;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Matters;
+using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
 
@@ -63,13 +65,25 @@ public abstract class ListFiltersTests(HostFixture host)
     }
 
     [Fact]
-    public async Task Tasks_are_also_asked_for_by_the_id_of_a_renamed_enterprise()
+    public async Task The_new_name_of_an_enterprise_finds_its_earlier_task_in_the_list_and_in_its_tabs()
     {
-        var query = new ListQuery("鼎盛") { Renamed = ["renamed-firm"] };
-        var asked = await host.InScope(services =>
-            Task.FromResult(services.GetRequiredService<MattersDb>().Tasks.Saying(query, task => task.Target).ToQueryString())
-        );
-        asked.ShouldContain("renamed-firm");
+        var scene = await MattersScene.Set(host);
+        using var lead = await scene.Lead();
+        using var engineer = await host.Engineer();
+        var enterpriseId = await engineer.NewEnterprise("沐辰包装厂");
+        await lead.PostAsJsonAsync(
+                "/api/tasks",
+                new
+                {
+                    enterpriseId,
+                    element = "air",
+                    matter = "排气筒",
+                }
+            )
+            .Done();
+        await engineer.PutAsJsonAsync($"/api/sources/{enterpriseId}", RegistryHosts.Enterprise("鼎盛彩印厂", version: 1)).Done();
+        (await lead.Read("/api/tasks?q=鼎盛")).GetProperty("total").GetInt32().ShouldBe(1);
+        (await lead.Read("/api/tasks/stages?q=鼎盛")).EnumerateArray().Sum(stage => stage.GetProperty("count").GetInt32()).ShouldBe(1);
     }
 
     [Fact]
