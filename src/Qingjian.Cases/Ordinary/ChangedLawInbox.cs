@@ -35,7 +35,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
     {
         var handles = Handles(file.Roles);
         if (law.Outdated(file, db.Today) is null)
-            return handles && await weighing.UnusedTable(file, stop) is not null ? "有新的裁量表，请核对罚款数额" : null;
+            return handles && await weighing.UnusedTable(file, stop) is not null ? "按新的裁量表核对罚款数额" : null;
         if (file.ChoosesBasis())
             return handles ? "法律已有变化，请重新选定依据" : null;
         return $"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查";
