@@ -59,6 +59,10 @@ export const overlaps = page => page.evaluate(() => {
     const seen = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2)
     return seen && (control.contains(seen) || seen.contains(control) || seen.closest('a, button'))
   })
+  // A link that runs over two lines has a box in each. What lies below the end of the scrolling page is hidden.
+  const boxesOf = control => [...control.getClientRects()].map(({ left, right, top, bottom }) =>
+    ({ left, right, top, bottom: Math.min(bottom, control.closest('#content')?.getBoundingClientRect().bottom ?? bottom) }))
+  const boxes = controls.map(boxesOf)
   for (let i = 0; i < controls.length; i++) {
     for (let j = i + 1; j < controls.length; j++) {
       const [one, two] = [controls[i], controls[j]]
@@ -69,9 +73,8 @@ export const overlaps = page => page.evaluate(() => {
           && one.closest('.el-input, .el-select, .el-date-editor'))
       )
         continue
-      // A link that runs over two lines has a box in each.
       const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3
-      if ([...one.getClientRects()].some(a => [...two.getClientRects()].some(b => meet(a, b)))) found.push(
+      if (boxes[i].some(a => boxes[j].some(b => meet(a, b)))) found.push(
         `"${(one.innerText || one.ariaLabel || one.tagName).slice(0, 20)}" lies over "${(two.innerText || two.ariaLabel || two.tagName).slice(0, 20)}"`,
       )
     }
