@@ -20,6 +20,8 @@ async function overCap() {
   await lead.locator('.el-dialog:visible .el-radio').first().click()
   await fill(lead, '检查事项', '危险废物台账')
   await press(lead, '发起任务')
+  // The visits that used up the cap are still to be made, so the page offers to join them.
+  await lead.getByRole('button', { name: '仍然登记' }).click()
   await lead.getByText('这家企业当年已安排检查').waitFor()
   await send()
   const refused = await submit(lead, '派发').catch(fault => fault.message)
