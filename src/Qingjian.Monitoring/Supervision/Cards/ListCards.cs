@@ -101,7 +101,7 @@ internal static class ListCards
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, Desk<Card> desk, CancellationToken stop)
     {
-        if (await db.Set<Card>().AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, stop) is not { } card)
+        if (await Rows(db).FirstOrDefaultAsync(c => c.Id == id, stop) is not { } card)
             return Problems.NotFound();
         var control = await db.Set<ControlOrder>().AsNoTracking().FirstOrDefaultAsync(order => order.CardId == id, stop);
         var restriction = control is null

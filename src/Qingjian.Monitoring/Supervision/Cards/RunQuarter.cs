@@ -67,7 +67,7 @@ internal static class RunQuarter
         ).ToDictionary(card => card.EnterpriseId!);
         var units = await count.Of(first, end < today ? end : today, rule, stop);
         var main = rule.AirFactors.Concat(rule.WaterFactors).ToHashSet();
-        var emitted = (await amounts.Of(RateLevel.Enterprise, request.Year, null, db.Caller.Division, stop))
+        var emitted = (await amounts.Of(RateLevel.Enterprise, request.Year, null, db.Caller.Division, stop, until: end))
             .Where(row => row.PermitTonnes is not null && main.Contains(row.Factor))
             .ToLookup(row => row.EnterpriseId!, row => new YearAmount(row.FactorName, row.Total / 1000m, row.PermitTonnes!.Value));
         var january = new DateOnly(request.Year, 1, 1);

@@ -69,6 +69,7 @@ public abstract class CardTests(HostFixture host)
 
         using var enterprise = await scene.Enterprise();
         (await enterprise.GetFromJsonAsync<JsonElement>("/api/cards")).GetProperty("total").GetInt32().ShouldBe(0);
+        (await enterprise.GetAsync($"/api/cards/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await Act(officer, card, "approve")).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         await Done(leader, scene, "approve");
         (await Code(await officer.PostAsJsonAsync("/api/cards/runs", new { year = 2026, quarter = 4 }))).ShouldBe("quarter-decided");
