@@ -10,8 +10,16 @@ namespace Qingjian.Matters.Draws;
 [Issues("JOINT")]
 internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, Plain>
 {
+    /// <summary>A drawn task that was merged into another is over when that one is.</summary>
+    public static Task<int> OpenVisits(MattersDb db, string drawId, CancellationToken stop)
+    {
+        var open = db.Tasks.Where(task => !TaskLife.Ended.Contains(task.State));
+        var drawn = db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId);
+        return drawn.CountAsync(task => !TaskLife.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), stop);
+    }
+
     public override async Task<Refusal?> Not(Draw thing, Work work) =>
-        await db.Tasks.IgnoreQueryFilters().CountAsync(task => task.DrawId == thing.Id && !TaskLife.Ended.Contains(task.State), work.Stop) is > 0 and var open
+        await OpenVisits(db, thing.Id, work.Stop) is > 0 and var open
             ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 

@@ -13,7 +13,7 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk, Desk<FieldTask> 
     public async Task Run(CancellationToken stop)
     {
         foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(stop))
-            if (!await HasOpenVisit(draw.Id, stop))
+            if (await PublishDraw.OpenVisits(db, draw.Id, stop) == 0)
                 await desk.Each<PublishDraw, Plain>([draw.Id], each => new(each.Version), stop);
             else if (draw.PartlyAt is null && db.Today >= draw.PublishBy)
                 await desk.Each<PublishFinished, Plain>([draw.Id], each => new(each.Version), stop);
@@ -27,15 +27,6 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk, Desk<FieldTask> 
         ).ToListAsync(stop);
         await tasks.Each<CallOffDrawnTask, Reasoned>(orphans, task => new(task.Version, "抽查已经作废"), stop);
     }
-
-    // A drawn task that was merged into another is over when that one is.
-    private Task<bool> HasOpenVisit(string drawId, CancellationToken stop) =>
-        db.Tasks.AnyAsync(
-            task =>
-                task.DrawId == drawId
-                && (!TaskLife.Ended.Contains(task.State) || db.Tasks.Any(host => host.Id == task.MergedInto && !TaskLife.Ended.Contains(host.State))),
-            stop
-        );
 }
 
 /// <summary>Tells whoever dispatches when visits that were sent out can no longer take place: an inspector has left, a firm has closed.</summary>
