@@ -182,6 +182,9 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         return null;
     }
 
+    /// <summary>Refuses a strict caller who is no officer of the case; released programs could set basis and fine under any officer's name.</summary>
+    public Refusal? MayNotWeigh() => Strict && !ByHandler ? Refusal.Of("not-handler", "法律依据和罚款数额由本案的承办人提出，请联系承办人。") : null;
+
     /// <summary>Refuses unless the caller is an officer of the case and both officers may enforce in its division today (办法30 art 6; 处罚法 art 42).</summary>
     public async Task<Refusal?> Uncertified()
     {

@@ -38,7 +38,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
 
     protected override async Task<bool> Useful(CaseWork work) => await work.FineBarred() is null;
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.Case.Violations().All(one => one.Law is null) ? NoBasis : null);
+    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.Case.Violations().All(one => one.Law is null) ? NoBasis : work.MayNotWeigh());
 
     private static Refusal NoBasis => Refusal.Of("no-basis", "请先选定法律依据，再作裁量（生态环境行政处罚办法第四十一条）。");
 

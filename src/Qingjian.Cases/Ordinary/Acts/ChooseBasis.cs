@@ -40,6 +40,8 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         public int? Violation { get; init; }
     }
 
+    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.MayNotWeigh());
+
     protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Choose(work, request));
 
     private Refusal? Choose(CaseWork work, Request request)

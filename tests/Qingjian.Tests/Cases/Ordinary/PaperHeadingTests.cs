@@ -284,6 +284,8 @@ public abstract class PaperHeadingTests(HostFixture host)
             .ShouldBeTrue();
         using var stranger = await host.As(Role.EnforcementOfficer);
         await story.Refused(stranger, "correct-party", await story.Party(), "not-handler");
+        stranger.DefaultRequestHeaders.Add("X-Strict", "1");
+        await story.Refused(stranger, "basis", new { key = "V003/code", reason = "不是本案的人" }, "not-handler");
 
         await story.Act(story.Officer, "correct-party", await story.Party(right, reason: "与营业执照核对"));
         var file = await story.Leader.Read($"/api/cases/{story.Case}");
