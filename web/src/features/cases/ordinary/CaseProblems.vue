@@ -16,5 +16,5 @@ defineProps<{ file: CaseFileView }>()
 </template>
 
 <style scoped>
-.problems { margin-block: var(--gap-3); font-size: 13px; }
+.problems { margin-top: var(--gap-3); margin-bottom: var(--gap-3); font-size: 13px; }
 </style>
