@@ -2,7 +2,6 @@ using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Storage;
 
@@ -59,7 +58,7 @@ public static class ListFilters
 
     /// <summary>Whether such rows store the id of their enterprise.</summary>
     internal static bool HasEnterprise<T>() =>
-        (typeof(T).IsAssignableTo(typeof(IOfEnterprise)) || typeof(T).IsAssignableTo(typeof(ILiving)))
+        (typeof(T).IsAssignableTo(typeof(IOfEnterprise)) || typeof(T).IsAssignableTo(typeof(IVersioned)))
         && typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId)) is { CanWrite: true };
 
     /// <summary>Speeds up a condition of the caller's own that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not take
