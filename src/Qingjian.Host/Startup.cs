@@ -140,8 +140,6 @@ internal static class Startup
         await KeyRotation.Begin(app.Services, Console.WriteLine, CancellationToken.None);
         await app.Services.RecallSettings(CancellationToken.None);
         var demo = app.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new DemoOptions();
-        // Seeding uses one core, and the demo's people need every model at once.
-        var models = demo.Enabled ? Task.Run(app.Services.LearnTables) : Task.CompletedTask;
         // The demo's loggers must be registered before the gateway listens, and a gateway of a cluster must not listen on what it read minutes ago.
         if (demo.Enabled || app.Services.GetRequiredService<Node>().Clustered)
             await app.Services.GetRequiredService<Preparation>().StartingAsync(CancellationToken.None);
@@ -154,7 +152,6 @@ internal static class Startup
             await app.Services.SeedDutyRoster("611000", CancellationToken.None);
             await app.Services.SeedAlarmConditions("611000", CancellationToken.None);
         }
-        await models;
         app.ListenForPhones();
         await StartOrEnd(app);
         app.InvitePhones(Console.Out);
