@@ -111,7 +111,11 @@ internal static class ListDraws
         );
     }
 
-    internal sealed record Visit(DrawnSource Source, FieldTask Task);
+    internal sealed record Visit(DrawnSource Source, FieldTask Task)
+    {
+        /// <summary>Somebody was sent who was drawn neither for this task nor for the one that it joined. Only <see cref="Results"/> sets it.</summary>
+        public bool Reassigned { get; init; }
+    }
 
     /// <summary>What was drawn with its visits, in the order drawn.</summary>
     internal static IQueryable<Visit> Visits(MattersDb db, string drawId) =>
@@ -125,9 +129,14 @@ internal static class ListDraws
     internal static async Task<List<Visit>> Results(MattersDb db, string drawId, CancellationToken stop)
     {
         var visits = await Visits(db, drawId).ToListAsync(stop);
-        var joined = visits.Where(each => each.Task.Found is null).Select(each => each.Task.MergedInto).OfType<string>().ToList();
+        var joined = visits.Select(each => each.Task.MergedInto).OfType<string>().ToList();
         var hosts = await db.Tasks.IgnoreQueryFilters().AsNoTracking().Where(task => joined.Contains(task.Id)).ToDictionaryAsync(task => task.Id, stop);
-        return visits.ConvertAll(each => hosts.GetValueOrDefault(each.Task.MergedInto ?? "") is { } host ? each with { Task = host } : each);
+        return visits.ConvertAll(each =>
+        {
+            var made = hosts.GetValueOrDefault(each.Task.MergedInto ?? "", each.Task);
+            var named = made.Crew.Select(member => member.PersonId).Except(each.Task.DrawnCrew).Except(made.DrawnCrew);
+            return each with { Task = each.Task.Found is null ? made : each.Task, Reassigned = named.Any() };
+        });
     }
 
     /// <summary>What a visit came to, in the words of the public page.</summary>

@@ -82,7 +82,7 @@ internal static class PublicDraws
                     each.Source.Place > drawn
                 )),
                 pending,
-                visits.Count(each => each.Task.Crew.Exists(member => !each.Task.DrawnCrew.Contains(member.PersonId)))
+                visits.Count(each => each.Reassigned)
             )
         );
     }

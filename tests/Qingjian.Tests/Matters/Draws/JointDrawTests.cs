@@ -1,7 +1,9 @@
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Draws;
+using Qingjian.Matters;
 using Qingjian.Matters.Draws;
+using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
@@ -73,9 +75,20 @@ public sealed class JointDrawTests(SqliteHost host) : IClassFixture<SqliteHost>
         (await lead.GetAsync($"/api/tasks/{joint.Text("taskId")}").Done()).Text("partners").ShouldMatch("^市场监管局 王(伟|芳|小明)");
 
         (await lead.Take(at, "publish").Code()).ShouldBe("draw-unfinished");
-        foreach (var pick in picks.Where(pick => pick.Text("task") != "dismissed"))
+        foreach (var pick in picks.Where(pick => pick.Text("task") != "dismissed" && pick.Text("enterpriseId") != stays))
             await lead.Take($"/api/tasks/{pick.Text("taskId")}", "dismiss", new { reason = "停产" }).Done();
+
+        // A drawn task that joins another is over only when that one is, and its inspectors still count as drawn.
+        var daily = (await lead.PostAsJsonAsync("/api/tasks", new PlanCheck.Request(stays, "air", "查看无组织排放")).Done()).Id();
+        var drawn = await host.InScope(async services => (await services.GetRequiredService<MattersDb>().Tasks.FindAsync(joint.Text("taskId")))!);
+        await lead.Take($"/api/tasks/{daily}", "merge", new { number = drawn.Number }).Done();
+        (await lead.Take(at, "publish").Code()).ShouldBe("draw-unfinished");
+        await lead.Take($"/api/tasks/{daily}", "dismiss", new { reason = "停产" }).Done();
         await lead.Take(at, "publish").Done();
+        await SetCrew(daily, drawn.DrawnCrew[0], scene.Uncertified);
+        (await stranger.Read($"/api/public/draws/{id}")).GetProperty("reassigned").GetInt32().ShouldBe(1);
+        await SetCrew(daily, drawn.DrawnCrew[0], drawn.DrawnCrew[1]);
+        (await stranger.Read($"/api/public/draws/{id}")).GetProperty("reassigned").GetInt32().ShouldBe(0);
         var letter = await lead.GetStringAsync($"/api/papers/{(await lead.GetAsync(at).Done()).Each("papers", "id").ShouldHaveSingleItem()}");
         (letter.Contains("联合甲厂：没有检查", StringComparison.Ordinal), letter.Contains("联合检测", StringComparison.Ordinal)).ShouldBe((true, false));
         var file = await stranger.GetStringAsync($"/api/public/draws/{id}/file");
@@ -111,6 +124,15 @@ public sealed class JointDrawTests(SqliteHost host) : IClassFixture<SqliteHost>
         await security.PostAsJsonAsync($"/api/accounts/{account}/disabled", new { disabled = true, reason = "调离" }).Done();
         (await lead.GetAsync("/api/draws/proposal").Done()).Each("leftOut", "reason").ShouldContain("王执法的账号已停用。");
     }
+
+    private Task<bool> SetCrew(string task, string first, string second) =>
+        host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<MattersDb>();
+            (await db.Tasks.FindAsync(task))!.Crew = [new(first, "甲", "", ""), new(second, "乙", "", "")];
+            await db.Commit(new Act("test.scene", "scene", "crew", "派人"), default);
+            return true;
+        });
 
     private Task<bool> Change(Func<RegistryDb, Task> change) =>
         host.InScope(async services =>
