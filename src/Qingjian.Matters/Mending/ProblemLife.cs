@@ -25,7 +25,7 @@ internal static class ProblemLife
         .Act<RecordTalk, RecordTalk.Request>("talk", "记录约谈", Duty.TriageClues, From(Open).Or(Summoned))
         .Act<CloseProblem, CloseProblem.Request>("close", "销号", Duty.TriageClues, From(Mended).To(Closed))
         .Reviews()
-        .Act<Reasoned>("return", "退回整改", Duty.TriageClues, From(Mended).To(Assigned))
+        .Act<ReturnProblem, ReturnProblem.Request>("return", "退回整改", Duty.TriageClues, From(Mended).To(Assigned))
         .Act<Reasoned>("withdraw", "撤销", Duty.TriageClues, From(Listed, Assigned).To(Withdrawn))
         .Act<UrgeProblem, UrgeProblem.Request>("urge", "签发督办", Duty.TriageClues, From(Assigned).To(Urged))
         .Together()

@@ -18,6 +18,7 @@ namespace Qingjian.Tests.Matters.Mending;
     typeof(AnswerProblem),
     typeof(RecordTalk),
     typeof(CloseProblem),
+    typeof(ReturnProblem),
     typeof(UrgeProblem),
     typeof(SummonProblem),
     typeof(HandOverProblem),
@@ -127,7 +128,10 @@ public abstract class ProblemTests(HostFixture host)
                 }
             )
             .Done();
-        await lead.PostAsJsonAsync($"{at}/return", new { version = version + 2, reason = "照片看不清" }).Done();
+        (await lead.Take(at, "return", new { reason = "只改了一部分", mendBy = "2026-12-01" }).Code()).ShouldBe("problem-due");
+        await lead.PostAsJsonAsync($"{at}/return", new ReturnProblem.Request(version + 2, "只改了一部分", "补齐台账", new DateOnly(2026, 12, 28))).Done();
+        var returned = (await lead.Read(at)).GetProperty("thing");
+        (returned.Text("demand"), returned.Text("mendBy")).ShouldBe(("补齐台账", "2026-12-28"));
         await lead.PostAsJsonAsync(
                 $"{at}/report",
                 new
@@ -139,6 +143,7 @@ public abstract class ProblemTests(HostFixture host)
             )
             .Done();
         (await lead.PostAsJsonAsync($"{at}/close", new { version = version + 4, opinion = "属实" }).Refused()).Problem.Text("code").ShouldBe("problem-own");
+        (await lead.Take(at, "return", new { reason = "还要几天", mendBy = "2026-12-31" }).Code()).ShouldBe("problem-own");
         using var leader = await host.As(Role.BureauLeader, "611000");
         await leader.PostAsJsonAsync($"{at}/close", new { version = version + 4, opinion = "属实" }).Done();
         (await lead.GetAsync("/api/problems/standing").Done())
