@@ -11,7 +11,8 @@ namespace Qingjian.Platform.Corrections;
 /// <param name="Division">The county, where none was.</param>
 /// <param name="Place">The place or whoever is meant, as it was typed.</param>
 /// <param name="Text">What is wrong.</param>
-public sealed record EnteredMatter(string? EnterpriseId = null, string? Division = null, string? Place = null, string? Text = null);
+/// <param name="OuterNumber">Number of the hotline's order that is being entered.</param>
+public sealed record EnteredMatter(string? EnterpriseId = null, string? Division = null, string? Place = null, string? Text = null, string? OuterNumber = null);
 
 /// <summary>A stored matter that a new one may repeat.</summary>
 /// <param name="Number">Its number.</param>

@@ -260,8 +260,10 @@ public abstract class SlipTests(HostFixture host)
             division = "611002",
             place = "河滨路口",
             text = "烧烤店油烟很大，不敢开窗户",
+            outerNumber = "",
         };
         (await Doubles("complaint", again)).ShouldBe([$"/complaints/{order}"]);
+        (await Doubles("complaint", again with { outerNumber = "SL105" })).ShouldBeEmpty();
         var (_, clue) = await it.Accepted("SL006");
         var task = await it.Scene.TaskFor(it.Lead, clue);
         (await Doubles("clue", new { enterpriseId = it.Wrong, text = "污水有臭味。" })).ShouldBe([$"/clues/{clue}"]);

@@ -21,6 +21,7 @@ export async function askForDoubles(path: string, body: unknown) {
     division: field('division'),
     place: type === 'problem' ? field('target') : field('place'),
     text: field('text', 'content', 'matter'),
+    outerNumber: field('outerNumber'),
   }
   // It is a hint: where it cannot be had, the entry goes on.
   const found = await call('POST', '/api/corrections/doubles', { type, matter }).catch(() => [])
