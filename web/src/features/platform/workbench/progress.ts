@@ -14,7 +14,9 @@ async function draws(): Promise<Progress[]> {
   return Promise.all(items.map(async draw => {
     const { all: { done, total, expected } } = await get(`/api/draws/${draw.id}/progress`)
     const year = draw.year === thisYear() ? '' : `${draw.year}年`
-    return { name: `${year}第${draw.quarter}季度双随机`, path: `/draws/${draw.id}`, done, total, expected, say: pace(done, expected) }
+    const alone = items.every(other => other === draw || other.year !== draw.year || other.quarter !== draw.quarter)
+    const name = alone ? `${year}第${draw.quarter}季度双随机` : `${year}双随机${draw.number.replace(/^.*〕/, '')}`
+    return { name, path: `/draws/${draw.id}`, done, total, expected, say: pace(done, expected) }
   }))
 }
 
