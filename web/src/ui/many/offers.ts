@@ -7,8 +7,8 @@ export type NotDone = Schemas['NotDone']
 /** An act as it stands with the ticked things. `fields` is its form, where it has one. */
 export type Offer = Schemas['CheckManyOffer'] & { key: string, fields?: readonly AskedField[] }
 
-/** Forms that the server does not describe, by act. */
-export type OwnForms = Readonly<Record<string, readonly AskedField[]>>
+/** Forms that the server does not describe, by act. One that must fetch its choices is a function, called once a ticked thing can take the act. */
+export type OwnForms = Readonly<Record<string, readonly AskedField[] | (() => Promise<readonly AskedField[]>)>>
 
 /** A field of such a form. */
 export const ownField = (key: string, label: string, kind: AskedField['kind'], more: Partial<AskedField> = {}): AskedField =>
@@ -19,13 +19,13 @@ const SINGLY = 'taken-singly'
 // Files, ticks and what only the thing's own page can offer to choose from belong to one thing.
 const isOfOne = ({ kind, key }: AskedField) => kind === 'files' || kind === 'ticks' || (kind === 'text' && /(Id|Code)$/.test(key))
 
-function formOf({ path, act }: Schemas['CheckManyOffer'], own: OwnForms) {
-  const fields = own[act] ?? (path ? fieldsOf(path.replace('{id}', '{}')) : undefined)
+function formOf({ path }: Schemas['CheckManyOffer'], own?: readonly AskedField[]) {
+  const fields = own ?? (path ? fieldsOf(path.replace('{id}', '{}')) : undefined)
   return fields?.some(field => field.required && isOfOne(field)) ? undefined : fields?.filter(field => !isOfOne(field))
 }
 
 /** What the server offers, with its form. An act whose form cannot be filled in once for all is taken singly. */
-export function offerOf(served: Schemas['CheckManyOffer'], own: OwnForms = {}): Offer {
+export function offerOf(served: Schemas['CheckManyOffer'], own?: readonly AskedField[]): Offer {
   const offer = { ...served, key: `${served.type}.${served.act}` }
   if (served.asks !== 'form') return offer
   const fields = formOf(served, own)

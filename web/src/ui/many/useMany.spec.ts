@@ -1,13 +1,13 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it, vi } from 'vitest'
 import { defineComponent, h } from 'vue'
-import { useMany, type Many } from './useMany'
+import { useMany, type Many, type ManyHow } from './useMany'
 
 const taken: string[][] = []
 const offer = { type: 'task', word: '接受', usual: true, path: '/api/tasks/{id}/accept', asks: 'nothing', text: null, cannot: [], readFirst: [] }
 
 /** So many tasks that can be accepted; the server refuses the first when it is tried. */
-async function ticked(count: number) {
+async function ticked(count: number, how?: ManyHow) {
   taken.length = 0
   vi.stubGlobal('fetch', async (request: Request) => {
     const { ids, things } = await request.json() as { ids?: string[], things: { id: string }[] }
@@ -18,7 +18,7 @@ async function ticked(count: number) {
     return Response.json({ done: part.filter(id => id !== '0'), kept: [], refused, untried: [] })
   })
   let many!: Many
-  mount(defineComponent(() => { many = useMany(); return () => h('i') }))
+  mount(defineComponent(() => { many = useMany(how); return () => h('i') }))
   many.tick(Array.from({ length: count }, (_, at) => ({ id: `${at}`, name: `任务${at}` })))
   await many.check()
   return many
@@ -33,6 +33,18 @@ it('sends each thing once however often the button is pressed, and keeps what wa
   expect(taken.flat()).toHaveLength(25)
   expect(many.things.map(thing => thing.id)).toEqual(['0'])
   expect(many.verdict('0')?.why).toBe('刚被他人修改')
+})
+
+it('fetches a form only when a ticked thing can take its act, and once for a selection', async () => {
+  const [accept, dismiss] = [vi.fn(() => Promise.resolve([])), vi.fn(() => Promise.resolve([]))]
+  const many = await ticked(0, { forms: () => ({ accept, dismiss }) })
+  expect(accept).not.toHaveBeenCalled()
+  for (const id of ['1', '2']) {
+    many.tick([{ id, name: id }])
+    await many.check()
+  }
+  expect(accept).toHaveBeenCalledTimes(1)
+  expect(dismiss).not.toHaveBeenCalled()
 })
 
 it('stops after the part that is on its way, and keeps the rest ticked', async () => {

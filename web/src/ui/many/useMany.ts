@@ -1,5 +1,6 @@
 import { computed, onActivated, onScopeDispose, reactive, ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
+import type { AskedField } from '@/api/forms'
 import { asProblem, Problem } from '@/api/problem'
 import type { Filled } from '../asked'
 import { sayDone, sayKept, sayProblem } from '../say'
@@ -53,6 +54,15 @@ export function useMany(how: ManyHow = {}) {
     return { id, code: 'other-kind', why: `这一项不能在这里${chosen.value.word}，请打开后办理。`, errors: null, mendPath: null }
   }
 
+  /** Forms that were fetched for this selection, by act. */
+  const fetched = new Map<string, readonly AskedField[]>()
+  async function ownForm(act: string, needed: boolean) {
+    const form = how.forms?.()?.[act]
+    if (typeof form !== 'function') return form
+    if (needed && !fetched.has(act)) fetched.set(act, await form())
+    return fetched.get(act)
+  }
+
   let turn = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   async function check() {
@@ -62,7 +72,8 @@ export function useMany(how: ManyHow = {}) {
     if (!checking.value) return
     try {
       const { versions, acts } = await call('POST', '/api/many/check', { ids: [...ticked.value.keys()] })
-      if (mine === turn) [served.value, problem.value] = [{ versions, offers: acts.map(offer => offerOf(offer, how.forms?.())) }, undefined]
+      const offered = await Promise.all(acts.map(async offer => offerOf(offer, await ownForm(offer.act, offer.can.length > 0))))
+      if (mine === turn) [served.value, problem.value] = [{ versions, offers: offered }, undefined]
     }
     catch (thrown) {
       if (mine === turn) [served.value, problem.value] = [undefined, asProblem(thrown)]
@@ -70,10 +81,11 @@ export function useMany(how: ManyHow = {}) {
     if (mine === turn) checking.value = false
   }
   // Whoever comes back from reading one of them may have acted on it.
-  onActivated(() => { if (!running.value) void check() })
+  onActivated(() => { fetched.clear(); if (!running.value) void check() })
   onScopeDispose(() => clearTimeout(timer))
 
   function hold(next: ReadonlyMap<string, Picked>) {
+    if (ticked.value.size === 0) fetched.clear()
     ticked.value = next
     if (next.size === 0) [served.value, problem.value, wanted.value, failed.value, outcome.value] = [undefined, undefined, undefined, new Map(), '']
   }
@@ -125,6 +137,7 @@ export function useMany(how: ManyHow = {}) {
       if (done.length) sayDone(said)
       ;[failed.value, outcome.value, progress.value] = [refused, passed() ? said : '', undefined]
       hold(new Map([...ticked.value].filter(([id]) => !gone.has(id))))
+      fetched.clear()
       void check()
       how.done?.()
     }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
@@ -18,18 +18,17 @@ const router = useRouter()
 const divisions = useDivisions()
 const labelling = ref(false)
 const labels = useLoad(() => get('/api/case-labels/names'))
-const people = useLoad(() => get('/api/people', { size: 200 }), session.may('decideCases'))
-const forms = computed(() => {
-  const all = people.data.value?.items ?? []
-  const named = (some: typeof all) => Object.fromEntries(some.map(one => [one.id, `${one.name}（${one.organisation}）`]))
-  return {
-    replaceOfficer: [
+const forms = {
+  async replaceOfficer() {
+    const all = (await get('/api/people', { size: 200 })).items
+    const named = (some: typeof all) => Object.fromEntries(some.map(one => [one.id, `${one.name}（${one.organisation}）`]))
+    return [
       { ...ownField('personId', '不再承办', 'choice'), choices: named(all) },
       { ...ownField('successorId', '接替的承办人', 'choice'), choices: named(all.filter(one => one.onPost)) },
       ownField('reason', '理由', 'long'),
-    ],
-  }
-})
+    ]
+  },
+}
 
 // The usual stages as tabs; rare ones are found by the filter.
 const rare: readonly string[] = [

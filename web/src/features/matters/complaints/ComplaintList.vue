@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
@@ -16,13 +16,13 @@ const [session, divisions] = [useSession(), useDivisions()]
 const rates = useLoad(() => get('/api/complaints/rates', { from: today(-365), ...divisions.scope }))
 watch(() => divisions.scope, () => void rates.reload())
 useLive('complaints', () => void rates.reload())
-const running = useLoad(() => get('/api/complaints', { state: 'accepted', size: 200 }), session.may('triageClues'))
-useLive('complaints', () => { if (session.may('triageClues')) void running.reload() })
-const forms = computed(() => {
-  const joinable = (running.data.value?.items ?? []).filter(one => one.clueId)
-  const choices = Object.fromEntries(joinable.map(one => [one.number, plainText(`${one.number} ${one.enterpriseName ?? one.place}：${one.gist}`)]))
-  return { accept: fitted(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } }) }
-})
+const forms = {
+  async accept() {
+    const joinable = (await get('/api/complaints', { state: 'accepted', size: 200 })).items.filter(one => one.clueId)
+    const choices = Object.fromEntries(joinable.map(one => [one.number, plainText(`${one.number} ${one.enterpriseName ?? one.place}：${one.gist}`)]))
+    return fitted(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } })
+  },
+}
 const entering = ref(false)
 const share = (part: number, of: number) => `${Math.round(part / of * 100)}%`
 const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', query: { from: today(-365), to: today(), ...query } })
