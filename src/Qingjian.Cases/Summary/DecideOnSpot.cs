@@ -171,6 +171,9 @@ internal sealed class DecideOnSpot(
     internal static IEnumerable<LawCandidate> Unaggravated(IReadOnlyList<LawCandidate> all) =>
         all.Where(each => each.Tier?.If is not { } asked || all.Any(first => first.Key == each.Row() && first.Tier?.If == asked));
 
+    private LawChoice Choice(LawCandidate basis, CaseDraft draft) =>
+        new(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now) { NamesEarlierDuty = !basis.InForceOnActDay };
+
     private static FurtherPenalty? Warning(LawCandidate basis) => basis.Terms().Further.FirstOrDefault(each => each.Kinds.Contains(PenaltyKinds.Warning));
 
     private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken stop)
@@ -221,13 +224,14 @@ internal sealed class DecideOnSpot(
     {
         var receiver = ask.Receiver.Trim();
         var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Stop), work.Stop);
-        var basis = ask.BasisKey is null ? null : Bases(draft).First(each => each.Key == ask.BasisKey);
+        var choice = ask.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == ask.BasisKey), draft);
         var decision = await work.Issue("DOC27", head =>
             office.Quotation.Into(
-                spot.Party.Addressed(SpotPapers.Decision(spot, basis, head, ask.RefusedToSign, clocks.Limits(work.Today))),
+                spot.Party.Addressed(SpotPapers.Decision(spot, choice, head, ask.RefusedToSign, clocks.Limits(work.Today))),
                 spot.Violated,
                 spot.Basis,
-                Statutes.DayFor(draft.ActTo, basis?.ValidFrom, basis?.ValidTo)
+                Statutes.DayFor(draft.ActTo, choice?.Chosen.ValidFrom, choice?.Chosen.ValidTo),
+                choice?.Broken() is { InForceOnActDay: true } ? draft.ActTo : null
             )
         );
         (spot.Number, spot.PaperId) = (decision.Number!, decision.Id);
@@ -325,7 +329,7 @@ internal sealed class DecideOnSpot(
             return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
         if (BasisChoosing.Unfitting(basis, party, db.Strict) is { } unfitting)
             return Refusal.OfField(unfitting.Code, "basisKey", $"{CaseText.Article(basis.PenaltyLaw)}的这一档不适用于这一类当事人，请重新选择。");
-        var choice = new LawChoice(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now) { NamesEarlierDuty = !basis.InForceOnActDay };
+        var choice = Choice(basis, draft);
         var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today);
         if (compared?.Refuse(ask.Fine, "fine") is { } heavier)
             return heavier;

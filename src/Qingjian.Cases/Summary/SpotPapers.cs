@@ -12,15 +12,15 @@ namespace Qingjian.Cases.Summary;
 /// <summary>当场行政处罚决定书 (DOC27, 处罚法 art 52), the record of its steps (办法30 art 68), and its closing.</summary>
 internal static class SpotPapers
 {
-    public static IReadOnlyList<Block> Decision(SpotPenalty spot, LawCandidate? basis, PaperHead head, bool refusedToSign, DeadlineTable limits) =>
+    public static IReadOnlyList<Block> Decision(SpotPenalty spot, LawChoice? law, PaperHead head, bool refusedToSign, DeadlineTable limits) =>
         [
             .. PartyLines(spot.Party),
             Body($"{PaperWords.Of(spot.DecidedAt)}，我局执法人员{Pair(spot)}在{spot.Place}查明你（单位）有下列违法行为：{Ended(spot.Facts)}"),
             Body($"上述行为违反了{Article(spot.Violated)}的规定。执法人员已出示执法证件，告知拟作的处罚及其事实、理由、依据，并听取了你（单位）的陈述和申辩。"),
             Body(
-                $"{(basis is null ? "" : BasisText.Range(new(basis, [basis], "", "", spot.DecidedAt)))}{BasisText.Orders([basis])}"
+                $"{(law is null ? "" : BasisText.Applied(law, spot.Party, false) + BasisText.Range(law))}{BasisText.Orders([law?.Chosen])}"
                     + $"依据{Article(spot.Basis)}和《行政处罚法》第二十八条第一款、第五十一条的规定，我局责令你（单位）立即"
-                    + $"{(BasisText.Stopped([basis]) is { } stop ? $"{stop}，" : "")}改正，并当场作出如下行政处罚："
+                    + $"{(BasisText.Stopped([law?.Chosen]) is { } stop ? $"{stop}，" : "")}改正，并当场作出如下行政处罚："
             ),
             .. PenaltyLines(spot.Penalty()),
             .. spot.Fine is null ? Array.Empty<Block>() : [Body(Paying(spot, head.Agency, limits))],

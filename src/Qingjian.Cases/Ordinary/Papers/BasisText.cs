@@ -32,6 +32,13 @@ internal static partial class BasisText
         return $"{said}；本案{from}，据此计算为{result}。";
     }
 
+    /// <summary>Which law holds where it changed after the act, and the grounds of the choice.</summary>
+    public static string Applied(LawChoice law, Party party, bool defied)
+    {
+        var changed = law.Candidates.Any(each => !each.InForceOnActDay) && law.Candidates.Any(each => each.InForceOnActDay);
+        return (changed ? Earlier(law, party, defied) + Changed(law, party, defied) : "") + law.Grounds();
+    }
+
     /// <summary>Where a newer law is applied: what forbade and fined the act on its day. Nothing where that is not one known tier.</summary>
     public static string Earlier(LawChoice law, Party party, bool defied)
     {

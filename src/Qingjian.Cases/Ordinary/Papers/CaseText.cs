@@ -209,14 +209,7 @@ internal static partial class CaseText
     // A daily fine is a multiple of the first fine, and has no range.
     private static string Range(Case file, Violation one) => one.Law is { } law && file.Daily is null ? BasisText.Range(law) : "";
 
-    // Which law holds where it changed after the act.
-    private static string Applied(Case file, LawChoice? law)
-    {
-        if (law is null)
-            return "";
-        var changed = law.Candidates.Any(each => !each.InForceOnActDay) && law.Candidates.Any(each => each.InForceOnActDay);
-        return (changed ? BasisText.Earlier(law, file.Party, file.Defied()) + BasisText.Changed(law, file.Party, file.Defied()) : "") + law.Grounds();
-    }
+    private static string Applied(Case file, LawChoice? law) => law is null ? "" : BasisText.Applied(law, file.Party, file.Defied());
 
     /// <summary>The duties that were broken, e.g. 《水污染防治法》第十条.</summary>
     public static string Violated(IEnumerable<Violation> violations) => Article(string.Join('；', violations.Select(one => one.Law?.Broken().ViolatedLaw)));

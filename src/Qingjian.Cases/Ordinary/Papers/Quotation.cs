@@ -42,10 +42,11 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
     /// <param name="duty">The article that was broken.</param>
     /// <param name="penalty">The article that punishes it.</param>
     /// <param name="day">Whose wording is meant.</param>
-    public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, string duty, string penalty, DateOnly day)
+    /// <param name="dutyDay">The day for the duty, where an earlier law sets it.</param>
+    public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, string duty, string penalty, DateOnly day, DateOnly? dutyDay = null)
     {
         var (paper, quoted) = (blocks.ToList(), new HashSet<Citation>());
-        Before(paper, 0, [$"违反了{CaseText.Article(duty)}"], duty, day, quoted);
+        Before(paper, 0, [$"违反了{CaseText.Article(duty)}"], duty, dutyDay ?? day, quoted);
         Before(paper, 0, [$"依据{CaseText.Article(penalty)}"], penalty, day, quoted);
         return FullTitles.Into(paper, Titles([duty, penalty]));
     }

@@ -144,6 +144,7 @@ public sealed class CaseLawTests
         stored.Broken().ShouldBe(stored.Chosen);
         BasisText.Earlier(stored with { NamesEarlierDuty = true }, Firm, false).ShouldNotContain("第七十八条");
         (stored with { NamesEarlierDuty = true }).Broken().ViolatedLaw.ShouldStartWith("固体废物污染环境防治法第78条");
+        BasisText.Applied(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("第三十七条的规定，适用新的规定");
         BasisText.Changed(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("新的规定处罚较轻");
         BasisText.Changed(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldNotContain("较轻");
         var tier = stored.Chosen.Terms();
