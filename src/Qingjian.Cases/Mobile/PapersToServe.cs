@@ -33,7 +33,7 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
 
     internal sealed record Answer(IReadOnlyList<Due> Papers);
 
-    /// <summary>The latest of the caller's area, and the notices of his next visits.</summary>
+    /// <summary>The caller's own with the notices of his next visits, and the latest of his area.</summary>
     public async Task<Ok<Answer>> List(CancellationToken stop)
     {
         var me = db.Caller.PersonId;
@@ -45,14 +45,13 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
             .Select(task => task.Id)
             .Take(MostVisits)
             .ToListAsync(stop);
-        var papers = await db.Set<Paper>()
+        var waiting = db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => paper.ForParty && paper.Service == null && paper.CancelledReason == null && !Transfers.Contains(paper.Code))
-            .Where(paper => paper.OwnerType != "task" || visits.Contains(paper.OwnerId))
-            .OrderByDescending(paper => paper.IssuedAt)
-            .ThenBy(paper => paper.Id)
-            .Take(Most)
-            .ToListAsync(stop);
+            .Where(paper => paper.OwnerType != "task" || visits.Contains(paper.OwnerId));
+        List<string> handled = [.. visits, .. await Handled(waiting.Select(paper => paper.OwnerId), stop)];
+        var own = waiting.Where(paper => paper.IssuedBy == me || handled.Contains(paper.OwnerId));
+        List<Paper> papers = [.. await Latest(waiting, stop), .. await Latest(own, stop)];
         var due = new List<Due>();
         // Of a visit that was sent anew only the last notice holds.
         foreach (var paper in papers.DistinctBy(paper => paper.OwnerType == "task" ? paper.OwnerId : paper.Id))
@@ -81,6 +80,29 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
         var mine = paper.IssuedBy == me || file.Investigators.Any(each => each.PersonId == me);
         var (form, signer) = party.Kind == PartyKind.Person ? (PartyForm.NaturalPerson, party.Name) : (party.Form, party.LegalRepresentative);
         return new(file.OnTheSpot ? "spot-penalty" : "case", id, file.Heading(), party.Name, form, signer, party.Address, mine);
+    }
+
+    private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken stop) =>
+        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Most).ToListAsync(stop);
+
+    // Ids of those owners whose officer the caller is, and of his side tracks.
+    private async Task<List<string>> Handled(IQueryable<string> owners, CancellationToken stop)
+    {
+        var me = db.Caller.PersonId;
+        var named = $"%\"{me}\"%";
+        var files = await db.Set<Case>()
+            .Where(file => owners.Contains(file.Id) && EF.Functions.Like((string)(object)file.Roles, named))
+            .Select(file => new { file.Id, file.Roles })
+            .ToListAsync(stop);
+        var penalties = db.Set<SpotPenalty>().Where(spot => owners.Contains(spot.Id) && EF.Functions.Like((string)(object)spot.Officers, named));
+        var orders = db.Set<SiteOrder>().Where(order => owners.Contains(order.Id) && order.OfficerIds.Contains(me));
+        return
+        [
+            .. files.Where(file => file.Roles.Exists(role => role.PersonId == me && role.Role == CaseRoleKind.Investigator)).Select(file => file.Id),
+            .. await penalties.Select(spot => spot.Id).ToListAsync(stop),
+            .. await orders.Select(order => order.Id).ToListAsync(stop),
+            .. await tracks.HandledBy(me, stop),
+        ];
     }
 
     // As the page of its case would offer it: a superseded notice must not reach the party.

@@ -74,13 +74,20 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
     }
 
     /// <summary>The cases of those ids that name a track, whatever its kind and area.</summary>
-    public Task<List<string>> CasesOf(string[] ids, CancellationToken stop)
+    public Task<List<string>> CasesOf(string[] ids, CancellationToken stop) =>
+        OfAllKinds().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(stop);
+
+    /// <summary>Ids of the tracks of an officer's cases, whatever their kind and area.</summary>
+    public Task<List<string>> HandledBy(string personId, CancellationToken stop) =>
+        OfAllKinds().Where(track => track.Handlers.Contains(personId)).Select(track => track.Id).ToListAsync(stop);
+
+    private IQueryable<OfCase> OfAllKinds()
     {
         var all = string.Join(
             " UNION ALL ",
-            kinds.Select(kind => $"SELECT id AS \"Id\", case_id AS \"CaseId\" FROM {db.Model.FindEntityType(kind.Row)!.GetTableName()}")
+            kinds.Select(kind => $"SELECT id AS \"Id\", case_id AS \"CaseId\", handlers AS \"Handlers\" FROM {db.Model.FindEntityType(kind.Row)!.GetTableName()}")
         );
-        return db.Database.SqlQueryRaw<OfCase>(all).Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(stop);
+        return db.Database.SqlQueryRaw<OfCase>(all);
     }
 
     /// <summary>Tells the track whose paper it is that it was served.</summary>
@@ -90,7 +97,7 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
         return KindOf(name).Served is { } tell ? await tell(work, (await Find(name, work.Stop))!, new(paper, on)) : null;
     }
 
-    private sealed record OfCase(string Id, string CaseId);
+    private sealed record OfCase(string Id, string CaseId, string Handlers);
 
     private TrackKind KindOf(TrackName name) => kinds.Single(kind => kind.Type == name.Type);
 }

@@ -10,6 +10,7 @@ using Qingjian.Matters.Mending;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
@@ -188,10 +189,41 @@ public abstract partial class ServiceAndInterviewTests
         (await later.Read(later.Leader))["orders"]!.AsArray().Count.ShouldBe(1);
     }
 
+    private Task<int> IssueNewerPapersOfOthers(string paperId, int count) =>
+        host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<PlatformDb>();
+            var own = await db.Set<Paper>().SingleAsync(each => each.Id == paperId);
+            for (var made = 0; made < count; made++)
+                db.Add(
+                    new Paper
+                    {
+                        Id = NewId.Make(),
+                        OwnerType = "case",
+                        OwnerId = "another",
+                        Division = own.Division,
+                        Code = own.Code,
+                        Title = own.Title,
+                        ForParty = true,
+                        Content = own.Content,
+                        ContentSha256 = "",
+                        TemplateVersion = own.TemplateVersion,
+                        DocxSha256 = "",
+                        PrintedOn = own.PrintedOn,
+                        IssuedAt = own.IssuedAt.AddMinutes(1),
+                        IssuedBy = "colleague",
+                        IssuedByName = "同事",
+                    }
+                );
+            await db.Commit(new Act("test.seed", "test", "papers", "测试数据"), default);
+            return count;
+        });
+
     [Fact]
     public async Task A_late_receipt_from_the_phone_starts_the_clocks_on_the_day_of_service()
     {
         var (story, decision) = await Decided();
+        await IssueNewerPapersOfOthers(decision, 300);
         (await story.Second.Read("/api/field/papers")).Each("papers", "id").ShouldContain(decision);
         story.Day(10, 28);
         (await Signed(story, decision, Receipt(10, 23, "称不认可")).Code()).ShouldBe("left-unproved");
