@@ -32,7 +32,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
             .Where(file => codes.Contains(file.CauseCode) || (string)(object)file.Further != "[]")
             .ToListAsync(stop);
         var lines = new List<InboxItem>();
-        foreach (var file in cases.Where(file => file.Daily is null && file.Investigators.Any(role => role.PersonId == db.Caller.PersonId)))
+        foreach (var file in cases.Where(file => file.Daily is null && file.IsHandledBy(db.Caller.PersonId)))
             if (file.Violations().FirstOrDefault(Differs)?.Law?.Chosen is { } chosen)
                 lines.Add(
                     new(

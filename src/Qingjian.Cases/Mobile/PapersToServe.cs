@@ -77,7 +77,7 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
         var id = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), stop))?.CaseId ?? paper.OwnerId;
         if ((await db.Set<Case>().FindAsync([id], stop) ?? await standIns.Find(id, stop)) is not { Party: var party } file)
             return null;
-        var mine = paper.IssuedBy == me || file.Investigators.Any(each => each.PersonId == me);
+        var mine = paper.IssuedBy == me || file.IsHandledBy(me);
         var (form, signer) = party.Kind == PartyKind.Person ? (PartyForm.NaturalPerson, party.Name) : (party.Form, party.LegalRepresentative);
         return new(file.OnTheSpot ? "spot-penalty" : "case", id, file.Heading(), party.Name, form, signer, party.Address, mine);
     }

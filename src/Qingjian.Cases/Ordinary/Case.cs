@@ -242,6 +242,9 @@ internal sealed class Case : ILiving<CaseState>, IOfEnterprise
     /// <summary>The two officers who investigate.</summary>
     public IEnumerable<CaseRole> Investigators => Roles.Where(r => r.Role == CaseRoleKind.Investigator);
 
+    /// <summary>Whether a person is one of its two officers.</summary>
+    public bool IsHandledBy(string? personId) => Investigators.Any(each => each.PersonId == personId);
+
     /// <summary>Keeps what its inbox lines tell of the last act and of its running clocks.</summary>
     public void Acted(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
     {

@@ -52,7 +52,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public Approval? Approval { get; private set; }
 
     /// <summary>Whether the caller is one of the two officers of the case.</summary>
-    public bool ByHandler => file.Investigators.Any(each => each.PersonId == Caller.PersonId);
+    public bool ByHandler => file.IsHandledBy(Caller.PersonId);
 
     /// <summary>What the time line says beyond the act's own name.</summary>
     public void Say(string title, string? reason = null)
@@ -182,8 +182,11 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         return null;
     }
 
+    /// <summary>Refuses a caller who is no officer of the case, in these words.</summary>
+    public Refusal? OnlyHandlers(string message) => ByHandler ? null : Refusal.Of("not-handler", message);
+
     /// <summary>Refuses a strict caller who is no officer of the case; released programs could set basis and fine under any officer's name.</summary>
-    public Refusal? MayNotWeigh() => Strict && !ByHandler ? Refusal.Of("not-handler", "法律依据和罚款数额由本案的承办人提出，请联系承办人。") : null;
+    public Refusal? MayNotWeigh() => Strict ? OnlyHandlers("法律依据和罚款数额由本案的承办人提出，请联系承办人。") : null;
 
     /// <summary>Refuses unless the caller is an officer of the case and both officers may enforce in its division today (办法30 art 6; 处罚法 art 42).</summary>
     public async Task<Refusal?> Uncertified()
@@ -191,8 +194,8 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         var pair = file.Investigators.ToList();
         if (pair.Count < 2)
             return Refusal.Of("two-officers", "调查须由两名以上具有执法资格的人员进行，本案承办人不足两名（行政处罚法第四十二条）。");
-        if (!ByHandler)
-            return Refusal.Of("not-handler", "您不是本案的承办人，不能办理调查事项。请联系承办人或由负责人调整。");
+        if (OnlyHandlers("您不是本案的承办人，不能办理调查事项。请联系承办人或由负责人调整。") is { } stranger)
+            return stranger;
         foreach (var officer in pair)
             if (await office.Uncertified(officer.PersonId, file.Division, Stop) is { } why)
                 return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };

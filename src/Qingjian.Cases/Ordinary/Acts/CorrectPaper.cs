@@ -19,8 +19,7 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
         Uncorrectable(paper)
         ?? (
             paper.IsDecision() ? Refusal.Of("decision-corrected-by-head", "决定书的补正由作出决定的负责人办理。")
-            : work.ByHandler ? null
-            : Refusal.Of("not-handler", "您不是本案的承办人，不能补正本案文书。")
+            : work.OnlyHandlers("您不是本案的承办人，不能补正本案文书。")
         );
 
     protected static Refusal? Uncorrectable(Paper paper) =>

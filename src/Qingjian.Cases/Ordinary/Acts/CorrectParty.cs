@@ -35,8 +35,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
         public string? Position { get; init; }
     }
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.ByHandler ? null : Refusal.Of("not-handler", "您不是本案的承办人，不能补正当事人信息。请联系承办人。"));
+    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.OnlyHandlers("您不是本案的承办人，不能补正当事人信息。请联系承办人。"));
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -33,7 +33,7 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
         var file = work.Case;
         var asked = file.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };
         var then = "";
-        if (request.Granted && file.Investigators.Any(each => each.PersonId == asked.PersonId))
+        if (request.Granted && file.IsHandledBy(asked.PersonId))
         {
             if (!(await successor.Takes(work, asked.PersonId, request.SuccessorId)).Try(out var comes, out var why))
                 return why;

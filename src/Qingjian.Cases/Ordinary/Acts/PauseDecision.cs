@@ -41,8 +41,7 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
     /// <summary>The code of a ground in <c>law/deadlines</c>.</summary>
     public static string CodeOf(TimeNotCounted ground) => JsonNamingPolicy.SnakeCaseLower.ConvertName(ground.ToString());
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.ByHandler ? null : Refusal.Of("not-handler", "您不是本案的承办人，不能登记扣除的时间。"));
+    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.OnlyHandlers("您不是本案的承办人，不能登记扣除的时间。"));
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

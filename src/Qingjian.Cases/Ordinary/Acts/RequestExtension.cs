@@ -10,8 +10,8 @@ internal sealed class RequestExtension(CaseOffice office) : ActOnCase<Reasoned>(
 
     protected override async Task<Refusal?> Not(CaseWork work)
     {
-        if (!work.ByHandler)
-            return Refusal.Of("not-handler", "您不是本案的承办人，不能申请延期。");
+        if (work.OnlyHandlers("您不是本案的承办人，不能申请延期。") is { } stranger)
+            return stranger;
         if (work.Case.Extension is { Open: true })
             return Refusal.Of("extension-asked", "延期申请正在等待负责人审批。");
         if (!(await ExtendDecision.Next(work)).Try(out var found, out var over))

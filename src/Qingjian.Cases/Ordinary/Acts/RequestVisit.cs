@@ -13,7 +13,7 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
     internal sealed record Request(long Version, [Asks("目的")] VisitPurpose Purpose, [Asks("待查事项", Most = 1000)] string Matter) : IAsk;
 
     protected override async Task<Refusal?> Not(CaseWork work) =>
-        !work.ByHandler ? Refusal.Of("not-handler", "您不是本案的承办人，不能为本案申请检查。")
+        work.OnlyHandlers("您不是本案的承办人，不能为本案申请检查。") is { } stranger ? stranger
         : await Out(work) is [var visit, ..] ? Refusal.Of("visit-out", $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。")
         : null;
 

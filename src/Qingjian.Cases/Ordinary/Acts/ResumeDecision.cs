@@ -16,8 +16,7 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
 
     protected override async Task<bool> Useful(CaseWork work) => (await Open(work)).Count > 0;
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.ByHandler ? null : Refusal.Of("not-handler", "您不是本案的承办人，不能登记扣除的时间。"));
+    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.OnlyHandlers("您不是本案的承办人，不能登记扣除的时间。"));
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -95,7 +95,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         DateOnly today
     )
     {
-        var officers = file.Investigators.Any(each => each.PersonId == reader) ? "您" : string.Join("、", file.Investigators.Select(each => each.Name));
+        var officers = file.IsHandledBy(reader) ? "您" : string.Join("、", file.Investigators.Select(each => each.Name));
         if (Convicted(file, tracks) is { } ending)
             return ending;
         var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();

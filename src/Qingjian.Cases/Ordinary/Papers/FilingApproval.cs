@@ -86,7 +86,7 @@ internal static class FilingApproval
                     )
                     {
                         SignerId =
-                            asProposed && file.ImportedOn is null && file.Investigators.Any(each => each.PersonId == file.Filing.ProposedBy)
+                            asProposed && file.ImportedOn is null && file.IsHandledBy(file.Filing.ProposedBy)
                                 ? file.Filing.ProposedBy
                                 : null,
                     },

@@ -10,6 +10,7 @@ using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
+using Qingjian.Tests.Cases.Weighing;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -286,6 +287,8 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.Refused(stranger, "correct-party", await story.Party(), "not-handler");
         stranger.DefaultRequestHeaders.Add("X-Strict", "1");
         await story.Refused(stranger, "basis", new { key = "V003/code", reason = "不是本案的人" }, "not-handler");
+        await story.Act(story.Officer, "basis", new { key = "V003/code", reason = "行为时有效" });
+        await story.Refused(stranger, "assess", await story.ByTable(null, 150_000), "not-handler");
 
         await story.Act(story.Officer, "correct-party", await story.Party(right, reason: "与营业执照核对"));
         var file = await story.Leader.Read($"/api/cases/{story.Case}");
