@@ -34,6 +34,11 @@ const limitWords = computed(() => {
   const at = props.procedure.limit ? drawn.value.at(props.procedure.limit) : Infinity
   return at < ROOM + 100 && todayAt.value > at + ROOM ? { left: `${Math.max(6, 150 - at)}px`, right: 'auto' } : undefined
 })
+/** Where the mark of today would cover the words of the limit, they stand a row higher. */
+const crowded = computed(() => {
+  const gap = props.procedure.limit ? drawn.value.at(props.procedure.limit) - todayAt.value : Infinity
+  return !over.value && gap > -20 && gap < ROOM
+})
 </script>
 
 <template>
@@ -44,7 +49,7 @@ const limitWords = computed(() => {
         v-else-if="ahead">，虚框待办；办结案件还少，暂不推算天数</template></span>
     </h2>
     <div class="scroll">
-      <div ref="box" class="line">
+      <div ref="box" class="line" :class="{ crowded }">
         <span class="start" :style="{ left: `${startsAt}px` }">
           {{ dayText(procedure.from) }}{{ procedure.stages[0]?.name === '立案审批' ? ' 发现' : ' 立案' }}
         </span>
@@ -91,6 +96,7 @@ h2 { font-size: 15px; } h2 .hint { margin-left: 6px; font-weight: 400; }
 .boxes .ahead { border: 1px dashed var(--paused); color: var(--ink-2); }
 .limit { position: absolute; top: 8px; bottom: 0; border-left: 2px dashed var(--overdue); }
 .limit b { position: absolute; right: 6px; top: 0; color: var(--overdue-text); font-size: 13px; white-space: nowrap; }
+.crowded { margin-top: 14px; } .crowded .limit { top: -14px; }
 .spare { position: absolute; top: 54px; height: 0; border-top: 1px solid #7dbb93; text-align: center; font-size: 13px; }
 .spare i { position: relative; top: -12px; padding: 0 8px; background: var(--surface); color: var(--in-time-text); font-style: normal; white-space: nowrap; }
 .today { position: absolute; top: 18px; border-left: 2px solid var(--ink); pointer-events: none; }
@@ -107,7 +113,7 @@ h2 { font-size: 15px; } h2 .hint { margin-left: 6px; font-weight: 400; }
   .line { display: flex; flex-wrap: wrap; justify-content: space-between; gap: var(--gap-1) var(--gap-3); min-width: 0; padding-top: var(--gap-2); }
   .start, .limit, .limit b, .boxes li, .spare i, .track span { position: static; padding: 0; }
   .axis, .today, .track i { display: none; }
-  .limit { border: 0; }
+  .limit { border: 0; } .crowded { margin-top: 0; }
   .boxes { display: flex; flex-wrap: wrap; gap: 2px; width: 100%; } .boxes li { flex: 0 0 calc(25% - 2px); white-space: normal; text-align: center; }
   .spare { display: contents; }
   .track { width: 100%; height: auto; } .track span { white-space: normal; }
