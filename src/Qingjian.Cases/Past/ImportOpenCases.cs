@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
@@ -103,7 +104,7 @@ internal sealed partial class ImportOpenCases(
             {
                 Id = id,
                 Number = number,
-                Title = $"{party.Name}{cause!.Name}案",
+                Title = "",
                 ImportedOn = Db.Today,
                 Division = named.Division,
                 EnterpriseId = named.Source?.Id,
@@ -118,13 +119,15 @@ internal sealed partial class ImportOpenCases(
                 Facts = facts,
                 ActFrom = first ?? last!.Value,
                 ActTo = last!.Value,
-                CauseCode = cause.Code,
+                CauseCode = cause!.Code,
                 CauseName = cause.Name,
                 Roles = roles,
                 Filing = FilingElsewhere(filed!.Value),
                 FiledOn = filed,
                 CreatedAt = BeijingTime.StartOf(filed.Value),
             };
+            file.Name(law, Db.Today);
+            file.Retitle();
             clues.Bear(ClueOf(file), "bring-in", $"随在办案件{number}导入");
             await Resume(new CaseWork(caseOffice, file, desk.Happens(file, "bring-in", "", stop)), course);
             return (file, number);

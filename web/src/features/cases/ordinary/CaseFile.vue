@@ -32,7 +32,7 @@ import ViolationList from './ViolationList.vue'
 import VisitList from './VisitList.vue'
 import { drafting, formOf, paperForm, tellResultForm } from './acts'
 import { cards, leads, ownForms, showPart } from './beside'
-import { closedElsewhere, type CaseFileView } from './case'
+import { closedElsewhere, decidedElsewhere, type CaseFileView } from './case'
 import { area, form as formWith, type ActForm } from './fields'
 import { offersOf, type Offer } from './next'
 import { ordinalOf, several } from './violations'
@@ -181,11 +181,13 @@ const linking = (file: CaseFileView) => offersOf(file).find(one => one.act === '
             </section>
             <section class="card list grow long">
               <h2>
-                证据与待证事实 <small>{{ file.elements.length }} 项中 {{ file.elements.filter(one => one.evidenceIds.length).length }} 项有证据</small>
+                证据与待证事实
+                <small v-if="!decidedElsewhere(file)">{{ file.elements.length }} 项中 {{ file.elements.filter(one => one.evidenceIds.length).length }} 项有证据</small>
                 <button v-if="linking(file)" type="button" class="as-link" @click="take(linking(file)!)">对应证据</button>
                 <button type="button" class="as-link" @click="goTo('case-evidence')">全部证据 ›</button>
               </h2>
-              <ProofList :elements="file.elements" />
+              <p v-if="decidedElsewhere(file)" class="none hint">本案在导入前已作出决定，证据见原案卷。</p>
+              <ProofList v-else :elements="file.elements" />
             </section>
           </div>
           <div class="column">

@@ -25,6 +25,9 @@ export const originOf = ({ originalId, firmCaseId, case: { clueId } }: CaseFileV
 /** It was imported closed: there is no more to it than its row. */
 export const closedElsewhere = (file: CaseFileView) => !!file.importedOn && file.case.closing?.paperId === ''
 
+/** It was imported with its decision, so its evidence lies in the paper file. */
+export const decidedElsewhere = (file: CaseFileView) => !!file.importedOn && file.case.decision?.paperId === ''
+
 export const yuan = (amount: number) => moneyText(Math.round(amount * 100))
 
 /** 警告；罚款 390,000 元 */
