@@ -30,6 +30,7 @@ public abstract class LessonTests(HostFixture host)
         var lesson = (await clerk.GetAsync("/api/lessons?state=waiting").Done()).GetProperty("items").EnumerateArray().Single().Id();
         (await clerk.GetStringAsync("/api/inbox?kind=培训")).ShouldContain(lesson);
         (await clerk.GetStringAsync($"/api/lessons/{lesson}/files/{file}")).ShouldBe("课件");
+        (await clerk.GetAsync($"/api/files/{file}/about").Done()).Text("name").ShouldBe("课件.txt");
         (await other.GetAsync($"/api/lessons/{lesson}/files/{file}").Refused()).Status.ShouldBe(404);
         await clerk.PostAsJsonAsync($"/api/lessons/{lesson}/confirm", new { version = 1 }).Done();
         (await clerk.PostAsJsonAsync($"/api/lessons/{lesson}/confirm", new { version = 2 }).Refused()).Problem.Text("code").ShouldBe("lesson-read");

@@ -6,6 +6,7 @@ import type { RowOf, StoredFile } from '@/api/served'
 import { words } from '@/api/words'
 import ActDialog from '@/ui/ActDialog.vue'
 import { answerText, asked } from '@/ui/answers'
+import FileLinks from '@/ui/FileLinks.vue'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import LifePage from '@/ui/LifePage.vue'
@@ -44,7 +45,7 @@ const save = () => call('POST', `/api/self-audits/${id}/mend`,
             <p>{{ plainText(one.found) }}</p>
             <p v-if="one.mended">
               {{ dateText(one.mendedAt!) }} 整改：{{ plainText(one.mended) }}
-              <a v-for="(file, at) in one.fileIds" :key="file" :href="`/api/files/${file}`" target="_blank" rel="noopener">附件{{ at + 1 }}</a>
+              <FileLinks :ids="one.fileIds" />
             </p>
           </li>
         </ul>
@@ -73,7 +74,6 @@ h3 { margin: var(--gap-4) 0 var(--gap-2); font-size: 15px; }
 .problems { margin: 0; padding: 0; list-style: none; }
 .problems li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
 .problems p { margin: 4px 0 0; white-space: pre-wrap; }
-.problems a { margin-left: var(--gap-2); }
 dl { display: grid; grid-template-columns: minmax(0, 1fr) max-content; margin: 0; }
 dt, dd { margin: 0; padding: 6px 0; border-top: 1px solid var(--line); } dd { padding-left: var(--gap-4); }
 </style>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
 import { words } from '@/api/words'
+import FileLinks from '@/ui/FileLinks.vue'
 import LifePage from '@/ui/LifePage.vue'
 import { fullText, plainText } from '@/ui/words'
 
@@ -14,7 +15,7 @@ const id = String(useRoute().params.id)
       ['已学人员', it.readers.map(reader => `${plainText(reader.name)}（${fullText(reader.at)}）`).join('、') || '还没有']]">
     <template #default="{ thing }">
       <p class="said">{{ plainText(thing.text) }}</p>
-      <p v-for="(file, at) in thing.fileIds" :key="file"><a :href="`/api/lessons/${id}/files/${file}`" target="_blank" rel="noopener">附件{{ at + 1 }}</a></p>
+      <p v-if="thing.fileIds.length">附件：<FileLinks :ids="thing.fileIds" /></p>
     </template>
   </LifePage>
 </template>
