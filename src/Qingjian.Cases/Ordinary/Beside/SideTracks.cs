@@ -85,7 +85,9 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
     {
         var all = string.Join(
             " UNION ALL ",
-            kinds.Select(kind => $"SELECT id AS \"Id\", case_id AS \"CaseId\", handlers AS \"Handlers\" FROM {db.Model.FindEntityType(kind.Row)!.GetTableName()}")
+            kinds.Select(kind =>
+                $"SELECT id AS \"Id\", case_id AS \"CaseId\", handlers AS \"Handlers\" FROM {db.Model.FindEntityType(kind.Row)!.GetTableName()}"
+            )
         );
         return db.Database.SqlQueryRaw<OfCase>(all);
     }

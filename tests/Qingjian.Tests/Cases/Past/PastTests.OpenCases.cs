@@ -83,6 +83,7 @@ public abstract partial class PastTests
         await story.Act(story.Legal, "legal-review/return", new { reason = "补充取证" });
         await story.Act(story.Officer, "request-visit", new { purpose = "supplement", matter = "核实排放量" });
         var brought = (await story.Read(story.Leader))["case"]!;
+        brought["title"].Word().ShouldStartWith(past.Firm);
         (await past.Lead.GetStringAsync($"/api/clues/{brought["clueId"]}")).ShouldNotContain(brought["facts"].Word());
         await Run<CountRisk>();
         var credit = $"/api/sources/{story.EnterpriseId}/credit";

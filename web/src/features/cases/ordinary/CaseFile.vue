@@ -182,7 +182,9 @@ const linking = (file: CaseFileView) => offersOf(file).find(one => one.act === '
             <section class="card list grow long">
               <h2>
                 证据与待证事实
-                <small v-if="!decidedElsewhere(file)">{{ file.elements.length }} 项中 {{ file.elements.filter(one => one.evidenceIds.length).length }} 项有证据</small>
+                <small v-if="!decidedElsewhere(file)">
+                  {{ file.elements.length }} 项中 {{ file.elements.filter(one => one.evidenceIds.length).length }} 项有证据
+                </small>
                 <button v-if="linking(file)" type="button" class="as-link" @click="take(linking(file)!)">对应证据</button>
                 <button type="button" class="as-link" @click="goTo('case-evidence')">全部证据 ›</button>
               </h2>
