@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 using static System.FormattableString;
 
@@ -14,21 +15,12 @@ internal sealed record RepairCondition(string Name, bool Met, string Found);
 
 /// <summary>Whether a decision may be taken down early. Nobody ticks a condition: each is read from the file, when the party asks and again when the
 /// bureau grants.</summary>
-internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, ShowingTerms terms)
+internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, ShowingTerms terms, IEnumerable<IConduct> conduct)
 {
     public async Task<IReadOnlyList<RepairCondition>> Of(Publication publication, CancellationToken stop)
     {
         var (done, penalised) = (await cases.Performed(publication.CaseId, stop), publication.PenalisedOn());
-        // A new penalty counts wherever it was decided.
-        var again = publication.PartyId is null
-            ? null
-            : await db
-                .Publications.IgnoreQueryFilters()
-                .Where(p => p.PartyId == publication.PartyId && !p.NoPenalty && p.FellOn == null)
-                .Select(p => (DateOnly?)(p.FirstDecidedOn ?? p.DecidedOn))
-                .Where(on => on > penalised)
-                .OrderBy(on => on)
-                .FirstOrDefaultAsync(stop);
+        var again = publication.PartyId is { } party ? await PenalisedAgain(party, penalised, stop) : null;
         return
         [
             publication.RepairFrom is { } from
@@ -58,6 +50,19 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
         return unmet.Count == 0
             ? null
             : Refusal.Of("repair-unmet", $"尚不符合信用修复的条件：{string.Join('；', unmet)}。依据：{terms.On(publication.PenalisedOn()).Document}。");
+    }
+
+    // A new penalty counts wherever it was decided. An imported one has no publication, so the record of conduct is asked too.
+    private async Task<DateOnly?> PenalisedAgain(string party, DateOnly after, CancellationToken stop)
+    {
+        var days = await db
+            .Publications.IgnoreQueryFilters()
+            .Where(p => p.PartyId == party && !p.NoPenalty && p.FellOn == null)
+            .Select(p => (DateOnly?)(p.FirstDecidedOn ?? p.DecidedOn))
+            .ToListAsync(stop);
+        foreach (var source in conduct)
+            days.AddRange((await source.Of("penalty", [party], after, db.Today, stop)).Select(deed => (DateOnly?)deed.On));
+        return days.Where(on => on > after).Min();
     }
 
     private static string Performed(Performance? done) =>

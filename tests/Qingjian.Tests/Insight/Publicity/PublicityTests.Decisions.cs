@@ -200,6 +200,16 @@ public sealed partial class PublicityOnSqlite
         (await story.Public($"decisions/{publication.Last()}")).Text("shownUntil").ShouldBe("2027-10-23");
         var asked = story.Party.PostAsJsonAsync($"/api/my/penalties/{publication.Last()}/repair", new { statement = "已改正", promised = true });
         (await asked.Refusal("repair-unmet")).ShouldContain("2026年12月1日再次受到处罚");
+        // A penalty that only its case knows of counts too, as an imported one does.
+        await later.Change(
+            (file, _) =>
+            {
+                (file.EnterpriseId, file.ActedAt) = (story.EnterpriseId, Host.Clock.GetUtcNow());
+                file.Decision = file.Decision! with { On = new(2026, 11, 20) };
+            }
+        );
+        asked = story.Party.PostAsJsonAsync($"/api/my/penalties/{publication.Last()}/repair", new { statement = "已改正", promised = true });
+        (await asked.Refusal("repair-unmet")).ShouldContain("2026年11月20日再次受到处罚");
         await story.Sweep(2027, 10, 24, 0);
         var page = await story.Public($"decisions/{publication.Last()}");
         (await story.State(publication), page.Text("party"), page.Text("endNote")).ShouldBe(("expired", null!, "公示期已满，停止公示。"));
