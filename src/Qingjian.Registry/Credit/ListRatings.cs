@@ -23,8 +23,15 @@ internal static class ListRatings
         RatingState State,
         long Version,
         bool WithoutAccount,
-        DateOnly? ToldOn
-    );
+        DateOnly? ToldOn,
+        DateTimeOffset? AskedAt
+    )
+    {
+        /// <summary>The last day for objections as people read it, or that their time has not begun.</summary>
+        public string ObjectionEnd => Untold ? "未起算" : $"{ObjectUntil:yyyy-MM-dd}";
+
+        internal bool Untold => CreditRating.IsUntold(WithoutAccount, ToldOn, AskedAt);
+    }
 
     public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Duty.ReadSources, r => r.RatedAt)
     {
@@ -38,7 +45,8 @@ internal static class ListRatings
             r => string.Join('；', r.Deductions.Where(each => each.StruckFor is null).Select(each => $"{each.On:yyyy-MM-dd} {each.Name}（{each.What}）")),
             60
         ),
-        ["objectUntil"] = new("异议截止"),
+        // A day stays a date in the export.
+        ["objectUntil"] = new("异议截止", r => r.Untold ? r.ObjectionEnd : (object)r.ObjectUntil, 18),
         ["publishedOn"] = new("公布日期") { None = "未公布" },
         ["notice"] = new("书面告知", r => r.ToldOn is { } day ? $"{day:yyyy-MM-dd}" : (r.WithoutAccount ? "未登记" : ""), 14),
     };

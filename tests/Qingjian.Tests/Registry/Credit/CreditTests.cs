@@ -127,6 +127,7 @@ public abstract class CreditTests(HostFixture host)
         var path = $"/api/credit-ratings/{rows.Single(row => row.Text("enterpriseId") == firm).Id()}";
 
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
+        (await lead.GetAsync(path).Done()).GetProperty("thing").Text("objectionEnd").ShouldBe("未起算");
         (await engineer.Take(path, "tell", new { on = "2027-01-03" }).Code()).ShouldBe("rating-day");
         await engineer.Take(path, "tell", new { on = "2027-01-10" }).Done();
         await engineer.Take(path, "untell", new { reason = "选错了企业" }).Done();

@@ -9,7 +9,6 @@ import FileLinks from '@/ui/FileLinks.vue'
 import FormField from '@/ui/FormField.vue'
 import LifePage from '@/ui/LifePage.vue'
 import DeductionTable from './DeductionTable.vue'
-import { objectionEnd } from './objection'
 
 const id = String(useRoute().params.id)
 const path = `/api/credit-ratings/${id}` as const
@@ -35,7 +34,7 @@ const save = () => post(pathOf(path, asked.value!.act), { version: asked.value!.
 <template>
   <LifePage ref="page" :path="path" topic="credit-ratings" :title="rating => rating.enterpriseName" :subtitle="rating => `${rating.year} 年度环境信用评价`"
     :state="rating => words.RatingState[rating.state]"
-    :facts="rating => [['信用等级', words.CreditLevel[rating.level].word], ['得分', `${rating.points} 分`], ['异议截止', objectionEnd(rating)],
+    :facts="rating => [['信用等级', words.CreditLevel[rating.level].word], ['得分', `${rating.points} 分`], ['异议截止', rating.objectionEnd],
       ['书面告知', rating.toldOn], ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
     :looks="{ object: { primary: true }, publish: { primary: true }, review: { primary: true }, repair: { primary: true } }" @act="decide">
     <template #default="{ thing }">

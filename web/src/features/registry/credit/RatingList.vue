@@ -3,7 +3,6 @@ import { ref } from 'vue'
 import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
 import { plainText, today } from '@/ui/words'
-import { objectionEnd } from './objection'
 
 /** The latest that is over. */
 const lastYear = () => Number(today().slice(0, 4)) - 1
@@ -14,7 +13,6 @@ const noteUntold = (answer: unknown) => untold.value.push(...(answer as { withou
 <template>
   <ListPage name="credit" title="信用评价" path="/api/credit-ratings" search-for="企业、异议、答复"
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
-    :looks="{ objectUntil: { text: objectionEnd } }"
     :empty="{ title: '暂无信用评价', detail: '点“开展初评”，按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
     <template #actions="{ reload }">
       <AskButton path="/api/credit-ratings" word="开展初评" duty="editSources" next="有账号的企业随即收到结果，异议期从今天起算；没有账号的，从书面告知之日起算。"
