@@ -25,7 +25,7 @@ internal static class RegistryCorrections
             it.CorrectedBy("edit", "readmit").By(Duty.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
         );
         services.Corrects<CreditRating>(it =>
-            it.CorrectedBy("object", "review")
+            it.CorrectedBy("object", "untell", "withdraw-objection", "review")
                 .NotCorrected("扣分取自处罚和督办记录，请先更正那些记录。")
                 .NotWithdrawn("评价已经告知企业，有误的通过异议和复核改正。")
         );

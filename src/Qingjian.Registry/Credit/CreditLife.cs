@@ -16,6 +16,7 @@ internal static class CreditLife
         .Together()
         .Act<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Duty.EditSources, From(Told).To(Disputed))
         .Singly("每家企业的异议不同，须逐件登记。")
+        .Act<WithdrawRatingObjection, Reasoned>("withdraw-objection", "撤回异议登记", Duty.EditSources, From(Disputed).To(Told))
         .Act<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Duty.TriageClues, From(Disputed).To(Reviewed))
         .Act<PublishRating, Plain>("publish", "公布", Duty.Publish, From(Told, Reviewed).To(Published))
         .Act<SendMeasures, Plain>("send", "推送联合奖惩建议", Duty.Publish, From(Published))

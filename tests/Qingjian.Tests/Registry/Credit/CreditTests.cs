@@ -14,6 +14,7 @@ namespace Qingjian.Tests.Registry.Credit;
     typeof(TellRating),
     typeof(UntellRating),
     typeof(EnterRatingObjection),
+    typeof(WithdrawRatingObjection),
     typeof(ObjectToRating),
     typeof(StrikeDeductions),
     typeof(PublishRating),
@@ -51,6 +52,7 @@ public abstract class CreditTests(HostFixture host)
 
         (await lead.PostAsJsonAsync($"{path}/publish", new { version = 1 }).Refused()).Problem.Text("title").ShouldContain("2027年1月19日以前可以提出异议");
         await firm.PostAsJsonAsync($"{path}/object", new { version = 1, reason = "当日为标准气校准" }).Done();
+        (await engineer.Take(path, "withdraw-objection", new { reason = "选错了企业" }).Code()).ShouldBe("rating-objection-own");
         using var officer = await host.As(Role.SupervisionOfficer, "611000");
         (
             await officer
@@ -131,6 +133,8 @@ public abstract class CreditTests(HostFixture host)
         (await engineer.Take(path, "tell", new { on = "2027-01-03" }).Code()).ShouldBe("rating-day");
         await engineer.Take(path, "tell", new { on = "2027-01-10" }).Done();
         await engineer.Take(path, "untell", new { reason = "选错了企业" }).Done();
+        await engineer.Take(path, "enter-objection", new { on = "2027-01-12", reason = "另一家企业的异议" }).Done();
+        await engineer.Take(path, "withdraw-objection", new { reason = "选错了企业" }).Done();
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
         await engineer.Take(path, "tell", new { on = "2027-02-20" }).Done();
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-objection-runs");
