@@ -63,6 +63,7 @@ internal static class OrdinaryModule
         services.Hears<PersonRenamed, FollowPersonName>();
         services.AddScoped<Matters.Complaints.ICaseCourse, CourseOfCase>();
         services.AddScoped<IRunningDeadlines, RecountClocks>().AddScoped<IDecisions, Decisions>().AddScoped<ICasePublicity, CasePublicity>();
+        RecountClocks.AddDues(services);
         services.AddScoped<IReportable, ReportableCases>();
         return services.AddScoped<ISourceSearch, FindCases>().AddScoped<IBundleSource, CaseBundle>().AddScoped<IKeptEvidence, KeptCaseEvidence>();
     }

@@ -48,7 +48,11 @@ public static class CountedDues
         string Day(T thing) => due(thing) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(thing) : "不能确定";
     }
 
-    /// <summary>Works out again what <see cref="AddDue"/> declared, in a scope of the house. Each thing that moves has a commit of its own.</summary>
+    /// <summary>Has the stored inbox items of these things written again where this build gives other steps or days.</summary>
+    public static IServiceCollection AddDueTurns<T>(this IServiceCollection services, Expression<Func<T, bool>> runs)
+        where T : class, ILiving => services.AddSingleton(new Kind((scope, stop) => OutdatedTurns.Rewrite(scope.GetRequiredService<Desk<T>>().Db, runs, stop)));
+
+    /// <summary>Works out again what was declared here, in a scope of the house. Each thing that moves has a commit of its own.</summary>
     public static async Task Recount(IServiceProvider scope, CancellationToken stop)
     {
         foreach (var kind in scope.GetServices<Kind>())

@@ -9,6 +9,7 @@ using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
@@ -115,6 +116,18 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         shown["year"]!["loadings"]!.AsArray().Count.ShouldBe(2);
         shown["days"]!.AsArray().Single(d => d!["date"]!.GetValue<string>() == "2027-01-14")!["workday"]!.GetValue<bool>().ShouldBeFalse();
         await host.TellFacts();
+
+        // Inbox items that an earlier build counted differently follow without an act on the case.
+        await using (var scope = host.Services.AsHouse())
+        {
+            var turns = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.ObjectId == story.Case && row.DueAt != null);
+            var dues = turns.OrderBy(row => row.Ordinal).Select(row => row.DueAt);
+            var right = await dues.ToListAsync();
+            DateTimeOffset? early = right[0]!.Value.AddDays(-1);
+            await turns.ExecuteUpdateAsync(set => set.SetProperty(row => row.DueAt, early));
+            await scope.ServiceProvider.GetRequiredService<RecountDues>().Run(default);
+            (await dues.ToListAsync()).ShouldBe(right);
+        }
 
         // A clock that was stored as paused, although it had run out before the pause, gets its last day back.
         host.Clock.SetBeijing(2027, 3, 1);

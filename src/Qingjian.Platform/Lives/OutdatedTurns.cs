@@ -1,0 +1,47 @@
+using System.Linq.Expressions;
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Lives;
+
+/// <summary>Writes again the inbox items that an earlier build counted differently. The thing does not change, so its time line gets no line.</summary>
+internal static class OutdatedTurns
+{
+    private const int AtOnce = 200;
+
+    public static async Task Rewrite<T>(ModuleDb db, Expression<Func<T, bool>> runs, CancellationToken stop)
+        where T : class, ILiving
+    {
+        foreach (var ids in (await db.Set<T>().Where(runs).Select(thing => thing.Id).ToListAsync(stop)).Chunk(AtOnce))
+        {
+            var things = await db.Set<T>().AsNoTracking().Where(thing => ids.Contains(thing.Id)).ToListAsync(stop);
+            var rows = await db.Set<TurnRow>().IgnoreQueryFilters().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(stop);
+            var stored = rows.ToLookup(row => row.ObjectId);
+            foreach (var thing in things.Where(each => !Told(stored[each.Id]).SetEquals(Told(TurnRow.Of(each, db.Now)))))
+                await Write(db, thing, stored[thing.Id].FirstOrDefault(row => row.Ordinal == 0)?.Since ?? db.Now, stop);
+        }
+    }
+
+    private static HashSet<(InboxBox, string, long?)> Told(IEnumerable<TurnRow> rows) =>
+        [.. rows.Select(row => (row.Box, row.Step, row.DueAt?.ToUnixTimeMilliseconds()))];
+
+    private static async Task Write<T>(ModuleDb db, T thing, DateTimeOffset lastMoved, CancellationToken stop)
+        where T : class, ILiving
+    {
+        await db.Forget();
+        // The version is written back unchanged, which fails if somebody has acted since it was read.
+        db.Attach(thing).Property(each => each.Version).IsModified = true;
+        foreach (var row in await LifeLines.Turns(db, [thing], lastMoved, stop))
+            if (db.Entry(row).State == EntityState.Detached)
+                db.Add(row);
+        try
+        {
+            await db.WriteTurns([], stop);
+        }
+        catch (DbUpdateConcurrencyException)
+        {
+            // That act has written the items.
+        }
+        await db.Forget();
+    }
+}
