@@ -20,6 +20,7 @@ public static class DutyModule
     {
         services.AddOptions<DutyOptions>().Bind(configuration.GetSection("Duty")).ValidateDataAnnotations().ValidateOnStart();
         services.Hears<VerdictReached, RaiseAlarm>().Hears<LinkSilent, RaiseAlarm>().Hears<SupervisionEvent, RaiseAlarm>().Hears<OrderUnanswered, RaiseAlarm>();
+        services.Hears<OrderDecided, EndAlarms>();
         services.AddMessageKind("duty.unattended", "警情无人处置");
         services.AddScoped<DemoRoster>().AddScoped<IOpenAlarms, OpenAlarms>().AddScoped<IShifts, Shifts>();
         return services.AddRecurring<TellUnattended>(TimeSpan.FromMinutes(1)).AddRecurring<ClipEvents>(TimeSpan.FromMinutes(1));

@@ -101,4 +101,10 @@ internal sealed class DutyAlarm : IScoped
     public string? AcknowledgedById { get; set; }
     public string? AcknowledgedBy { get; set; }
     public string? Note { get; set; }
+
+    /// <summary>The undecided orders of its causes, a line each: an id or an <see cref="OrderKey"/>. Null where only the desk can end it.</summary>
+    public string? AwaitedOrders { get; set; }
+
+    /// <summary>Names an order of the outlet, which may not be issued yet when its alarm is raised.</summary>
+    public static string OrderKey(string trigger, string factor, DateOnly day) => $"{trigger} {factor} {day.DayNumber}";
 }

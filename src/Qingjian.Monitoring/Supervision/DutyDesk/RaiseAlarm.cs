@@ -31,7 +31,11 @@ internal sealed class RaiseAlarm(
     private static readonly string[] OfValues = ["verdict", "condition"];
 
     /// <summary>What an alarm is raised for.</summary>
-    private sealed record Cause(string SourceId, string Title, string? Factor, string OutletId, string Colour, string Sentence, string Path);
+    private sealed record Cause(string SourceId, string Title, string? Factor, string OutletId, string Colour, string Sentence, string Path)
+    {
+        /// <summary>Its line in <see cref="DutyAlarm.AwaitedOrders"/>: empty for a warning, which nobody has to decide; null without an order.</summary>
+        public string? Order { get; init; }
+    }
 
     public Task Hear(VerdictReached fact, CancellationToken stop)
     {
@@ -46,6 +50,7 @@ internal sealed class RaiseAlarm(
             (fact.Factor, fact.FactorName),
             fact.Sentence,
             $"/verdicts/{fact.VerdictId}",
+            fact.Start,
             end,
             stop
         );
@@ -63,6 +68,7 @@ internal sealed class RaiseAlarm(
             ("", ""),
             $"数采仪{fact.Mn}自{BeijingTime.ClockOf(fact.Since):yyyy年M月d日HH:mm}起没有任何数据上传。",
             $"/links/{fact.MonitorId}",
+            fact.Since,
             db.Now,
             stop
         );
@@ -80,6 +86,7 @@ internal sealed class RaiseAlarm(
             (fact.Factor, fact.FactorName),
             fact.Sentence,
             $"/outlets/{fact.OutletId}/verdicts",
+            fact.From,
             fact.To,
             stop
         );
@@ -88,7 +95,8 @@ internal sealed class RaiseAlarm(
     public async Task Hear(OrderUnanswered fact, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        await Add("unanswered", [new(fact.OrderId, "督办逐级升级后仍未反馈", null, fact.OutletId, "red", fact.Summary, $"/orders/{fact.OrderId}")], stop);
+        var cause = new Cause(fact.OrderId, "督办逐级升级后仍未反馈", null, fact.OutletId, "red", fact.Summary, $"/orders/{fact.OrderId}");
+        await Add("unanswered", [cause with { Order = fact.OrderId }], stop);
     }
 
     public Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken stop) =>
@@ -117,14 +125,16 @@ internal sealed class RaiseAlarm(
         (string Code, string Name) factor,
         string sentence,
         string path,
+        DateTimeOffset since,
         DateTimeOffset until,
         CancellationToken stop
     )
     {
-        if (book.SupervisionOn(db.Today)?.Answer(trigger) is not var (known, _) || db.Now - until > options.Value.OrderWithin)
+        if (book.SupervisionOn(db.Today)?.Answer(trigger) is not var (known, orderClass) || db.Now - until > options.Value.OrderWithin)
             return;
         var title = SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + known.Name : known.Name;
-        await Add(kind, [new(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path)], stop);
+        var order = orderClass.NeedsAnswer ? DutyAlarm.OrderKey(trigger, factor.Code, BeijingTime.DayOf(since)) : "";
+        await Add(kind, [new(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path) { Order = order }], stop);
     }
 
     private async Task Add(string kind, List<Cause> causes, CancellationToken stop)
@@ -184,6 +194,7 @@ internal sealed class RaiseAlarm(
             Factor = cause.Factor,
             Sentence = cause.Sentence,
             Path = cause.Path,
+            AwaitedOrders = cause.Order,
             At = db.Now,
         };
         db.Alarms.Add(alarm);
@@ -194,6 +205,8 @@ internal sealed class RaiseAlarm(
     private static void Grow(DutyAlarm open, Cause cause)
     {
         open.Times++;
+        open.AwaitedOrders =
+            open.AwaitedOrders is { } awaited && cause.Order is { } order ? string.Join('\n', awaited.Split('\n').Append(order).Distinct()) : null;
         open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MostSentences));
         if (MessageLevel.Rank(cause.Colour) < MessageLevel.Rank(open.Colour))
             return;

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Lives;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
@@ -16,6 +17,8 @@ internal static class CheckOrder
     public static async Task<OrderAnswer?> Settle(this MonitoringDb db, SupervisionOrder order, string outcome, Work work)
     {
         (order.CheckedAt, order.CheckedBy) = (work.Now, work.Caller.Name);
+        if (outcome != "sentBack")
+            work.Tell(new OrderDecided(order.Id, order.OutletId, order.Trigger, order.Factor, order.Day, $"{order.Number}已由{work.Caller.Name}处理"));
         var answer = await db.Answers.Where(a => a.OrderId == order.Id && a.Outcome == null).OrderByDescending(a => a.At).FirstOrDefaultAsync(work.Stop);
         if (answer is not null)
             (answer.Outcome, answer.OutcomeReason, answer.OutcomeAt, answer.OutcomeBy) = (outcome, work.Act.Reason, work.Now, work.Caller.Name);

@@ -128,6 +128,31 @@ public abstract class DutyDeskTests(HostFixture host)
         (await enterprise.GetAsync("/api/duty/alarms")).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
     }
 
+    [Fact]
+    public async Task An_alarm_ends_with_the_last_of_its_orders_and_a_later_repeat_is_a_new_alarm()
+    {
+        var scene = await SupervisionScene.Kiln(host);
+        scene.Hour(7, "a34013:Avg=40,ZsAvg=40;a21026:Avg=500,ZsAvg=500;a19001:Avg=10");
+        await scene.Judge();
+        using var officer = await scene.Officer();
+        var orders = (await scene.Orders(officer)).GetProperty("items").EnumerateArray().ToList();
+        orders.Count.ShouldBe(2);
+        foreach (var path in orders.Select(order => $"/api/orders/{order.GetProperty("id").GetString()}"))
+        {
+            (await Open()).ShouldContain(scene.OutletId);
+            var version = (await officer.GetFromJsonAsync<JsonElement>(path)).GetProperty("version").GetInt64();
+            (await officer.PostAsJsonAsync($"{path}/withdraw", new { version, reason = "核对后属于误发" })).StatusCode.ShouldBe(HttpStatusCode.OK);
+            await host.TellFacts();
+        }
+        (await Open()).ShouldNotContain(scene.OutletId);
+
+        scene.Dust(8, 40m);
+        await scene.Judge();
+        (await Open()).ShouldContain(scene.OutletId);
+
+        Task<string> Open() => officer.GetStringAsync("/api/duty/alarms?state=open&size=200");
+    }
+
     private static object Roster(string organisation, string first, string second) =>
         new
         {

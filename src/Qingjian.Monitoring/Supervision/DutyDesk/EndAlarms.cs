@@ -1,0 +1,38 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Facts;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Monitoring.Supervision.DutyDesk;
+
+/// <summary>Ends an alarm when the last of its orders is decided, so that nobody closes one thing twice.</summary>
+[StoredName("Qingjian.Monitoring.DutyDesk.EndAlarms", Title = "随督办单结束警情")]
+internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHear<OrderDecided>
+{
+    public async Task Hear(OrderDecided fact, CancellationToken stop)
+    {
+        ArgumentNullException.ThrowIfNull(fact);
+        var open = await db
+            .Alarms.Where(a => a.OutletId == fact.OutletId && a.AcknowledgedAt == null && a.AwaitedOrders != null)
+            .OrderBy(a => a.Position)
+            .ToListAsync(stop);
+        var key = DutyAlarm.OrderKey(fact.Trigger, fact.Factor, fact.Day);
+        var acts = new List<Act>();
+        foreach (var alarm in open)
+        {
+            var awaited = alarm.AwaitedOrders!.Split('\n', StringSplitOptions.RemoveEmptyEntries).ToList();
+            if (awaited.RemoveAll(each => each == key || each == fact.OrderId) == 0)
+                continue;
+            alarm.AwaitedOrders = string.Join('\n', awaited);
+            if (awaited.Count == 0)
+                (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{fact.Sentence}，警情随之结束。");
+            var said = awaited.Count == 0 ? "警情随督办单结束" : "警情的部分督办单已处理";
+            acts.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{said}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
+        }
+        if (acts.Count == 0)
+            return;
+        await db.CommitAll([.. acts], stop);
+        live.Raise("duty");
+    }
+}
