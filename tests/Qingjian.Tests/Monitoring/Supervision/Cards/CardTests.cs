@@ -3,6 +3,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Monitoring;
+using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Platform.Access;
@@ -18,6 +20,8 @@ namespace Qingjian.Tests.Monitoring.Supervision.Cards;
 [Drives(typeof(OrderCorrection), typeof(PublishCard), typeof(RunQuarter), typeof(VerifyCorrection))]
 public abstract class CardTests(HostFixture host)
 {
+    private const string Cod = "w01018";
+
     // Two days of COD of a sewage plant: one within 50 mg/L, one above; the second day closes on the 19th.
     private async Task<SupervisionScene> OneOfTwoDaysAbove()
     {
@@ -26,6 +30,7 @@ public abstract class CardTests(HostFixture host)
         {
             var db = services.GetRequiredService<RegistryDb>();
             (await db.Enterprises.SingleAsync(each => each.Id == scene.EnterpriseId)).Tags = ["重点排污单位"];
+            (await db.Factors.SingleAsync(each => each.OutletId == scene.OutletId && each.Code == Cod)).YearlyTonnes = 10m;
             await db.Commit(new Act("test.scene", "scene", scene.OutletId, "列为重点排污单位"), default);
             return true;
         });
@@ -95,8 +100,10 @@ public abstract class CardTests(HostFixture host)
         (shown.GetProperty("colour").GetString(), shown.GetProperty("liftedAt").ValueKind).ShouldBe(("黄牌", JsonValueKind.Null));
         (await enterprise.GetFromJsonAsync<JsonElement>("/api/cards")).GetProperty("total").GetInt32().ShouldBe(1);
 
-        // Nothing was corrected and nothing was sent since: red in the next quarter.
+        // Nothing was corrected: red in the next quarter.
         host.Clock.SetBeijing(2027, 4, 9, 10);
+        await Emit(scene, new(2027, 3, 31), tonnes: 4);
+        await Emit(scene, new(2027, 4, 1), tonnes: 20);
         (await Ran(officer, 2027, 1)).GetProperty("red").GetInt32().ShouldBe(1);
         (await Card(officer, scene, 2027)).GetProperty("colour").GetString().ShouldBe("red");
         await Done(leader, scene, "approve", 2027);
@@ -111,12 +118,39 @@ public abstract class CardTests(HostFixture host)
         (red.GetProperty("control").GetProperty("say").GetString(), red.GetProperty("control").GetProperty("liftedAt").ValueKind).ShouldBe(
             ("停产", JsonValueKind.String)
         );
+        // What was emitted after the quarter's last day is not held against the permit.
+        string.Join('\n', red.GetProperty("working").EnumerateArray().Select(line => line.GetString())).ShouldContain("年排放量4吨，许可10吨，未超过");
         var lines = (await anybody.GetFromJsonAsync<JsonElement>("/api/public/cards")).GetProperty("items").EnumerateArray().ToList();
         lines
             .Select(row => (row.GetProperty("colour").GetString(), row.GetProperty("liftedAt").ValueKind != JsonValueKind.Null))
             .ShouldBe([("红牌", true), ("黄牌", false)]);
         (await Code(await Act(leader, await Card(officer, scene, 2027), "drop"))).ShouldBe("card-moved");
     }
+
+    private async Task Emit(SupervisionScene scene, DateOnly day, int tonnes) =>
+        await host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<MonitoringDb>();
+            db.Add(
+                new DayAmount
+                {
+                    Id = NewId.Make(),
+                    Day = day,
+                    OutletId = scene.OutletId,
+                    EnterpriseId = scene.EnterpriseId,
+                    Division = "611002",
+                    Factor = Cod,
+                    Hours = string.Join(',', Enumerable.Repeat(tonnes * 1000 / 24, 24)),
+                    Valid = 24,
+                    Measured = DayAmount.Scaled(tonnes * 1000m),
+                    Because = "",
+                    CountedAt = db.Now,
+                    Why = "日结",
+                }
+            );
+            await db.Commit(new Act("test.scene", "scene", scene.OutletId, "日排放量"), default);
+            return true;
+        });
 
     private static async Task<JsonElement> Ran(HttpClient officer, int year, int quarter)
     {
