@@ -65,7 +65,7 @@ internal sealed class SupervisionOrder : ILiving<OrderState>, IOfEnterprise
     public DateTimeOffset FromAt { get; set; }
     public DateTimeOffset ToAt { get; set; }
 
-    /// <summary>The event goes on: the last hour judged was still over the limit, or the line is still silent.</summary>
+    /// <summary>No end of the event was told. Some events have none, so people are shown <see cref="GoesOn"/>.</summary>
     public bool Ongoing { get; set; }
     public DateTimeOffset IssuedAt { get; init; }
 
@@ -116,6 +116,17 @@ internal sealed class SupervisionOrder : ILiving<OrderState>, IOfEnterprise
 
     /// <summary>Triggers that a verdict on the value of a factor pulls: said with its name.</summary>
     public static readonly string[] VerdictTriggers = ["hour_exceeded", "hour_dispatch", "hour_warning", "day_exceeded", "day_warning"];
+
+    /// <summary>持续中: the event is known to go on. That is never so for what is over, such as a day's mean, or where nothing watches for the end.</summary>
+    public static bool GoesOn(string trigger, bool ongoing, DateTimeOffset toAt, DateTimeOffset now) =>
+        ongoing
+        && trigger switch
+        {
+            "silence" or "link_abnormal" or "data_missing" or "calibration_missed" => true,
+            // Only later values end these, and none may come.
+            "hour_exceeded" or "hour_warning" or "hour_dispatch" or "persistent_hours" or "low_temperature" => toAt > now.AddDays(-1),
+            _ => false,
+        };
 
     /// <summary>Verdicts that still stand.</summary>
     public IReadOnlyList<Occurrence> Standing => [.. Occurrences.Where(each => each.Withdrawn is null)];

@@ -33,9 +33,8 @@ internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISo
         {
             if (order.EnterpriseId is not { } id || !wanted.Contains(id))
                 continue;
-            // Nothing ends the event of a day mean, or of an hour after which no values came, so its age counts too.
             var said =
-                order.Ongoing && order.ToAt > now.AddDays(-1) && order.Trigger.Contains("exceed", StringComparison.Ordinal) ? Exceeding
+                order.Trigger == "hour_exceeded" && SupervisionOrder.GoesOn(order.Trigger, order.Ongoing, order.ToAt, now) ? Exceeding
                 : order.State != OrderState.Answered && order.DueAt < now ? Overdue
                 : Open;
             if (!worst.TryGetValue(id, out var before) || said.Weight > before.Weight)

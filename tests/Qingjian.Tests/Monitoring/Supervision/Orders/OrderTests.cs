@@ -103,6 +103,8 @@ public abstract class OrderTests(HostFixture host)
             (true, 2, "yellow")
         );
         open.GetProperty("value").GetDecimal().ShouldBe(48m);
+        (await scene.Orders(officer)).GetProperty("items")[0].GetProperty("goesOn").GetBoolean().ShouldBeTrue();
+        (await officer.GetStringAsync($"/api/orders/export?format=csv&outletId={scene.OutletId}")).ShouldContain("持续中");
 
         scene.Dust(8, 20m);
         await scene.Judge();
@@ -313,6 +315,7 @@ public abstract class OrderTests(HostFixture host)
         order.GetProperty("steps").EnumerateArray().Select(step => step.GetProperty("title").GetString()).ShouldNotContain("逾期未反馈，升级至省厅");
         var conditions = await host.InScope(all => ActivatorUtilities.CreateInstance<OrderConditions>(all).Of([scene.EnterpriseId], default));
         conditions[scene.EnterpriseId].Word.ShouldBe("督办逾期", "the exceedance is eight days old");
+        order.GetProperty("goesOn").GetBoolean().ShouldBeFalse();
         using var lead = await host.As(Role.EnforcementLead);
         (await lead.GetFromJsonAsync<JsonElement>($"/api/clues?enterpriseId={scene.EnterpriseId}")).GetProperty("total").GetInt32().ShouldBe(1);
     }
@@ -461,6 +464,7 @@ public abstract class OrderTests(HostFixture host)
         var order = await officer.GetFromJsonAsync<JsonElement>($"/api/orders/{orders.Single().GetProperty("id").GetString()}");
         order.GetProperty("class").GetString().ShouldBe("handling");
         order.GetProperty("trust").GetString().ShouldBe("memory");
+        order.GetProperty("goesOn").GetBoolean().ShouldBeFalse("the day is over");
         // Five workdays after Wednesday 2026-11-18 end on Wednesday 11-25; the check is due at its midnight.
         order.GetProperty("checkDueAt").GetDateTimeOffset().ShouldBe(new DateTimeOffset(2026, 11, 26, 0, 0, 0, TimeSpan.FromHours(8)));
     }

@@ -18,7 +18,7 @@ import { useLoad } from '@/ui/useLoad'
 import { fullText, plainText, toMillis, unitText } from '@/ui/words'
 import OrderActs from './OrderActs.vue'
 import OrderAnswers from './OrderAnswers.vue'
-import { goesOn, isWaiting, orderStates } from './order'
+import { isWaiting, orderStates } from './order'
 
 const router = useRouter()
 const page = usePage(() => load.data.value?.number)
@@ -72,7 +72,7 @@ function press(key: string) {
         </template>
         <template #head>
           <StateTag v-bind="colours[data.colour]!" />
-          <StateTag v-if="goesOn(data) && (isWaiting(data.state) || data.state === 'answered' || data.state === 'reminded')" word="持续中" tone="bad" />
+          <StateTag v-if="data.goesOn && (isWaiting(data.state) || data.state === 'answered' || data.state === 'reminded')" word="持续中" tone="bad" />
         </template>
         <template #section-facts>
           <p class="summary">{{ plainText(data.summary) }}</p>

@@ -6,7 +6,7 @@ import DueClock from '@/ui/DueClock.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import OrderCard from './OrderCard.vue'
-import { classWords, goesOn, isWaiting, measureWords, orderTabs, type OrderRow } from './order'
+import { classWords, isWaiting, measureWords, orderTabs, type OrderRow } from './order'
 
 const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${figure(row.value)} ${unitText(row.unit)}` : null)
 </script>
@@ -29,7 +29,7 @@ const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${figure(ro
     </template>
     <template #cell-colour="{ row }"><StateTag v-bind="colours[row.colour]!" /></template>
     <template #cell-title="{ row }">
-      {{ row.title }} <span class="hint">{{ dayName(row.day) }}</span> <StateTag v-if="goesOn(row) && isWaiting(row.state)" word="持续中" tone="bad" />
+      {{ row.title }} <span class="hint">{{ dayName(row.day) }}</span> <StateTag v-if="row.goesOn && isWaiting(row.state)" word="持续中" tone="bad" />
     </template>
     <template #actions><RouterLink to="/orders/statistics" class="figures">督办统计 ›</RouterLink></template>
     <template #cell-dueAt="{ row }">

@@ -21,11 +21,4 @@ export type OrderAnswerView = Schemas['ReadOrderAnswerView']
 
 export type OrderFileView = Schemas['ReadOrderOrderFile']
 
-// The server reports the end of these. Other orders are about something that is over, such as a day's mean or a mark, or whose end nobody watches.
-const watchedToTheEnd = new Set([
-  'hour_exceeded', 'hour_warning', 'hour_dispatch', 'persistent_hours', 'low_temperature', 'silence', 'link_abnormal', 'data_missing', 'calibration_missed',
-])
-
-export const goesOn = (order: Pick<OrderRow, 'ongoing' | 'trigger'>) => order.ongoing && watchedToTheEnd.has(order.trigger)
-
 export const isWaiting = (state: OrderState) => state === 'issued' || state === 'sentBack'
