@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { colours, figure } from '@/features/monitoring/verdicts/verdict'
+import { colours, figure, listedValue } from '@/features/monitoring/verdicts/verdict'
 import { dayName, unitText } from '@/ui/words'
 import DayRange from '@/ui/DayRange.vue'
 import DueClock from '@/ui/DueClock.vue'
@@ -8,7 +8,7 @@ import StateTag from '@/ui/StateTag.vue'
 import OrderCard from './OrderCard.vue'
 import { classWords, isWaiting, measureWords, orderTabs, type OrderRow } from './order'
 
-const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${figure(row.value)} ${unitText(row.unit)}` : null)
+const highest = (row: OrderRow) => (typeof row.value === 'number' ? `${listedValue(row)} ${unitText(row.unit)}` : null)
 </script>
 
 <template>

@@ -4,7 +4,7 @@ import ListPage from '@/ui/ListPage.vue'
 import { shortText, dateText, unitText } from '@/ui/words'
 import UnjudgedNote from '../unjudged/UnjudgedNote.vue'
 import VerdictCard from './VerdictCard.vue'
-import { figure, meanText, outcomeTabs, titleText, trusts } from './verdict'
+import { figure, listedValue, meanText, outcomeTabs, titleText, trusts } from './verdict'
 </script>
 
 <template>
@@ -14,7 +14,7 @@ import { figure, meanText, outcomeTabs, titleText, trusts } from './verdict'
     :looks="{
       period: { text: meanText },
       startAt: { kind: 'text', minWidth: 140, text: row => (row.period === 'day' ? dateText(row.startAt) : shortText(row.startAt)) },
-      value: { text: row => figure(row.value) },
+      value: { text: row => listedValue(row) },
       limit: { text: row => row.limit },
       unit: { text: row => unitText(row.unit) },
       multiple: { text: row => row.multiple && figure(row.multiple) },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { figuresOf, outcomeOf } from './verdict'
+import { figuresOf, listedValue, outcomeOf } from './verdict'
 
 const of = (factor: string, value: number | null, unit: string, limit: string | null, multiple: number | null = null) =>
   figuresOf({ factor, value, unit, limit, multiple }).map(one => `${one.name} ${one.text}`)
@@ -22,4 +22,9 @@ describe('figures of a verdict', () => {
     expect(outcomeOf({ factor: 'a21002', outcome: 'exceeded' }).word).toBe('超标')
     expect(outcomeOf({ factor: 'late-mark', outcome: 'warning' }).word).toBe('预警')
   })
+})
+
+it('lists a value with two decimals where they hide nothing', () => {
+  const rows = [{ value: 80.5558, limit: 50 }, { value: 1.503, limit: '1.5' }, { value: 5.998, limit: 9 }, { value: 0.0123, limit: '0.001' }, { value: null }]
+  expect(rows.map(listedValue)).toEqual(['80.56', '1.503', '5.998', '0.0123', '无'])
 })

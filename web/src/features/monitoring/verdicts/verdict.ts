@@ -91,3 +91,12 @@ export type ReviewSheet = Schemas['ReviewHoursSheet']
 
 /** At most four decimals. */
 export const figure = (value?: number | null) => (value === null || value === undefined ? '无' : String(Number(value.toFixed(4))))
+
+/** A value in a list: two decimals, unless it is below 1 or so near a bound of its limit that they could hide on which side it lies. */
+export function listedValue({ value, limit }: { value?: number | null, limit?: number | string | null }) {
+  if (typeof value !== 'number' || value < 1) return figure(value)
+  const bounds: string[] = String(limit ?? '').match(/[\d.]+/g) ?? []
+  const rounded = Number(value.toFixed(2))
+  // An order keeps only one bound of a range such as 6 to 9, so no value is rounded to a whole number either.
+  return figure(Number.isInteger(rounded) || bounds.some(bound => Math.abs(value - Number(bound)) < 0.01) ? value : rounded)
+}
