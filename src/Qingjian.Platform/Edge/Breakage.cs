@@ -34,7 +34,6 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             _ when exception.GetBaseException() is UnfitTextException or PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire } =>
                 Problems.Make(400, "bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。"),
             RefusedException refused => refused.Refusal.ToProblem(),
-            TooManyRowsException => Problems.Make(422, "too-many-rows", exception.Message),
             BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(),
             BadHttpRequestException bad when Where(bad) is { } field => Problems.Make(
                 bad.StatusCode,

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
 
@@ -67,7 +68,7 @@ public static class WholeLists
         var id = Listing.Ties<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
         var ids = await rows.Sorted(query, orders).Select(id).Take(ListQuery.ExportLimit + 1).ToListAsync(stop);
         if (ids.Count > ListQuery.ExportLimit)
-            throw new TooManyRowsException(await rows.CountAsync(stop));
+            throw TooMany(await rows.CountAsync(stop));
         var table = WithoutConditions(rows.Expression) is { } bare ? rows.Provider.CreateQuery<T>(bare) : rows;
         return new Counted<TView>(ids.Count, Dressed(), stop);
 
@@ -98,7 +99,10 @@ public static class WholeLists
             _ => null,
         };
 
-    private static int Allowed(int count) => count <= ListQuery.ExportLimit ? count : throw new TooManyRowsException(count);
+    private static int Allowed(int count) => count <= ListQuery.ExportLimit ? count : throw TooMany(count);
+
+    private static RefusedException TooMany(int count) =>
+        new(Refusal.Of("too-many-rows", $"符合条件的有 {count} 条，一次最多导出 {ListQuery.ExportLimit} 条。请按日期或行政区分批导出。"));
 
     private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken stop) : IReadOnlyCollection<T>
     {
@@ -109,7 +113,3 @@ public static class WholeLists
         IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
     }
 }
-
-/// <summary>More rows were asked for than one export holds.</summary>
-internal sealed class TooManyRowsException(int count)
-    : Exception(FormattableString.Invariant($"符合条件的有 {count} 条，一次最多导出 {ListQuery.ExportLimit} 条。请按日期或行政区分批导出。"));

@@ -237,7 +237,7 @@ public abstract class ListFiltersTests(HostFixture host)
 
     [Fact]
     public void An_export_above_its_limit_is_refused_and_not_cut_short() =>
-        Should.Throw<TooManyRowsException>(() => new Page<int>([1], ListQuery.ExportLimit + 1, 1, 200).ToAll()).Message.ShouldContain("分批导出");
+        Should.Throw<RefusedException>(() => new Page<int>([1], ListQuery.ExportLimit + 1, 1, 200).ToAll()).Message.ShouldContain("分批导出");
 
     [Fact]
     public async Task What_is_asked_stays_a_parameter_so_that_one_plan_serves_all_questions() =>
