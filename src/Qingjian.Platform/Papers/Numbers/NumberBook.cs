@@ -39,6 +39,10 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         await db.Set<NumberStart>().AnyAsync(start => start.Division == division, stop)
         && !await db.Set<NumberCheck>().AnyAsync(check => check.Division == division, stop);
 
+    /// <summary>Why an agency gets no number since a restore; null when nothing is left to check.</summary>
+    public static async Task<Refusal?> HeldSinceRestore(ModuleDb db, Agency agency, CancellationToken stop) =>
+        (await db.Set<NumberCheck>().AsNoTracking().SingleOrDefaultAsync(check => check.Id == agency.Id, stop))?.Refuse(agency);
+
     /// <summary>Adds to the pending change that an agency has given no number elsewhere.</summary>
     public static void BeginAtOne(ModuleDb db, string division) =>
         db.Add(
@@ -168,8 +172,8 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     /// <exception cref="RefusedException">The caller is strict, and nobody has checked the numbers since a restore.</exception>
     internal async Task<string> Take(ModuleDb db, Agency agency, PaperKind kind, string paperId, int year, CancellationToken stop)
     {
-        if (db.Strict && await db.Set<NumberCheck>().AsNoTracking().SingleOrDefaultAsync(check => check.Id == agency.Id, stop) is { } open)
-            throw new RefusedException(open.Refuse(agency));
+        if (db.Strict && await HeldSinceRestore(db, agency, stop) is { } why)
+            throw new RefusedException(why);
         var word = kind.NumberWord!;
         var form = await db.Set<NumberForm>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == agency.Division && each.Kind == word, stop);
         var written = form?.Over(kind) ?? kind;
