@@ -1,4 +1,5 @@
 using Qingjian.Cases;
+using Qingjian.Host.Backup;
 using Qingjian.Matters;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
@@ -27,6 +28,7 @@ internal sealed class Preparation(IServiceProvider services) : IStartsEarly
 
     private async Task PrepareData(CancellationToken stop)
     {
+        await RestoreMark.Handle(services.GetRequiredService<HouseStore>(), services.GetRequiredService<TimeProvider>().GetUtcNow(), stop);
         await services.RecallRules(stop);
         await services.RecallCalendar(stop);
         await services.RecallStatutes(stop);

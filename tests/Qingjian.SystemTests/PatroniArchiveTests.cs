@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography.X509Certificates;
+using Qingjian.Platform.Storage;
 using Qingjian.SystemTests.Running;
 using Shouldly;
 using Xunit;
@@ -22,6 +23,7 @@ public sealed class PatroniArchiveTests
         await former.StopAll();
         var primary = await three.BootAll();
         await OnlyTheClusterIsAnswered(three);
+        await AskAsProgram(three, "CREATE TABLE platform_inbox (listener TEXT, fact_id BIGINT, at BIGINT)");
 
         var early = await Moment(three, primary);
         var segment = await Archived(three, primary, "INSERT INTO kept VALUES (1001)");
@@ -88,7 +90,15 @@ public sealed class PatroniArchiveTests
     {
         await three.Says(0, "systemctl start qingjian-cluster", command);
         var rows = await three.Ask(await three.BootAll(), "SELECT count(*) FROM kept");
+        (await AskAsProgram(three, "SELECT count(*) FROM platform_inbox WHERE listener = 'restore' AND at - fact_id BETWEEN 0 AND 3600000")).ShouldBe(1L);
         await three.StopAll();
         return rows;
+    }
+
+    private static async Task<object?> AskAsProgram(PatroniServers three, string sql)
+    {
+        await using var servers = new PostgresServers(three.ConnectionString);
+        await using var command = servers.CreateCommand(sql);
+        return await command.ExecuteScalarAsync();
     }
 }

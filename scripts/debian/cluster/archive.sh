@@ -66,12 +66,27 @@ restore() {
   [ -n "$1" ] || [ $((16#${end%/*} << 32 | 16#${end#*/})) -gt $((16#${last:8:8} << 32 | 16#${last:16:8} << 24)) ] ||
     refuse "归档中间缺了日志，或者有损坏。请找回文件再恢复；找不回的，请给一个缺口之前的时间。$(reached)现有的数据没有改动。"
   sed -i -E '/^(recovery_target|restore_command)/d' "$new/postgresql.auto.conf"
+  leave_mark "$new" "${until:-}"
   begin_generation $((16#${last:0:8})) "$new"
   say "已恢复。$(reached)现在在三台机器上执行 systemctl start qingjian-cluster。"
   say "存证日志也回到了那个时间。请把各台 Evidence:SecondPlace（默认 /var/lib/qingjian/evidence-second）里的检查点移到别处保存，执行 qingjian check，最后启动 qingjian。"
+  say "此后发出的文书不在恢复的数据里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。"
+  say "线索、任务、笔录、督办单等的编号会自动跳到六位数，明年仍从 1 号编起。"
 }
 
-reached() { sed -nE 's/.*last completed transaction was at log time ([-0-9]+ [0-9:]+).*/最后一笔数据写于 \1。/p' "$FOLDER/restore.log" | tail -1; }
+last_commit() { sed -nE 's/.*last completed transaction was at log time ([-0-9]+ [0-9:]+).*/\1/p' "$FOLDER/restore.log" | tail -1; }
+reached() { last_commit | sed 's/.*/最后一笔数据写于 &。/'; }
+
+# leave_mark FOLDER [SECONDS]: the row by which the program learns of the restore and of the time that the data reach (RestoreMark.cs).
+leave_mark() {
+  local at=${2:+@$2} row
+  [ -n "$at" ] || at=$(last_commit)
+  [ -n "$at" ] || at=@$(catalogue '.backup[-1].timestamp.stop')
+  row="INSERT INTO platform_inbox (listener, fact_id, at) VALUES ('restore', $(date -d "$at" +%s)000, ${EPOCHSECONDS}000) ON CONFLICT DO NOTHING"
+  "$BIN/postgres" --single -D "$1" -c exit_on_error=on -c synchronous_commit=local qingjian >>"$FOLDER/restore.log" 2>&1 \
+    <<<"DO \$\$ BEGIN IF to_regclass('platform_inbox') IS NOT NULL THEN $row; END IF; END \$\$" ||
+    refuse "恢复出的数据库不能写入，详情见 $FOLDER/restore.log。磁盘已满的请腾出空间，再恢复一次。现有的数据没有改动。"
+}
 
 # No program reaches this server, and its new timeline enters the archive only once the cluster runs on it.
 replay() {

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.Storage;
 using Qingjian.Vocabulary;
@@ -28,7 +27,7 @@ internal static class RestoreBackup
             Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {house.Folder} 查看详情；查明之前不要启动。");
             return Damaged;
         }
-        await DemandNumberChecks(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), CancellationToken.None);
+        await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         // Only the restored data know the second place that was chosen on the page.
         await app.Services.RecallSettings(CancellationToken.None);
@@ -43,6 +42,7 @@ internal static class RestoreBackup
                 )
         );
         Console.WriteLine("此后发出的文书不在备份里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。");
+        Console.WriteLine("线索、任务、笔录、督办单等的编号会自动跳到六位数，明年仍从 1 号编起。");
         return 0;
     }
 
@@ -75,19 +75,6 @@ internal static class RestoreBackup
         if (report.Verdict == Verdict.Intact)
             File.Delete(marker);
         return report;
-    }
-
-    /// <summary>Every agency that can number papers has to say how far it had come. Plain SQL, because the data may be of an older version.</summary>
-    public static async Task DemandNumberChecks(HouseStore house, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken stop)
-    {
-        if (!await house.HasTable("registry_organisation", stop))
-            return;
-        var agencies = await house.Rows(
-            "SELECT id, division FROM registry_organisation WHERE NOT closed AND document_prefix <> '' AND lower(kind) IN ('bureau', 'branch')",
-            row => (row.GetString(0), row.GetString(1)),
-            stop
-        );
-        await NumberCheck.Demand(house, agencies, backupAt, now, stop);
     }
 
     private static async Task Demand(HouseStore house, OpenedBackup backup)

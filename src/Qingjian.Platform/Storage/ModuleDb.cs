@@ -56,22 +56,26 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public void NameForSigner(string code, string name) => caller.Statement?.Names.TryAdd(code, name);
 
     /// <summary>The next number of a series without gaps, from 1: it is taken in the transaction of the next <see cref="Commit"/>, so an act that
-    /// fails takes none. Others who want a number of the house wait until then.</summary>
+    /// fails takes none. Others who want a number of the house wait until then. Only a restore leaves a gap (<see cref="SerialFloor"/>).</summary>
     /// <param name="series">What is counted, e.g. <c>clue</c>.</param>
     /// <param name="division">Division that counts for itself; empty for one series in all.</param>
     /// <param name="year">Year of the series.</param>
     /// <param name="stop">Cancels.</param>
-    public Task<int> NextNumber(string series, string division, int year, CancellationToken stop) => NextNumberAbove(0, series, division, year, stop);
+    public Task<int> NextNumber(string series, string division, int year, CancellationToken stop) => TakeNumber(null, series, division, year, stop);
 
-    /// <summary>The same of a series whose numbers up to <paramref name="used"/> were given elsewhere.</summary>
-    public async Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken stop)
+    /// <summary>The same of a series whose numbers up to <paramref name="used"/> were given elsewhere. A restore leaves no gap in it.</summary>
+    public Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken stop) =>
+        TakeNumber(used, series, division, year, stop);
+
+    private async Task<int> TakeNumber(int? used, string series, string division, int year, CancellationToken stop)
     {
         await BeginAct(stop);
         return (
             await Database
                 .SqlQuery<int>(
                     $"""
-                    INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, {used + 1})
+                    INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, 1 + CASE WHEN {used.HasValue}
+                      THEN {used ?? 0} ELSE (SELECT COALESCE(max(last), 0) FROM platform_counter WHERE series = {SerialFloor.Series} AND year = {year}) END)
                     ON CONFLICT (series, division, year) DO UPDATE
                     SET last = CASE WHEN platform_counter.last < excluded.last THEN excluded.last ELSE platform_counter.last + 1 END RETURNING last AS "Value"
                     """

@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Host.Backup;
 using Qingjian.Platform.Access;
@@ -142,13 +143,23 @@ public abstract class PaperHeadingTests(HostFixture host)
     {
         using var keeper = await host.As(Role.SecurityAdministrator);
         var (now, path) = (host.Services.GetRequiredService<TimeProvider>().GetUtcNow(), $"/api/organisations/{bureau}/numbers");
-        await RestoreBackup.DemandNumberChecks(host.Services.GetRequiredService<HouseStore>(), now, now, default);
+        var house = host.Services.GetRequiredService<HouseStore>();
+        await RestoreMark.Leave(house, now, now, default);
+        await RestoreMark.Handle(house, now, default);
+        var shown = await host.InScope(async all =>
+        {
+            var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
+            return await all.GetRequiredService<CaseOffice>().Unfit(agency, default);
+        });
+        shown.ShouldNotBeNull().Message.ShouldStartWith("数据已从备份恢复");
         (await keeper.Box("todo")).ShouldContain($"numbers-{bureau}");
         (await keeper.Read(path)).GetProperty("checked").GetBoolean().ShouldBeFalse();
         (await Should.ThrowAsync<RefusedException>(() => Next(strict: true))).Refusal.Code.ShouldBe("numbers-restored");
         (await Next(strict: false)).ShouldBe("演环罚〔2026〕43号");
 
         await keeper.PutAsJsonAsync(path, new { series = new[] { new SeriesEntry("罚", "演环罚", 45) } }).Done();
+        // A later start does not ask again.
+        await RestoreMark.Handle(house, now, default);
         (await keeper.Box("todo")).ShouldNotContain($"numbers-{bureau}");
         (await Next(strict: true)).ShouldBe("演环罚〔2026〕46号");
 

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Host.Backup;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
@@ -45,6 +46,31 @@ public abstract class SharedPrefixTests(HostFixture host)
         });
         inOneAct.ShouldBe(("商环任务〔2026〕10号", "商环任务〔2026〕11号"));
         (await NewTask(second)).ShouldBe("商环任务〔2026〕10号", "an act that stores nothing takes no number");
+        await ARestoreSkipsWhatMayHaveBeenGiven(first, second);
+    }
+
+    private async Task ARestoreSkipsWhatMayHaveBeenGiven((string, string) first, (string, string) second)
+    {
+        var backupAt = new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.FromHours(8));
+        await Restore(backupAt.AddHours(1));
+        (await NewTask(first)).ShouldBe("商环任务〔2026〕100061号");
+        (await NewTask(second)).ShouldBe("商环任务〔2026〕100062号");
+        (await Unused(2026)).ShouldBe(100_061, "a series may have begun after the backup");
+        (await Unused(2025)).ShouldBe(625_661);
+        (await Unused(2027)).ShouldBe(1);
+        (await Unused(0)).ShouldBe(1);
+        await Restore(backupAt.AddHours(2));
+        (await NewTask(first)).ShouldBe("商环任务〔2026〕100121号", "the same backup was restored again");
+
+        Task<int> Unused(int year) => host.InScope(all => all.GetRequiredService<MattersDb>().NextNumber("unused", "", year, default));
+
+        async Task Restore(DateTimeOffset now)
+        {
+            var house = host.Services.GetRequiredService<HouseStore>();
+            await house.Execute("DELETE FROM platform_counter WHERE last > 100000", default);
+            await RestoreMark.Leave(house, backupAt, now, default);
+            await RestoreMark.Handle(house, now, default);
+        }
     }
 
     private async Task<(string Division, string Source)> Bureau(string division, string prefix)
