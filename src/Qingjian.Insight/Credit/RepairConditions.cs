@@ -55,13 +55,14 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
     // A new penalty counts wherever it was decided. An imported one has no publication, so the record of conduct is asked too.
     private async Task<DateOnly?> PenalisedAgain(string party, DateOnly after, CancellationToken stop)
     {
-        var days = await db
-            .Publications.IgnoreQueryFilters()
-            .Where(p => p.PartyId == party && !p.NoPenalty && p.FellOn == null)
-            .Select(p => (DateOnly?)(p.FirstDecidedOn ?? p.DecidedOn))
-            .ToListAsync(stop);
+        var own = db.Publications.IgnoreQueryFilters().Where(p => p.PartyId == party && !p.NoPenalty);
+        var days = await own.Where(p => p.FellOn == null).Select(p => (DateOnly?)(p.FirstDecidedOn ?? p.DecidedOn)).ToListAsync(stop);
+        var fallen = await own.Where(p => p.FellOn != null).Select(p => p.Number).ToListAsync(stop);
         foreach (var source in conduct)
-            days.AddRange((await source.Of("penalty", [party], after, db.Today, stop)).Select(deed => (DateOnly?)deed.On));
+        {
+            var deeds = await source.Of("penalty", [party], after, db.Today, stop);
+            days.AddRange(deeds.Where(deed => !fallen.Contains(deed.What)).Select(deed => (DateOnly?)deed.On));
+        }
         return days.Where(on => on > after).Min();
     }
 
