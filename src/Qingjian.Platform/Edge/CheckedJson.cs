@@ -2,22 +2,12 @@ namespace Qingjian.Platform.Edge;
 
 /// <summary>Passes a JSON body on as it is read, and throws at an escape that stands for U+0000 or for half of a surrogate pair. JSON in UTF-8 can write
 /// them in no other way. Looking at the bytes reaches names and untyped values too, which a converter would not.</summary>
-internal sealed class CheckedJson(Stream body) : Stream
+internal sealed class CheckedJson(Stream body) : ReadOnlyStream
 {
     private bool escaped,
         halfOpen;
     private int digitsLeft,
         code;
-
-    public override bool CanRead => true;
-    public override bool CanSeek => false;
-    public override bool CanWrite => false;
-    public override long Length => throw new NotSupportedException();
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     public override int Read(byte[] buffer, int offset, int count) => Checked(buffer.AsSpan(offset, body.Read(buffer, offset, count)));
 
@@ -29,14 +19,6 @@ internal sealed class CheckedJson(Stream body) : Stream
         var count = await body.ReadAsync(buffer, cancellationToken);
         return Checked(buffer.Span[..count]);
     }
-
-    public override void Flush() { }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     private int Checked(ReadOnlySpan<byte> bytes)
     {

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Edge;
+
 namespace Qingjian.Platform.Files;
 
 /// <summary>Bytes of a file that are replaced when it is shown.</summary>
@@ -7,13 +9,11 @@ namespace Qingjian.Platform.Files;
 internal sealed record Blank(long At, int Length, byte Fill);
 
 /// <summary>Reads a file with some of its bytes replaced. Its length stays, so every offset inside it still holds.</summary>
-internal sealed class BlankedStream(Stream inner, IReadOnlyList<Blank> blanks) : Stream
+internal sealed class BlankedStream(Stream inner, IReadOnlyList<Blank> blanks) : ReadOnlyStream
 {
     public static Stream Over(Stream inner, IReadOnlyList<Blank> blanks) => blanks.Count == 0 ? inner : new BlankedStream(inner, blanks);
 
-    public override bool CanRead => true;
     public override bool CanSeek => true;
-    public override bool CanWrite => false;
     public override long Length => inner.Length;
 
     public override long Position
@@ -41,12 +41,6 @@ internal sealed class BlankedStream(Stream inner, IReadOnlyList<Blank> blanks) :
     }
 
     public override long Seek(long offset, SeekOrigin origin) => inner.Seek(offset, origin);
-
-    public override void Flush() { }
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
     {

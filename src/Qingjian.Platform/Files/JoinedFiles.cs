@@ -1,20 +1,12 @@
+using Qingjian.Platform.Edge;
+
 namespace Qingjian.Platform.Files;
 
 /// <summary>Files read one after the other, only one of them open at a time.</summary>
-internal sealed class JoinedFiles(IEnumerable<Func<Stream>> files) : Stream
+internal sealed class JoinedFiles(IEnumerable<Func<Stream>> files) : ReadOnlyStream
 {
     private readonly Queue<Func<Stream>> waiting = new(files);
     private Stream? open;
-
-    public override bool CanRead => true;
-    public override bool CanSeek => false;
-    public override bool CanWrite => false;
-    public override long Length => throw new NotSupportedException();
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
@@ -32,14 +24,6 @@ internal sealed class JoinedFiles(IEnumerable<Func<Stream>> files) : Stream
         }
         return 0;
     }
-
-    public override void Flush() { }
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     protected override void Dispose(bool disposing)
     {

@@ -1,18 +1,17 @@
 using Npgsql;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Files;
 
 /// <summary>Reads one of the <see cref="SharedContents"/>, a piece at a time. Between pieces it holds no connection: a slow reader costs the database
 /// nothing.</summary>
-internal sealed class PieceStream(PostgresServers database, string sha256, long length) : Stream
+internal sealed class PieceStream(PostgresServers database, string sha256, long length) : ReadOnlyStream
 {
     private (int Place, byte[] Bytes) held = (-1, []);
 
-    public override bool CanRead => true;
     public override bool CanSeek => true;
-    public override bool CanWrite => false;
     public override long Length => length;
     public override long Position { get; set; }
 
@@ -57,12 +56,6 @@ internal sealed class PieceStream(PostgresServers database, string sha256, long 
                 SeekOrigin.End => length,
                 _ => 0,
             };
-
-    public override void Flush() { }
-
-    public override void SetLength(long value) => throw new NotSupportedException();
-
-    public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     private NpgsqlCommand Ask() => database.Sql("SELECT bytes FROM platform_content WHERE sha256 = $1 AND place = $2", sha256, Place);
 

@@ -86,7 +86,7 @@ watch(() => props.state?.word, () => void bar.value?.reload())
           <slot :name="`section-${section.key}`" />
         </section>
       </div>
-      <aside v-if="timeLine" class="card line" aria-label="办理记录"><h2>办理记录</h2><slot name="time-line-head" /><TimeLine :entries="timeLine" /></aside>
+      <aside v-if="timeLine" class="card line" aria-label="办理记录"><h2>办理记录</h2><TimeLine :entries="timeLine" /></aside>
     </div>
   </article>
 </template>

@@ -91,7 +91,6 @@ defineSlots<{
   more?: (props: { filter: Conditions, state: string }) => unknown
   /** Buttons at the right of the head: 新增 … */
   actions?: (props: { reload: () => Promise<void> }) => unknown
-  import?: (props: { reload: () => Promise<void> }) => unknown
   /** Right column, frozen. */
   'row-actions'?: (props: { row: Row, reload: () => Promise<void> }) => unknown
   drawer?: (props: { row: Row, reload: () => Promise<void>, close: () => void }) => unknown
@@ -229,7 +228,6 @@ defineExpose({ reload: load.reload, filter, state, rows })
       </form>
       <div class="actions no-print">
         <slot name="actions" :reload="load.reload" />
-        <slot name="import" :reload="load.reload" />
         <SavedViews :list="name" :now="viewNow" @apply="applyView" />
         <ListTools v-model:shown="shownKeys" v-model:density="density" @restore="shownKeys = null" :columns="allColumns" :total="total"
           :save="save" @reload="load.reload()" />

@@ -74,7 +74,8 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
             _ => LimitAuthority.Policy,
         };
 
-    private static string TextOf(OwnLimit limit) =>
+    /// <summary>The bound as a permit writes it: 50, or 6-9.</summary>
+    public static string TextOf(OwnLimit limit) =>
         limit.Lower is { } low
             ? string.Create(CultureInfo.InvariantCulture, $"{low}-{limit.Upper}")
             : (limit.Upper ?? 0).ToString(CultureInfo.InvariantCulture);

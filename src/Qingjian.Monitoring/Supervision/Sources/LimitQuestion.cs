@@ -1,5 +1,5 @@
-using System.Globalization;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 
@@ -26,7 +26,7 @@ internal static class LimitQuestion
                         l.Reference,
                         l.Code,
                         (LimitPeriod)((int)l.Period + 1),
-                        Text(l),
+                        OutletLaw.TextOf(l),
                         l.Unit,
                         l.From,
                         l.Until,
@@ -35,10 +35,4 @@ internal static class LimitQuestion
             ],
         };
     }
-
-    /// <summary>The bound as a permit writes it: 50, or 6-9.</summary>
-    public static string Text(OwnLimit limit) =>
-        limit.Lower is { } low
-            ? string.Create(CultureInfo.InvariantCulture, $"{low}-{limit.Upper}")
-            : (limit.Upper ?? 0).ToString(CultureInfo.InvariantCulture);
 }

@@ -1,5 +1,6 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
 using ILawInForce = Qingjian.Monitoring.Contract.ILawInForce;
 using LimitPeriod = Qingjian.Registry.Contract.LimitPeriod;
@@ -76,7 +77,7 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
         var own = duties.OwnLimits.Select(limit => new ShownLimit(
             limit.Code,
             limit.Period,
-            LimitQuestion.Text(limit),
+            OutletLaw.TextOf(limit),
             limit.Unit,
             limit.Reference,
             limit.Basis != LimitBasis.Commitment,

@@ -4,48 +4,15 @@ using Qingjian.Judgement;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
+using static Qingjian.Tests.Judgement.Given;
 
 namespace Qingjian.Tests.Judgement;
 
 /// <summary>Anomaly patterns: each by an example that is hit, one that is not, and the edge between them.</summary>
 public class FindPatternsTests
 {
-    private static readonly DateTime First = new(2026, 6, 1);
-    private static readonly PatternRule Rule = Law.Book.PatternsOn(Law.Day)!;
-
-    /// <summary>Values that look natural: no repeats, no drift, all last digits, far below the limit.</summary>
-    private static decimal Natural(int n)
-    {
-        var mixed = (uint)(n + 1) * 2_654_435_761u;
-        mixed = (mixed ^ mixed >> 15) * 2_246_822_519u;
-        return 30m + (mixed >> 8) % 200 * 0.1m;
-    }
-
-    private static FactorSeries Series(
-        int count,
-        Func<int, SeriesHour, SeriesHour>? change = null,
-        decimal? limit = 100m,
-        string factor = "a21002",
-        Medium medium = Medium.Air
-    ) =>
-        new(
-            factor,
-            medium,
-            limit,
-            0.1m,
-            [
-                .. Enumerable
-                    .Range(0, count)
-                    .Select(n =>
-                    {
-                        var hour = new SeriesHour(First.AddHours(n), Natural(n)) { Measured = Natural(n), Oxygen = 9m };
-                        return change?.Invoke(n, hour) ?? hour;
-                    }),
-            ]
-        );
-
     private static IReadOnlyList<PatternHit> Hits(string code, params FactorSeries[] series) =>
-        [.. FindPatterns.In(series, First, Rule).Where(hit => hit.Code == code)];
+        [.. FindPatterns.In(series, First, Checks).Where(hit => hit.Code == code)];
 
     [Fact]
     public void A_stretch_that_is_copied_in_several_factors_is_said_once()
@@ -62,7 +29,7 @@ public class FindPatternsTests
         FindPatterns
             .In([Series(1000, (n, hour) => n % 300 == 299 ? hour with { Flag = 'C', Value = null }
                         : n % 300 is 298 or 0 ? hour with { Value = 40m }
-                        : hour)], First, Rule)
+                        : hour)], First, Checks)
             .ShouldBeEmpty();
 
     [Theory]
@@ -215,10 +182,10 @@ public class FindPatternsTests
     [Fact]
     public void Scores_combine_and_every_hit_names_its_numbers()
     {
-        var hits = FindPatterns.In([Series(400, (n, hour) => n >= 300 && n < 320 ? hour with { Value = Natural(n - 200) } : hour)], First, Rule);
+        var hits = FindPatterns.In([Series(400, (n, hour) => n >= 300 && n < 320 ? hour with { Value = Natural(n - 200) } : hour)], First, Checks);
         hits.ShouldAllBe(hit => hit.Score >= 0 && hit.Score <= 1 && hit.Say.Length > 8);
-        Rule.Combined(hits).ShouldBe(0.9m * hits.Single(hit => hit.Code == "P13").Score);
-        Rule.Combined([]).ShouldBe(0m);
+        Checks.Combined(hits).ShouldBe(0.9m * hits.Single(hit => hit.Code == "P13").Score);
+        Checks.Combined([]).ShouldBe(0m);
     }
 
     internal static void Example(JsonElement root, JsonElement example)

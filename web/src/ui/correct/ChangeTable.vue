@@ -5,7 +5,7 @@ export interface ChangeRow { key: string, label: string, old: string, new?: stri
 
 /** Old beside new. The slot draws the new value of a row that is still being filled in. */
 defineProps<{ rows: readonly ChangeRow[], entered?: string }>()
-defineSlots<{ default?: (props: { row: ChangeRow }) => unknown, foot?: () => unknown }>()
+defineSlots<{ default?: (props: { row: ChangeRow }) => unknown }>()
 </script>
 
 <template>
@@ -21,7 +21,6 @@ defineSlots<{ default?: (props: { row: ChangeRow }) => unknown, foot?: () => unk
           <MarkedText v-else :text="row.new ?? ''" :other="row.key ? row.old : row.new ?? ''" />
         </td>
       </tr>
-      <slot name="foot" />
     </tbody>
   </table>
 </template>

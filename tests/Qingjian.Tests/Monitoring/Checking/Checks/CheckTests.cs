@@ -90,8 +90,8 @@ public abstract class CheckTests(HostFixture host)
         var id = row.GetProperty("id").GetString();
         var version = (await officer.GetFromJsonAsync<JsonElement>($"/api/findings/{id}")).GetProperty("version").GetInt64();
 
-        (await Code(await officer.PostAsJsonAsync($"/api/findings/{id}/set-aside", new { version, reason = " " }))).ShouldBe("reason-missing");
-        (await Code(await officer.PostAsJsonAsync($"/api/findings/{id}/take-up", new { version, reason = "没有搁置过的发现" }))).ShouldBe("finding-standing");
+        (await officer.PostAsJsonAsync($"/api/findings/{id}/set-aside", new { version, reason = " " }).Code()).ShouldBe("reason-missing");
+        (await officer.PostAsJsonAsync($"/api/findings/{id}/take-up", new { version, reason = "没有搁置过的发现" }).Code()).ShouldBe("finding-standing");
         (
             await officer.PostAsJsonAsync($"/api/findings/{id}/set-aside", new { version, reason = "核对质控记录，分析仪当日检修，数值保持" })
         ).StatusCode.ShouldBe(HttpStatusCode.OK);
@@ -218,8 +218,8 @@ public abstract class CheckTests(HostFixture host)
 
         using var other = await host.As(Role.Enterprise, "611002", enterpriseId: "another");
         (await other.GetAsync($"/api/checks/self?outletId={scene.OutletId}&from=2026-11-17&to=2026-11-17")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-        (await Code(await enterprise.GetAsync($"/api/checks/self?outletId={scene.OutletId}&from=2026-09-01&to=2026-11-17"))).ShouldBe("period-too-long");
-        (await Code(await enterprise.GetAsync($"/api/checks/self?outletId={scene.OutletId}&from=2027-01-01&to=2027-01-02"))).ShouldBe("period-future");
+        (await enterprise.GetAsync($"/api/checks/self?outletId={scene.OutletId}&from=2026-09-01&to=2026-11-17").Code()).ShouldBe("period-too-long");
+        (await enterprise.GetAsync($"/api/checks/self?outletId={scene.OutletId}&from=2027-01-01&to=2027-01-02").Code()).ShouldBe("period-future");
     }
 
     [Fact]
@@ -243,9 +243,6 @@ public abstract class CheckTests(HostFixture host)
             .ShouldBe(page.GetProperty("counts").GetProperty("fatal").GetInt32());
         (await enterprise.GetAsync("/api/checks/export")).StatusCode.ShouldBe(HttpStatusCode.OK);
     }
-
-    private static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
 }
 
 public sealed class ChecksOnSqlite(SqliteHost host) : CheckTests(host), IClassFixture<SqliteHost>;

@@ -38,9 +38,6 @@ public abstract class LedgerTests(HostFixture host)
 
     private static async Task<JsonElement> Read(HttpClient client, string path) => await client.GetFromJsonAsync<JsonElement>(path);
 
-    private static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
-
     private static async Task<JsonElement> Row(HttpClient client, SupervisionScene scene) =>
         (await Read(client, $"/api/ledgers?outletId={scene.OutletId}")).GetProperty("items").EnumerateArray().Single();
 
@@ -110,25 +107,23 @@ public abstract class LedgerTests(HostFixture host)
         using var officer = await scene.Officer();
         for (var hour = 0; hour < 24; hour++)
             scene.Hour(hour, "a34013:Avg=10,ZsAvg=10;a21026:Avg=20,ZsAvg=20,Cou=10;a19001:Avg=10");
-        (await Code(await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m)))).ShouldBe("ledger-day");
+        (await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m)).Code()).ShouldBe("ledger-day");
         host.Clock.SetBeijing(2026, 11, 19, 1);
-        (await Code(await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 100m)))).ShouldBe("ledger-efficiency");
+        (await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 100m)).Code()).ShouldBe("ledger-efficiency");
         (
-            await Code(
-                await enterprise.PostAsJsonAsync(
-                    "/api/ledgers",
-                    new
-                    {
-                        outletId = scene.OutletId,
-                        day = "2026-11-18",
-                        waterIn = 5m,
-                    }
-                )
-            )
+            await enterprise.PostAsJsonAsync(
+                "/api/ledgers",
+                new
+                {
+                    outletId = scene.OutletId,
+                    day = "2026-11-18",
+                    waterIn = 5m,
+                }
+            ).Code()
         ).ShouldBe("ledger-medium");
         (await officer.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         (await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m))).StatusCode.ShouldBe(HttpStatusCode.OK);
-        (await Code(await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m)))).ShouldBe("ledger-twice");
+        (await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m)).Code()).ShouldBe("ledger-twice");
         await Run(scene);
         (await Balance(officer, scene)).ShouldBe(("unknown", "未能衡算：当日没有二氧化硫排放量的统计"));
 
@@ -154,8 +149,8 @@ public abstract class LedgerTests(HostFixture host)
                 }
             );
         }
-        (await Code(await Correct(60m, " "))).ShouldBe("reason-missing");
-        (await Code(await Correct(96m, "数值没有变化"))).ShouldBe("ledger-same");
+        (await Correct(60m, " ").Code()).ShouldBe("reason-missing");
+        (await Correct(96m, "数值没有变化").Code()).ShouldBe("ledger-same");
         (await Correct(60m, "脱硫塔一台循环泵停运")).StatusCode.ShouldBe(HttpStatusCode.OK);
         await Run(scene);
         (await Findings(officer, scene)).ShouldBe(["二氧化硫排放量240千克，按燃煤和脱硫效率应约为3200千克"]);
@@ -215,7 +210,7 @@ public abstract class LedgerTests(HostFixture host)
         for (var hour = 0; hour < 24; hour++)
             scene.Hour(hour, "w01018:Avg=30;w00000:Avg=50,Cou=180");
         host.Clock.SetBeijing(2026, 11, 19, 3);
-        (await Code(await enterprise.PostAsJsonAsync("/api/ledgers", new { outletId = scene.OutletId, day = "2026-11-18" }))).ShouldBe("ledger-empty");
+        (await enterprise.PostAsJsonAsync("/api/ledgers", new { outletId = scene.OutletId, day = "2026-11-18" }).Code()).ShouldBe("ledger-empty");
         (
             await enterprise.PostAsJsonAsync(
                 "/api/ledgers",
@@ -240,8 +235,8 @@ public abstract class LedgerTests(HostFixture host)
                 note = "进水井",
             };
         (await enterprise.PostAsJsonAsync("/api/ledgers/inlets", Named(inlet.Mn))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
-        (await Code(await officer.PostAsJsonAsync("/api/ledgers/inlets", Named(scene.Mn)))).ShouldBe("inlet-own");
-        (await Code(await officer.PostAsJsonAsync("/api/ledgers/inlets", Named("NOBODY")))).ShouldBe("inlet-logger");
+        (await officer.PostAsJsonAsync("/api/ledgers/inlets", Named(scene.Mn)).Code()).ShouldBe("inlet-own");
+        (await officer.PostAsJsonAsync("/api/ledgers/inlets", Named("NOBODY")).Code()).ShouldBe("inlet-logger");
         (await Read(officer, $"/api/ledgers/inlets?outletId={scene.OutletId}"))
             .GetProperty("loggers")
             .EnumerateArray()

@@ -44,8 +44,8 @@ public abstract class FlowBasisTests(HostFixture host)
                 atmosphericPa = pressure,
                 note = "验收报告",
             };
-        (await Code(await officer.PostAsJsonAsync("/api/amounts/flow-basis", Basis("actual", 100.8m)))).ShouldBe("basis-pressure");
-        (await Code(await officer.PostAsJsonAsync("/api/amounts/flow-basis", Basis("actual", null, "2009-01-01")))).ShouldBe("basis-day");
+        (await officer.PostAsJsonAsync("/api/amounts/flow-basis", Basis("actual", 100.8m)).Code()).ShouldBe("basis-pressure");
+        (await officer.PostAsJsonAsync("/api/amounts/flow-basis", Basis("actual", null, "2009-01-01")).Code()).ShouldBe("basis-day");
         host.Clock.Advance(TimeSpan.FromMinutes(10));
         (await officer.PostAsJsonAsync("/api/amounts/flow-basis", Basis("actual", 100_800m))).StatusCode.ShouldBe(HttpStatusCode.NoContent);
         await scene.Run<CloseAmounts>();
@@ -65,9 +65,6 @@ public abstract class FlowBasisTests(HostFixture host)
         using var enterprise = await scene.Enterprise();
         (await enterprise.PostAsJsonAsync("/api/amounts/flow-basis", Basis("actual", null))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
     }
-
-    private static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
 }
 
 public sealed class FlowBasisOnSqlite(SqliteHost host) : FlowBasisTests(host), IClassFixture<SqliteHost>;

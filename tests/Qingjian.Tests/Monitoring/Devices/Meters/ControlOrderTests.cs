@@ -127,11 +127,11 @@ public abstract class ControlOrderTests(HostFixture host)
             (true, 1, "inForce")
         );
         (await enterprise.PostAsJsonAsync($"/api/control-orders/{id}/receive", new { })).StatusCode.ShouldBe(HttpStatusCode.NoContent);
-        (await MeterScene.Code(await enterprise.PostAsJsonAsync($"/api/control-orders/{id}/receive", new { }))).ShouldBe("control-received");
+        (await enterprise.PostAsJsonAsync($"/api/control-orders/{id}/receive", new { }).Code()).ShouldBe("control-received");
         using var stranger = await host.As(Role.SupervisionOfficer, "611021");
         (await stranger.GetAsync($"/api/control-orders/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         using var county = await host.As(Role.SupervisionOfficer, "611002");
-        (await MeterScene.Code(await county.PostAsJsonAsync($"/api/control-orders/{id}/lift", new { version = 1, reason = "预警解除" }))).ShouldBe(
+        (await county.PostAsJsonAsync($"/api/control-orders/{id}/lift", new { version = 1, reason = "预警解除" }).Code()).ShouldBe(
             "control-foreign"
         );
         (await scene.Officer.PostAsJsonAsync($"/api/control-orders/{id}/lift", new { version = 1, reason = "预警解除通知" })).StatusCode.ShouldBe(
@@ -144,7 +144,7 @@ public abstract class ControlOrderTests(HostFixture host)
     public async Task An_order_that_binds_nobody_or_does_not_say_what_it_demands_is_refused()
     {
         var scene = await MeterScene.Set(host);
-        async Task<string?> Code(object order) => await MeterScene.Code(await scene.Officer.PostAsJsonAsync("/api/control-orders", order));
+        async Task<string?> Code(object order) => await scene.Officer.PostAsJsonAsync("/api/control-orders", order).Code();
         (await Code(Order(null, areas: ["611023"]))).ShouldBe("control-nobody");
         (await Code(Order(scene.Scene.EnterpriseId, level: null))).ShouldBe("control-level");
         (await Code(Order(scene.Scene.EnterpriseId, "limit", 1.2m))).ShouldBe("control-limit");

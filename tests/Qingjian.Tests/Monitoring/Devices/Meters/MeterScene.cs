@@ -79,9 +79,6 @@ internal sealed class MeterScene
         return text.Length == 0 ? default : JsonSerializer.Deserialize<JsonElement>(text);
     }
 
-    public static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
-
     public Task<JsonElement> Get(string path) => Officer.GetFromJsonAsync<JsonElement>(path);
 
     /// <summary>Both meters every few minutes of a stretch of Beijing time.</summary>

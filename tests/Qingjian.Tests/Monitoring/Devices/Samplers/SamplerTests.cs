@@ -94,7 +94,7 @@ public abstract class SamplerTests(HostFixture host)
         var sample = file.GetProperty("samples")[0];
         sample.GetProperty("number").GetString().ShouldBe($"LY202611180959-{scene.Mn[^4..]}-07");
         (await officer.GetFromJsonAsync<JsonElement>("/api/inbox?box=todo")).ToString().ShouldContain("7号瓶");
-        (await MeterScene.Code(await officer.PostAsJsonAsync($"/api/samplers/{sampler}/order", new { reason = "再来一瓶" }))).ShouldBe("sampled-lately");
+        (await officer.PostAsJsonAsync($"/api/samplers/{sampler}/order", new { reason = "再来一瓶" }).Code()).ShouldBe("sampled-lately");
 
         var id = sample.GetProperty("id").GetString();
         var version = 1;
@@ -107,11 +107,11 @@ public abstract class SamplerTests(HostFixture host)
                 version++;
             return answer;
         }
-        (await MeterScene.Code(await Step("receive", new { sealNo = "F001" }))).ShouldBe("sample-moved");
-        (await MeterScene.Code(await Step("take", new { }))).ShouldBe("seal-missing");
+        (await Step("receive", new { sealNo = "F001" }).Code()).ShouldBe("sample-moved");
+        (await Step("take", new { }).Code()).ShouldBe("seal-missing");
         await MeterScene.Done(await Step("take", new { sealNo = "F001", note = "瓶身完好，4℃冷藏箱" }));
         await MeterScene.Done(await Step("hand-over", new { to = "演示市生态环境监测站 张化验" }));
-        (await MeterScene.Code(await Step("receive", new { sealNo = "F002" }))).ShouldBe("seal-differs");
+        (await Step("receive", new { sealNo = "F002" }).Code()).ShouldBe("seal-differs");
         await MeterScene.Done(await Step("receive", new { sealNo = "F001" }));
         await MeterScene.Done(
             await Step(
@@ -158,7 +158,7 @@ public abstract class SamplerTests(HostFixture host)
 
         // The only bottle is full: the guard says so and the officers' inbox too; past its time the sample has expired and is thrown away.
         host.Clock.SetBeijing(2026, 11, 18, 11);
-        (await MeterScene.Code(await officer.PostAsJsonAsync($"/api/samplers/{sampler}/order", new { reason = "再留一瓶" }))).ShouldBe("bottles-full");
+        (await officer.PostAsJsonAsync($"/api/samplers/{sampler}/order", new { reason = "再留一瓶" }).Code()).ShouldBe("bottles-full");
         (await officer.GetFromJsonAsync<JsonElement>("/api/inbox?box=todo")).ToString().ShouldContain("瓶满");
         host.Clock.SetBeijing(2026, 11, 21, 11);
         await scene.Run<FollowSampling>();
@@ -260,7 +260,7 @@ public abstract class SamplerTests(HostFixture host)
         file.GetProperty("tasks")[0].GetProperty("outcome").GetString()!.ShouldContain("没有连接");
         using var stranger = await host.As(Role.SupervisionOfficer, "611021");
         (await stranger.GetAsync($"/api/samplers/{sampler}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-        (await MeterScene.Code(await officer.PostAsJsonAsync("/api/samplers", Form(scene, 24, true)))).ShouldBe("sampler-twice");
+        (await officer.PostAsJsonAsync("/api/samplers", Form(scene, 24, true)).Code()).ShouldBe("sampler-twice");
     }
 }
 

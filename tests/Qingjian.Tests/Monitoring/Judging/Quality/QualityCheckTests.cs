@@ -103,10 +103,10 @@ public abstract class QualityCheckTests(HostFixture host)
         using var enterprise = await scene.Enterprise();
         using var officer = await scene.Officer();
         (await enterprise.PostAsJsonAsync("/api/quality-checks", Check(scene, 5, 9m))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
-        (await Code(await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m, "a05002")))).ShouldBe("check-factor");
-        (await Code(await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 22, 9m)))).ShouldBe("check-future");
+        (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m, "a05002")).Code()).ShouldBe("check-factor");
+        (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 22, 9m)).Code()).ShouldBe("check-future");
         (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m))).StatusCode.ShouldBe(HttpStatusCode.OK);
-        (await Code(await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m)))).ShouldBe("check-twice");
+        (await enterprise.PostAsJsonAsync("/api/quality-checks/own", Check(scene, 5, 9m)).Code()).ShouldBe("check-twice");
         await host.TellFacts();
         (await Exceeding(officer, scene)).ShouldBe(11);
 
@@ -117,7 +117,7 @@ public abstract class QualityCheckTests(HostFixture host)
             HttpStatusCode.Forbidden
         );
         (
-            await Code(await officer.PostAsJsonAsync($"/api/quality-checks/{id}/accept", new { version = row.GetProperty("version").GetInt64(), reason = " " }))
+            await officer.PostAsJsonAsync($"/api/quality-checks/{id}/accept", new { version = row.GetProperty("version").GetInt64(), reason = " " }).Code()
         ).ShouldBe("reason-missing");
         (
             await officer.PostAsJsonAsync(
@@ -186,9 +186,6 @@ public abstract class QualityCheckTests(HostFixture host)
         await scene.Run<CloseAmounts>();
         (await Hour()).Item1.ShouldBe(8m);
     }
-
-    private static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
 }
 
 public sealed class QualityChecksOnSqlite(SqliteHost host) : QualityCheckTests(host), IClassFixture<SqliteHost>;

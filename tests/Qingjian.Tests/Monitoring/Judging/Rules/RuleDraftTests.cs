@@ -39,7 +39,7 @@ public abstract class RuleDraftTests(HostFixture host)
         using var author = await host.As(Role.LegalReviewer, name: "起草人");
         var id = (await Propose(author, Stricter("2027-01-01"))).GetProperty("id").GetString();
 
-        (await Code(await author.PostAsJsonAsync($"/api/rule-drafts/{id}/enact", new { version = 1, reason = "办公会决定" }))).ShouldBe("own-draft");
+        (await author.PostAsJsonAsync($"/api/rule-drafts/{id}/enact", new { version = 1, reason = "办公会决定" }).Code()).ShouldBe("own-draft");
         using var second = await host.As(Role.LegalReviewer, name: "复核人");
         // A rule is everybody's: it waits for each legal desk but its author, until the day before it would hold.
         using var county = await host.As(Role.LegalReviewer, "611021");
@@ -52,9 +52,9 @@ public abstract class RuleDraftTests(HostFixture host)
         (await Waiting(author)).ShouldBeEmpty();
         (await Next(author)).ShouldBe(["try", "withdraw"]);
         (await Next(second)).ShouldBe(["try", "enact: 草案还没有试算。请先选一段历史数据试算，看过差异后再施行。", "withdraw"]);
-        (await Code(await second.PostAsJsonAsync($"/api/rule-drafts/{id}/enact", new { version = 1, reason = "办公会决定" }))).ShouldBe("not-tried");
+        (await second.PostAsJsonAsync($"/api/rule-drafts/{id}/enact", new { version = 1, reason = "办公会决定" }).Code()).ShouldBe("not-tried");
 
-        (await Code(await author.PostAsJsonAsync($"/api/rule-drafts/{id}/trials", new { from = "2026-11-17", to = "2026-11-18" }))).ShouldBe("period-open");
+        (await author.PostAsJsonAsync($"/api/rule-drafts/{id}/trials", new { from = "2026-11-17", to = "2026-11-18" }).Code()).ShouldBe("period-open");
         var trial = await Tried(scene, author, id!);
         (trial.GetProperty("newly").GetInt32(), trial.GetProperty("noLonger").GetInt32(), trial.GetProperty("differing").GetInt32()).ShouldBe((1, 0, 1));
         trial.GetProperty("compared").GetInt32().ShouldBeGreaterThanOrEqualTo(6);
@@ -81,7 +81,7 @@ public abstract class RuleDraftTests(HostFixture host)
         LimitOn(2026, 12, 31).ShouldBe("30");
         LimitOn(2027, 1, 1).ShouldBe("20");
         (await author.GetByteArrayAsync("/api/rule-drafts/export?format=csv")).Length.ShouldBeGreaterThan(100);
-        (await Code(await author.PostAsJsonAsync($"/api/rule-drafts/{id}/withdraw", new { version = 2, reason = "又不想要了" }))).ShouldBe("draft-ended");
+        (await author.PostAsJsonAsync($"/api/rule-drafts/{id}/withdraw", new { version = 2, reason = "又不想要了" }).Code()).ShouldBe("draft-ended");
 
         async Task<List<JsonElement>> Waiting(HttpClient client) =>
             [
@@ -114,18 +114,18 @@ public abstract class RuleDraftTests(HostFixture host)
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         using var author = await host.As(Role.LegalReviewer);
-        (await Code(await Send(author, "{ \"kind\": \"limits\" "))).ShouldBe("law-file");
-        (await Code(await Send(author, Stricter("2027-02-01").Replace("\"period\": \"hour\"", "\"period\": \"week\"", StringComparison.Ordinal)))).ShouldBe(
+        (await Send(author, "{ \"kind\": \"limits\" ").Code()).ShouldBe("law-file");
+        (await Send(author, Stricter("2027-02-01").Replace("\"period\": \"hour\"", "\"period\": \"week\"", StringComparison.Ordinal)).Code()).ShouldBe(
             "law-file"
         );
-        (await Code(await Send(author, Stricter("2026-11-18")))).ShouldBe("in-force-from");
-        (await Code(await Send(author, File.ReadAllText(Path.Combine(HostFixture.Repository, "law/transmission/2015-01-01.json"))))).ShouldBe("kind");
+        (await Send(author, Stricter("2026-11-18")).Code()).ShouldBe("in-force-from");
+        (await Send(author, File.ReadAllText(Path.Combine(HostFixture.Repository, "law/transmission/2015-01-01.json"))).Code()).ShouldBe("kind");
         using var officer = await host.As(Role.EnforcementOfficer);
         (await Send(officer, Stricter("2027-02-01"))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
 
         var id = (await Propose(author, Stricter("2027-03-01"))).GetProperty("id").GetString();
-        (await Code(await Send(author, Stricter("2027-03-01")))).ShouldBe("draft-known");
-        (await Code(await author.PostAsJsonAsync($"/api/rule-drafts/{id}/withdraw", new { version = 1, reason = " " }))).ShouldBe("reason-missing");
+        (await Send(author, Stricter("2027-03-01")).Code()).ShouldBe("draft-known");
+        (await author.PostAsJsonAsync($"/api/rule-drafts/{id}/withdraw", new { version = 1, reason = " " }).Code()).ShouldBe("reason-missing");
         (await author.PostAsJsonAsync($"/api/rule-drafts/{id}/withdraw", new { version = 1, reason = "改用其他限值" })).StatusCode.ShouldBe(
             HttpStatusCode.NoContent
         );
@@ -245,13 +245,10 @@ public abstract class RuleDraftTests(HostFixture host)
     private static async Task<JsonElement> Tried(SupervisionScene scene, HttpClient client, string id)
     {
         (await client.PostAsJsonAsync($"/api/rule-drafts/{id}/trials", new { from = "2026-11-16", to = "2026-11-17" })).StatusCode.ShouldBe(HttpStatusCode.OK);
-        (await Code(await client.PostAsJsonAsync($"/api/rule-drafts/{id}/trials", new { from = "2026-11-16", to = "2026-11-17" }))).ShouldBe("trial-running");
+        (await client.PostAsJsonAsync($"/api/rule-drafts/{id}/trials", new { from = "2026-11-16", to = "2026-11-17" }).Code()).ShouldBe("trial-running");
         await scene.Run<RunTrials>();
         return (await client.GetFromJsonAsync<JsonElement>($"/api/rule-drafts/{id}")).GetProperty("trials")[0];
     }
-
-    private static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
 }
 
 public sealed class RuleDraftsOnSqlite(SqliteHost host) : RuleDraftTests(host), IClassFixture<SqliteHost>;

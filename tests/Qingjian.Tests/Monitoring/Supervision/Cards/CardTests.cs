@@ -58,7 +58,7 @@ public abstract class CardTests(HostFixture host)
         var preview = await Ran(officer, 2026, 4);
         preview.GetProperty("preview").GetBoolean().ShouldBeTrue();
         var card = await Card(officer, scene);
-        (await Code(await Act(leader, card, "approve"))).ShouldBe("card-preview");
+        (await Act(leader, card, "approve").Code()).ShouldBe("card-preview");
         await Done(leader, scene, "drop");
 
         host.Clock.SetBeijing(2027, 1, 8, 10);
@@ -77,10 +77,10 @@ public abstract class CardTests(HostFixture host)
         (await enterprise.GetAsync($"/api/cards/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await Act(officer, card, "approve")).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         await Done(leader, scene, "approve");
-        (await Code(await officer.PostAsJsonAsync("/api/cards/runs", new { year = 2026, quarter = 4 }))).ShouldBe("quarter-decided");
-        (await Code(await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "limit" }))).ShouldBe("control-limit");
+        (await officer.PostAsJsonAsync("/api/cards/runs", new { year = 2026, quarter = 4 }).Code()).ShouldBe("quarter-decided");
+        (await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "limit" }).Code()).ShouldBe("control-limit");
         // 200 days from 8 January end with 26 July.
-        (await Code(await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "stop", due = "2027-07-27" }))).ShouldBe("due-passed");
+        (await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "stop", due = "2027-07-27" }).Code()).ShouldBe("due-passed");
         await Done(officer, scene, "order-correction", also: new { restrict = "limit", limitShare = 0.5 });
         await host.TellFacts();
         var control = (await officer.GetFromJsonAsync<JsonElement>($"/api/cards/{id}")).GetProperty("control");
@@ -90,7 +90,7 @@ public abstract class CardTests(HostFixture host)
         (order.GetProperty("order").GetProperty("kind").GetString(), order.GetProperty("order").GetProperty("basis").GetString()).ShouldBe(
             ("cardCorrection", "2026年第4季度黄牌，责令整改：按季度名单办理")
         );
-        (await Code(await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "stop" }))).ShouldBe("card-restricted");
+        (await Act(officer, await Card(officer, scene), "order-correction", new { restrict = "stop" }).Code()).ShouldBe("card-restricted");
         await Done(desk, scene, "publish");
         await host.TellFacts();
         var shown = (await anybody.GetFromJsonAsync<JsonElement>("/api/public/cards"))
@@ -108,7 +108,7 @@ public abstract class CardTests(HostFixture host)
         (await Card(officer, scene, 2027)).GetProperty("colour").GetString().ShouldBe("red");
         await Done(leader, scene, "approve", 2027);
         await Done(desk, scene, "publish", 2027);
-        (await Code(await Act(officer, await Card(officer, scene, 2027), "verify"))).ShouldBe("not-ordered");
+        (await Act(officer, await Card(officer, scene, 2027), "verify").Code()).ShouldBe("not-ordered");
         await Done(officer, scene, "order-correction", 2027, new { restrict = "stop" });
         await host.TellFacts();
         await Done(officer, scene, "verify", 2027);
@@ -124,7 +124,7 @@ public abstract class CardTests(HostFixture host)
         lines
             .Select(row => (row.GetProperty("colour").GetString(), row.GetProperty("liftedAt").ValueKind != JsonValueKind.Null))
             .ShouldBe([("红牌", true), ("黄牌", false)]);
-        (await Code(await Act(leader, await Card(officer, scene, 2027), "drop"))).ShouldBe("card-moved");
+        (await Act(leader, await Card(officer, scene, 2027), "drop").Code()).ShouldBe("card-moved");
     }
 
     private async Task Emit(SupervisionScene scene, DateOnly day, int tonnes) =>
@@ -177,9 +177,6 @@ public abstract class CardTests(HostFixture host)
         var answer = await Act(client, await Card(client, scene, year), path, also);
         answer.StatusCode.ShouldBe(HttpStatusCode.NoContent, await answer.Content.ReadAsStringAsync());
     }
-
-    private static async Task<string?> Code(HttpResponseMessage answer) =>
-        (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("code").GetString();
 }
 
 public sealed class CardsOnSqlite(SqliteHost host) : CardTests(host), IClassFixture<SqliteHost>;

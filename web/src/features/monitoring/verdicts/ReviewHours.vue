@@ -16,7 +16,6 @@ import { figure, outcomes, type ReviewSheet } from './verdict'
 
 /** A person decides whether the values of hours count: sees what bears on each, says why. The hours and their day are judged anew. */
 const props = defineProps<{ outletId: string, factor: string, day: string, hour?: number }>()
-const emit = defineEmits<{ done: [] }>()
 const open = defineModel<boolean>('open', { required: true })
 const sheet = shallowRef<ReviewSheet>()
 const problem = shallowRef<Problem>()
@@ -49,7 +48,6 @@ async function save() {
 
 function saved() {
   open.value = false
-  emit('done')
 }
 </script>
 

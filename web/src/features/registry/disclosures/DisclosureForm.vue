@@ -10,7 +10,6 @@ import { today } from '@/ui/words'
 /** 登记已披露的内容: by the enterprise for itself, or by the bureau for one it has seen. */
 const props = defineProps<{ year: number, source?: { id: string, name: string } }>()
 const open = defineModel<boolean>('open', { required: true })
-const emit = defineEmits<{ done: [] }>()
 const session = useSession()
 const items = shallowRef<Answer<'/api/disclosures/items'>['items']>([])
 const fresh = () => ({ items: [] as string[], publishedOn: today(), address: '' })
@@ -25,7 +24,7 @@ const save = () => call('POST', session.may('editSources') ? '/api/disclosures' 
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" :title="`${source?.name ?? ''} ${year} 年度已披露的内容`" verb="登记" :save="save" @done="emit('done')">
+  <ActDialog v-model="model" v-model:open="open" :title="`${source?.name ?? ''} ${year} 年度已披露的内容`" verb="登记" :save="save">
     <FormField field="items" label="已披露的内容" required>
       <el-checkbox-group v-model="model.items"><el-checkbox v-for="item in items" :key="item.code" :value="item.code" :label="item.name" /></el-checkbox-group>
     </FormField>
