@@ -470,16 +470,6 @@ public abstract class OrderTests(HostFixture host)
     }
 }
 
-internal static class Truths
-{
-    /// <summary>A claim inside an expression.</summary>
-    public static Task<bool> ShouldBeTrueThen(this bool claim)
-    {
-        claim.ShouldBeTrue();
-        return Task.FromResult(true);
-    }
-}
-
 public sealed class OrdersOnSqlite(SqliteHost host) : OrderTests(host), IClassFixture<SqliteHost>;
 
 [Retold]
