@@ -54,6 +54,18 @@ internal static class BasisChoosing
                     + "请在调查阶段改选适用于本案当事人的档次；当事人类别有误的，请先更正当事人信息。"
             );
 
+    /// <summary>Why papers would say that the act broke a law that came after it, or null.</summary>
+    /// <param name="basis">The choice.</param>
+    /// <param name="written">The officers wrote its duty themselves.</param>
+    public static Refusal? LaterDuty(LawChoice basis, bool written)
+    {
+        if (basis.Broken().InForceOnActDay || (written && !basis.NamesLaterLaw()))
+            return null;
+        return written
+            ? Refusal.OfField("duty-later", "violated", "所填法律在行为发生时尚未施行。请填写行为发生时有效的条款，处罚仍依据所选的新法。")
+            : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。");
+    }
+
     /// <summary>What a choice must say before a penalty rests on it, and does not; or null.</summary>
     /// <param name="basis">The choice.</param>
     /// <param name="compared">How it stands to the other law.</param>

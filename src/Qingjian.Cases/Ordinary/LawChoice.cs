@@ -41,6 +41,15 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
         return nearest?.DistinctBy(each => each.ViolatedLaw).ToList() is [var only] ? only : Chosen;
     }
 
+    /// <summary>Whether the duty that papers name is of the new law itself, and that is no revision of a law that held on the day of the act.</summary>
+    public bool NamesLaterLaw()
+    {
+        var law = Chosen.PenaltyLaw.Split('第')[0];
+        return Broken() is { InForceOnActDay: false } broken
+            && broken.ViolatedLaw.Contains(law, StringComparison.Ordinal)
+            && !Candidates.Any(each => each.InForceOnActDay && each.PenaltyLaw.StartsWith(law, StringComparison.Ordinal));
+    }
+
     /// <summary>The highest fine in yuan; null where there is none, as with a fine for each unit while their number is not known.</summary>
     public decimal? Most() => Chosen.Counts() is not null && Counted is null ? null : Range()?.Max;
 

@@ -346,6 +346,8 @@ internal sealed class DecideOnSpot(
                 $"{CaseText.Article(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
                     + "请核对；不能当场处罚的按普通程序办理（行政处罚法第五十一条）。"
             );
+        if (db.Strict && BasisChoosing.LaterDuty(choice, written: false) is { } later)
+            return Refusal.OfField(later.Code, "basisKey", "目录不能确定行为违反了当时的哪一条。请改选行为发生时的依据，或者按“其他依据”自行填写条款。");
         return (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
 
         static bool Cites(string? text) => text is { Length: <= 200 } && Regex.IsMatch(text, @"^\s*\S.*第.+条") && !Regex.IsMatch(text, "[0-9]{5}");

@@ -77,13 +77,16 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         }
         else if (Typed.Optional(request.DutyReason) is { } dutyReason)
         {
-            var (check, day) = (new FormCheck(), Statutes.DayFor(one.ActTo, chosen.ValidFrom, chosen.ValidTo));
-            var duty = TypedBasis.Written(TypedBasis.Cited(check, "violated", "违反的条款", request.Violated ?? "", day, statutes));
+            var check = new FormCheck();
+            var duty = TypedBasis.Written(TypedBasis.Cited(check, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
             if (!check.IsGood)
                 return check.ToRefusal() with { Code = "duty-unread" };
             if (duty != chosen.ViolatedLaw)
                 basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
         }
+        var written = chosen.ViolatedLaw.Length == 0 || Typed.Optional(request.DutyReason) is not null;
+        if (work.Strict && BasisChoosing.LaterDuty(basis, written) is { } later)
+            return later;
         // An amount that was held against another range says nothing in this one.
         var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed > basis.Most());
         file.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });

@@ -25,7 +25,7 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
                 continue;
             var basis = Basis(one);
             var day = Statutes.DayFor(one.ActTo, basis?.ValidFrom, basis?.ValidTo);
-            var dutyDay = one.Law?.Broken() is { InForceOnActDay: true } ? one.ActTo : day;
+            var dutyDay = one.Law is { NamesEarlierDuty: true } choice && !choice.NamesLaterLaw() ? one.ActTo : day;
             var broken = Before(paper, 0, [$"违反了{CaseText.Article(duty)}", all], duty, dutyDay, quoted);
             if (!punishing || basis is null || broken < 0)
                 continue;

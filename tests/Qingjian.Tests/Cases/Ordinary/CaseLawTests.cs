@@ -147,6 +147,12 @@ public sealed class CaseLawTests
         BasisText.Applied(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("第三十七条的规定，适用新的规定");
         BasisText.Changed(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("新的规定处罚较轻");
         BasisText.Changed(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldNotContain("较轻");
+        var fresh = stored with { NamesEarlierDuty = true };
+        BasisChoosing.LaterDuty(fresh, written: false).ShouldBeNull();
+        var unknown = fresh with { Candidates = [.. fresh.Candidates.Select(each => each with { ViolatedLaw = "" })] };
+        BasisChoosing.LaterDuty(unknown, written: false)!.Message.ShouldContain("请勾选");
+        BasisChoosing.LaterDuty(unknown, written: true)!.Message.ShouldContain("尚未施行");
+        BasisChoosing.LaterDuty(unknown with { Chosen = fresh.Chosen with { ViolatedLaw = "固体废物污染环境防治法第78条" } }, written: true).ShouldBeNull();
         var tier = stored.Chosen.Terms();
         var crossing = stored.Chosen with { FineMax = 2_000_000, Tier = tier with { Fine = tier.Fine! with { Max = 2_000_000 } } };
         BasisText.Changed(stored with { Chosen = crossing }, Firm, false).ShouldNotContain("较轻");
