@@ -63,11 +63,13 @@ internal static class ChangedLaw
             return null;
         foreach (var one in file.Violations())
         {
-            if (one.Assessment is not { } weighed || weighed is { TableId: "", BeyondTable: true })
+            if (one.Assessment is not { } weighed || weighed is { OfferedTables: null, TableId: "", BeyondTable: true })
                 continue;
             var binding = (await weighing.Tables(file, one, stop)).Where(table => !table.ExampleOnly).ToList();
-            // The version of the act's day stays on offer beside a revision.
-            if (binding.RemoveAll(table => table.Rule.Id == weighed.TableId) > 0)
+            // The version of the act's day stays on offer beside a revision. Where the offer was not kept, their first days tell them apart.
+            if (weighed.OfferedTables is { } offered)
+                binding.RemoveAll(table => offered.Contains(table.Rule.Id));
+            else if (binding.RemoveAll(table => table.Rule.Id == weighed.TableId) > 0)
                 binding.RemoveAll(table => table.Rule.InForceFrom <= BeijingTime.DayOf(weighed.At));
             if (binding is [{ Rule: var rule }, ..])
                 return $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》";

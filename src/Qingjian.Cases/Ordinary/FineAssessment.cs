@@ -19,6 +19,9 @@ internal sealed record FineAssessment(
     /// <summary>The amount lies beyond what the table allows, or nobody's table stands behind it: the heads discuss it first.</summary>
     public bool BeyondTable { get; init; }
 
+    /// <summary>Ids of the binding tables that were on offer; null in one that was stored before they were kept.</summary>
+    public IReadOnlyList<string>? OfferedTables { get; init; }
+
     /// <summary>文号 of the document that published the table; null without one.</summary>
     public string? TableNumber { get; init; }
 

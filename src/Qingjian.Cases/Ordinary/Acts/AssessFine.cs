@@ -63,8 +63,10 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         if (!weighed.Try(out var assessment, out why))
             return why;
         var outlier = await weighing.Outlier(file, one, request.Confirmed, work.Stop);
+        var offered = await weighing.Tables(file, one, work.Stop);
         assessment = assessment with
         {
+            OfferedTables = [.. offered.Where(each => !each.ExampleOnly).Select(each => each.Rule.Id)],
             Grounds = [.. grounds.Where(each => each.Lowers()).Select(each => each.Said())],
             Outlier = outlier,
             OutlierReason = outlier is null ? null : Typed.Optional(request.OutlierReason),

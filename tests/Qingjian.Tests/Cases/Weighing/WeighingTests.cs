@@ -395,6 +395,7 @@ internal static class OwnData
         await story.Act(story.Officer, "assess", await story.ByTable(first, 220000));
         var weighed = await story.Assessment();
         (weighed["suggested"].Amount(), weighed["exampleOnly"]!.GetValue<bool>(), weighed["deviation"]).ShouldBe((220000m, false, null));
+        weighed["offeredTables"]!.AsArray().Select(each => each.Word()).ShouldContain(first);
 
         story.Day(9, 18);
         var revised = (await lead.ImportTable(Table("2026/9/18", 20)).Done()).Id();
