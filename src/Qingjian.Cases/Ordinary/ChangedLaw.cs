@@ -1,3 +1,4 @@
+using Qingjian.Judgement;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Vocabulary;
@@ -41,6 +42,13 @@ internal static class ChangedLaw
         return why is null || file.ChoosesBasis() ? why : why with { Message = $"{why.Message}须先由{Returner(file.State).Name}“退回补充调查”。" };
     }
 
+    /// <summary>The day of the last change of law that has outdated a basis of a case; null where none is outdated.</summary>
+    public static DateOnly? OutdatedOn(this CaseLaw law, Case file, DateOnly today) =>
+        file.Violations()
+            .Where(one => law.Outdated(file, one, today) is not null)
+            .SelectMany(one => law.Candidates(file, one, today))
+            .Max(each => each.ValidTo < today ? each.ValidTo?.AddDays(1) : each.ValidFrom);
+
     /// <summary>Whether an act waits for the new choice. Only strict callers are bound.</summary>
     public static bool Holds(Work work) => work.Strict && Held.Contains(work.Act.Kind);
 
@@ -56,8 +64,8 @@ internal static class ChangedLaw
             _ => (Duty.DecideCases, CaseRoleKind.Decider, "局领导"),
         };
 
-    /// <summary>Names a table that holds now and that a fine was weighed without, or gives null. One left aside on purpose does not count.</summary>
-    public static async Task<string?> UnusedTable(this IWeighing weighing, Case file, CancellationToken stop)
+    /// <summary>A table that holds now and that a fine was weighed without, or null. One left aside on purpose does not count.</summary>
+    public static async Task<DiscretionTable?> UnusedTable(this IWeighing weighing, Case file, CancellationToken stop)
     {
         if (!MayPunish(file))
             return null;
@@ -71,8 +79,8 @@ internal static class ChangedLaw
                 binding.RemoveAll(table => offered.Contains(table.Rule.Id));
             else if (binding.RemoveAll(table => table.Rule.Id == weighed.TableId) > 0)
                 binding.RemoveAll(table => table.Rule.InForceFrom <= BeijingTime.DayOf(weighed.At));
-            if (binding is [{ Rule: var rule }, ..])
-                return $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》";
+            if (binding is [var unused, ..])
+                return unused;
         }
         return null;
     }

@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 
@@ -26,19 +27,24 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
             .ToListAsync(stop);
         var lines = new List<InboxItem>();
         foreach (var each in files.Where(file => Handles(file.Roles) || Returns(file)))
-            if (await StepOf(each, stop) is { } step)
-                lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", each.ActedAt, null, "待处理", $"/cases/{each.Id}"));
+        {
+            var (step, since) = await StepOf(each, stop);
+            var arrived = since is { } day && day > BeijingTime.DayOf(each.ActedAt) ? BeijingTime.StartOf(day) : each.ActedAt;
+            if (step is not null)
+                lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", arrived, null, "待处理", $"/cases/{each.Id}"));
+        }
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
     }
 
-    private async Task<string?> StepOf(Case file, CancellationToken stop)
+    private async Task<(string? Step, DateOnly? Since)> StepOf(Case file, CancellationToken stop)
     {
         var handles = Handles(file.Roles);
         if (law.Outdated(file, db.Today) is null)
-            return handles && await weighing.UnusedTable(file, stop) is not null ? "按新的裁量表核对罚款数额" : null;
+            return handles && await weighing.UnusedTable(file, stop) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
+        var since = law.OutdatedOn(file, db.Today);
         if (file.ChoosesBasis())
-            return handles ? "法律已有变化，请重新选定依据" : null;
-        return $"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查";
+            return (handles ? "法律已有变化，请重新选定依据" : null, since);
+        return ($"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查", since);
     }
 
     private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && role.PersonId == db.Caller.PersonId);

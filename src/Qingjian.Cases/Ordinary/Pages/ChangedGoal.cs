@@ -13,8 +13,10 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing,
         if (!file.ChoosesBasis() && law.Outdated(file, db.Today) is { } outdated)
             goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(file.State).Name, []) { Why = outdated.Message };
         var warning = goal.Warning;
-        if (await weighing.UnusedTable(file, stop) is { } table)
-            warning += $"{table}现在适用于本案，罚款还没有按它计算。请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
+        if (await weighing.UnusedTable(file, stop) is { Rule: var rule })
+            warning +=
+                $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款还没有按它计算。"
+                + "请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
         if (file is { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && last < db.Today)
             warning = $"申请强制执行的期限已于{BeijingTime.InChinese(last)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
         var leavers = await Leavers(file, stop);

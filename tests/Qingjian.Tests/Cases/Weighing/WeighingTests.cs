@@ -123,7 +123,9 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         await story.Basis("V039/pre_code", 500000);
         story.Day(9, 17);
         await story.RefusedBy(story.Officer, "submit-report", ReportOf(false), "law-changed", "行政处罚法第37条");
-        (await story.Officer.Get("/api/inbox?box=todo&kind=依据变化"))["items"].With("id", story.Case)["step"].Word().ShouldContain("重新选定依据");
+        var told = (await story.Officer.Get("/api/inbox?box=todo&kind=依据变化"))["items"].With("id", story.Case);
+        told["step"].Word().ShouldContain("重新选定依据");
+        told["arrivedAt"]!.GetValue<DateTimeOffset>().ShouldBeGreaterThanOrEqualTo(CaseStory.Beijing(2026, 8, 15, 0));
         var open = await host.InScope(all => all.GetRequiredService<MattersDb>().Set<Case>().SingleAsync(file => file.Id == story.Case));
         var printed = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseLaw>().BasisOn(open, open.Violations()[0], new(2026, 9, 17))));
         printed!.Candidates.ShouldContain(each => !each.InForceOnActDay);
