@@ -105,7 +105,7 @@ async function submit(back: string) {
           </p>
           <template v-else>
             <ChangeTable v-if="rows.length" v-slot="{ row }" :rows="rows"
-              :entered="data.thing.enteredAt ? `${shortText(data.thing.enteredAt)} ${data.thing.enteredBy}登记` : undefined">
+              :entered="data.thing.enteredAt && !shown.some(one => one.of) ? `${shortText(data.thing.enteredAt)} ${data.thing.enteredBy}登记` : undefined">
               <label class="unseen" :for="`correct-${row.key}`">{{ row.label }}</label>
               <AskedInput :id="`correct-${row.key}`" v-model="values[row.key]" v-bind="inputOf(fieldOf(row.key))" />
             </ChangeTable>
