@@ -10,9 +10,9 @@ import { online } from '../link/link'
 import { findPlace } from '../link/place'
 import { write } from '../sending/letters'
 import Icon from '../ui/Icon.vue'
-import { Hindrance, useBusy } from '../ui/say'
+import { useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
-import { isOwnSession, trips } from './trips'
+import { requireOwnSession, trips } from './trips'
 import { camera, current, muted, refresh, ring, start, trouble, unanswered } from './videoCall'
 
 const id = String(useRoute().params.id)
@@ -33,7 +33,7 @@ const barred = computed(() => {
 })
 
 const begin = () => run(async () => {
-  if (!await isOwnSession()) throw new Hindrance('这个浏览器现在登录的是别人的账号。请用您自己的账号重新登录。')
+  await requireOwnSession()
   await start(id)
 })
 </script>

@@ -1,11 +1,16 @@
 import 'fake-indexeddb/auto'
 import { expect, it, vi } from 'vitest'
+import { get } from '@/api/client'
 import { changePassword, fieldPost, signIn, stage, wake } from './vault'
 
+let named: string | null = null
+const namedPost = () => get('/api/field/now').then(() => named)
+
 function serve(duties: string[], passwordDue = false) {
-  const session = { name: '田甜', duties, passwordDue, posts: [{ id: 'older', role: 'other' }, { id: 'field', role: 'enforcementOfficer' }] }
+  const session = { name: '田甜', duties, passwordDue, post: { id: 'older' }, posts: [{ id: 'older', role: 'other' }, { id: 'field', role: 'enforcementOfficer' }] }
   vi.stubGlobal('isSecureContext', true)
   vi.stubGlobal('fetch', async (request: Request) => {
+    named = request.headers.get('X-Post')
     if (request.url.endsWith('/password')) session.passwordDue = false
     if (request.url.endsWith('/post') && (await request.text()).includes('field')) session.duties = ['inspect']
     return Response.json(session)
@@ -25,7 +30,9 @@ it('takes the post of an officer, except for a head, who is offered it', async (
   serve(['readClues', 'triageClues'])
   await signIn('tt', 'own')
   expect([stage.value, fieldPost()?.id]).toEqual(['leading', 'field'])
+  expect(await namedPost()).toBe('older')
   serve(['readClues'])
   await signIn('tt', 'own')
   expect([stage.value, fieldPost()]).toEqual(['set-up', undefined])
+  expect(await namedPost()).toBeNull()
 })

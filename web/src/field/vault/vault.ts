@@ -1,5 +1,5 @@
-import { computed, ref, shallowRef } from 'vue'
-import { call, get } from '@/api/client'
+import { computed, ref, shallowRef, watch } from 'vue'
+import { call, get, showPost } from '@/api/client'
 import { Problem } from '@/api/problem'
 import type { Answer, Schemas } from '@/api/served'
 import { signedOut } from '../link/link'
@@ -23,6 +23,10 @@ const onlyReports = (duties: readonly string[] = []) => duties.includes('registe
 
 /** Who is signed in; undefined while the server has not been asked. */
 export const session = shallowRef<Answer<'/api/session'>>()
+
+// An enrolled phone names no post: it starts without the server, and what waits on it is sent in any post of its officer.
+const shownPost = () => stage.value === 'leading' ? session.value?.post : undefined
+watch([stage, session], () => showPost(shownPost()?.id), { flush: 'sync' })
 
 interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for the house; earlier editions made none. */ forHouse?: string }
 export const vault = shallowRef<Vault>()
@@ -64,6 +68,7 @@ export const takePost = (postId: string) => call('POST', '/api/session/post', { 
 /** False when the password has to be changed first. */
 export async function signIn(name: string, password: string, code = '') {
   await call('POST', '/api/session', { name: name.trim(), password, code: code.trim() || null })
+  showPost(undefined)
   return enter()
 }
 
