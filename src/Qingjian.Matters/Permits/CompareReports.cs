@@ -75,6 +75,9 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
                     .Select(each => each.Sum)
                     .ToList();
                 var (valid, running) = (parts.Sum(part => part.ValidHours), parts.Sum(part => hours - part.StoppedHours));
+                var permitted = parts.ConvertAll(part =>
+                    duties?.GetValueOrDefault(part.OutletId)?.Factors.FirstOrDefault(each => each.Code == factor)?.YearlyTonnes
+                );
                 var compared = new ComparedAmount(
                     place,
                     factor,
@@ -86,10 +89,7 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
                 )
                 {
                     Match = AmountMatch.NotEntered,
-                    Permitted =
-                        place != ReportedAmount.Plant && parts is [var only]
-                            ? duties?.GetValueOrDefault(only.OutletId)?.Factors.FirstOrDefault(each => each.Code == factor)?.YearlyTonnes
-                            : null,
+                    Permitted = permitted.TrueForAll(each => each > 0) ? permitted.Sum() : null,
                 };
                 yield return own.Count == 0 ? compared : compared with { Match = compared.Judge(rule) };
             }

@@ -50,7 +50,7 @@ internal sealed record ComparedAmount(
 {
     public required AmountMatch Match { get; init; }
 
-    /// <summary>许可年排放量 of the outlet; only in a report on a whole year.</summary>
+    /// <summary>许可年排放量 of the measured outlets, where each has one; only in a report on a whole year.</summary>
     internal decimal? Permitted { get; init; }
 
     // No percentage excuses a report that keeps within the permit where the measurement does not.
@@ -77,5 +77,5 @@ internal sealed record ComparedAmount(
     public string InWords() =>
         $"{Place}{FactorName}报告{Shown(Reported)}吨，自动监测有效数据累计{Shown(Measured)}吨"
         + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{Shown(Measured - Reported)}吨"
-        + (HidesExcess ? $"，实测已超过许可年排放量{Shown(Permitted)}吨" : "");
+        + (HidesExcess ? $"，实测已超过{(Place == ReportedAmount.Plant ? "有实测的排放口合计的" : "")}许可年排放量{Shown(Permitted)}吨" : "");
 }
