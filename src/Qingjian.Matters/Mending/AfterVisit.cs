@@ -10,6 +10,9 @@ namespace Qingjian.Matters.Mending;
 /// <summary>Whatever a visit finds wrong stands on the one list until it is in order; a 回头看 tells the closed problem how it is.</summary>
 internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfterVisit
 {
+    // The subject that the phone gives the photo of the two officers at the door. It shows no problem.
+    private const string ShowingLicences = "两名检查人出示执法证件";
+
     public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
     {
         var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Stop) : null;
@@ -22,6 +25,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
     private async Task List(FieldTask task, Visit visit, Work work)
     {
         var photos = (await db.Photos(task.InspectionId ?? "", work.Stop))
+            .Where(photo => photo.Subject != ShowingLicences)
             .OrderBy(photo => photo.TakenAt)
             .Select(photo => photo.ShownFileId ?? photo.FileId)
             .Take(4)
