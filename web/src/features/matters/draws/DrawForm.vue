@@ -10,8 +10,16 @@ import JointPartners from './JointPartners.vue'
 /** 准备抽查: among whom, which share of each class, what is checked, and the number to wait for. Everything else is in the registry. */
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [id: string] }>()
+const quarterIn = (days: number) => Math.ceil(Number(today(days).slice(5, 7)) / 3)
+/** A draw counts for this quarter, so its visits end with the quarter, unless that leaves less than three weeks. */
+function daysToVisit() {
+  let days = 74
+  while (days > 21 && quarterIn(days) !== quarterIn(0)) days--
+  return days
+}
 const empty = () => ({
-  valueName: '', valueOn: today(3), valueTime: '', visitBy: today(74), publishBy: today(81), counts: { joint: 1 } as Record<string, number>,
+  valueName: '', valueOn: today(3), valueTime: '', visitBy: today(daysToVisit()), publishBy: today(daysToVisit() + 7),
+  counts: { joint: 1 } as Record<string, number>,
   labels: [] as string[], industries: [] as string[], kinds: [] as string[], matters: [] as string[], jointObjects: '',
   partners: [{ department: '', inspectors: [] as string[] }],
 })
