@@ -28,6 +28,7 @@ internal static class RestoreBackup
             return Damaged;
         }
         await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), CancellationToken.None);
+        await CommandNotes.EnterRestored(house, backup, CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         // Only the restored data know the second place that was chosen on the page.
         await app.Services.RecallSettings(CancellationToken.None);
