@@ -110,8 +110,7 @@ internal sealed class CaseOffice(
     public async Task<Refusal?> Unfit(Agency agency, CancellationToken stop)
     {
         if (!unfitAgencies.TryGetValue(agency.Id, out var why))
-            unfitAgencies[agency.Id] = why =
-                await NumberBook.HeldSinceRestore(db, agency, stop)
+            unfitAgencies[agency.Id] = why = await NumberBook.HeldSinceRestore(db, agency, stop)
                 ?? PaperHeading.Of(await Present(agency, stop), await NumberBook.IsChecked(db, agency.Division, stop));
         return why;
     }

@@ -18,8 +18,9 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
     protected override Refusal? Not(CaseWork work, Paper paper) =>
         Uncorrectable(paper)
         ?? (
-            paper.IsDecision() ? Refusal.Of("decision-corrected-by-head", "决定书的补正由作出决定的负责人办理。")
-            : work.OnlyHandlers("您不是本案的承办人，不能补正本案文书。")
+            paper.IsDecision()
+                ? Refusal.Of("decision-corrected-by-head", "决定书的补正由作出决定的负责人办理。")
+                : work.OnlyHandlers("您不是本案的承办人，不能补正本案文书。")
         );
 
     protected static Refusal? Uncorrectable(Paper paper) =>

@@ -85,10 +85,7 @@ internal static class FilingApproval
                         $"承办人：{string.Join("、", file.Investigators.Select(o => $"{o.Name}（{o.Certificate}）"))}\n{PaperWords.Of(BeijingTime.DayOf(file.Filing.ProposedAt))}"
                     )
                     {
-                        SignerId =
-                            asProposed && file.ImportedOn is null && file.IsHandledBy(file.Filing.ProposedBy)
-                                ? file.Filing.ProposedBy
-                                : null,
+                        SignerId = asProposed && file.ImportedOn is null && file.IsHandledBy(file.Filing.ProposedBy) ? file.Filing.ProposedBy : null,
                     },
                 ],
                 3

@@ -111,15 +111,17 @@ public abstract class LedgerTests(HostFixture host)
         host.Clock.SetBeijing(2026, 11, 19, 1);
         (await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 100m)).Code()).ShouldBe("ledger-efficiency");
         (
-            await enterprise.PostAsJsonAsync(
-                "/api/ledgers",
-                new
-                {
-                    outletId = scene.OutletId,
-                    day = "2026-11-18",
-                    waterIn = 5m,
-                }
-            ).Code()
+            await enterprise
+                .PostAsJsonAsync(
+                    "/api/ledgers",
+                    new
+                    {
+                        outletId = scene.OutletId,
+                        day = "2026-11-18",
+                        waterIn = 5m,
+                    }
+                )
+                .Code()
         ).ShouldBe("ledger-medium");
         (await officer.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         (await enterprise.PostAsJsonAsync("/api/ledgers", Coal(scene, 96m))).StatusCode.ShouldBe(HttpStatusCode.OK);

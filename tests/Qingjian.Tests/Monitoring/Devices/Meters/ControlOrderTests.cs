@@ -131,9 +131,7 @@ public abstract class ControlOrderTests(HostFixture host)
         using var stranger = await host.As(Role.SupervisionOfficer, "611021");
         (await stranger.GetAsync($"/api/control-orders/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         using var county = await host.As(Role.SupervisionOfficer, "611002");
-        (await county.PostAsJsonAsync($"/api/control-orders/{id}/lift", new { version = 1, reason = "预警解除" }).Code()).ShouldBe(
-            "control-foreign"
-        );
+        (await county.PostAsJsonAsync($"/api/control-orders/{id}/lift", new { version = 1, reason = "预警解除" }).Code()).ShouldBe("control-foreign");
         (await scene.Officer.PostAsJsonAsync($"/api/control-orders/{id}/lift", new { version = 1, reason = "预警解除通知" })).StatusCode.ShouldBe(
             HttpStatusCode.NoContent
         );

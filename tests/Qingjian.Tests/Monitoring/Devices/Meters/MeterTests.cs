@@ -119,32 +119,36 @@ public abstract class MeterTests(HostFixture host)
         (await officer.PostAsJsonAsync("/api/meters", MeterScene.Meter(at, "磨", "production", 10, "a21026")).Code()).ShouldBe("meter-code");
         (await officer.PostAsJsonAsync("/api/meters", MeterScene.Meter(at, "磨", "production", 10, "d10001")).Code()).ShouldBe("meter-twice");
         (
-            await officer.PostAsJsonAsync(
-                "/api/meters",
-                new
-                {
-                    enterpriseId = at.EnterpriseId,
-                    name = "磨",
-                    kind = "production",
-                    ratedKw = 10,
-                    ctRatio = 1,
-                    mn = "NOSUCH",
-                    code = "d3",
-                }
-            ).Code()
+            await officer
+                .PostAsJsonAsync(
+                    "/api/meters",
+                    new
+                    {
+                        enterpriseId = at.EnterpriseId,
+                        name = "磨",
+                        kind = "production",
+                        ratedKw = 10,
+                        ctRatio = 1,
+                        mn = "NOSUCH",
+                        code = "d3",
+                    }
+                )
+                .Code()
         ).ShouldBe("meter-logger");
         (
-            await officer.PostAsJsonAsync(
-                "/api/meters/linkages",
-                new
-                {
-                    enterpriseId = at.EnterpriseId,
-                    name = "反了",
-                    production = new[] { scene.Fan },
-                    treatment = new[] { scene.Mill },
-                    relation = "all",
-                }
-            ).Code()
+            await officer
+                .PostAsJsonAsync(
+                    "/api/meters/linkages",
+                    new
+                    {
+                        enterpriseId = at.EnterpriseId,
+                        name = "反了",
+                        production = new[] { scene.Fan },
+                        treatment = new[] { scene.Mill },
+                        relation = "all",
+                    }
+                )
+                .Code()
         ).ShouldBe("linkage-production");
 
         var linkage = await MeterScene.Made(await officer.PostAsJsonAsync("/api/meters/linkages", scene.Linkage()));
@@ -155,9 +159,7 @@ public abstract class MeterTests(HostFixture host)
         (await officer.PutAsJsonAsync($"/api/meters/{scene.Mill}", MeterScene.Meter(at, "旧页面", "production", 1200, "d10001", 1))).StatusCode.ShouldBe(
             HttpStatusCode.Conflict
         );
-        (await officer.PostAsJsonAsync($"/api/meters/{scene.Mill}/retire", new { version = 2, reason = "已拆除" }).Code()).ShouldBe(
-            "meter-linked"
-        );
+        (await officer.PostAsJsonAsync($"/api/meters/{scene.Mill}/retire", new { version = 2, reason = "已拆除" }).Code()).ShouldBe("meter-linked");
         (await officer.PostAsJsonAsync($"/api/meters/linkages/{linkage}/retire", new { version = 2, reason = "磨已拆除" })).StatusCode.ShouldBe(
             HttpStatusCode.NoContent
         );
