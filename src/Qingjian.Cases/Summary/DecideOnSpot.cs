@@ -171,6 +171,16 @@ internal sealed class DecideOnSpot(
     internal static IEnumerable<LawCandidate> Unaggravated(IReadOnlyList<LawCandidate> all) =>
         all.Where(each => each.Tier?.If is not { } asked || all.Any(first => first.Key == each.Row() && first.Tier?.If == asked));
 
+    /// <summary>Why a basis needs an ordinary case, or null. The form takes neither a reason for keeping the old law nor a confiscation.</summary>
+    internal static Refusal? NeedsCase(LawCandidate basis, LawComparison? compared)
+    {
+        if (compared is { NeedsReason: true })
+            return Refusal.OfField("spot-lighter", "basisKey", $"{compared.Said}请提请立案，比较新旧法后选定依据（{OldOrLighter.Rule}）。");
+        if (basis.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Goods)))
+            return Refusal.OfField("ordered-by-law", "basisKey", "这一档规定应当没收非法财物，不能当场作出（行政处罚法第五十一条）。请提请立案。");
+        return null;
+    }
+
     private LawChoice Choice(LawCandidate basis, CaseDraft draft) =>
         new(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now) { NamesEarlierDuty = !basis.InForceOnActDay };
 
@@ -335,6 +345,8 @@ internal sealed class DecideOnSpot(
             return heavier;
         if (!basis.InForceOnActDay && compared is { OtherIsLighter: true } && (db.Strict || compared.Other is null))
             return Refusal.OfField("newer-heavier", "basisKey", $"{compared.Said}不能适用行为以后施行的法律（{OldOrLighter.Rule}）。");
+        if (db.Strict && NeedsCase(basis, compared) is { } ordinary)
+            return ordinary;
         if (db.Strict && !ask.Warning && Warning(basis) is { Order: Ordered.Shall, If: null })
             return Refusal.OfField("ordered-by-law", "warning", $"{CaseText.Article(basis.PenaltyLaw)}规定应当给予警告，请一并勾选。");
         var (fine, range) = (basis.Terms().Fine, basis.Range(null)!);

@@ -4,6 +4,7 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Summary;
 using Qingjian.Cases.Weighing.Sheets;
 using Qingjian.Judgement;
 using Qingjian.Tests.Judgement;
@@ -156,6 +157,16 @@ public sealed class CaseLawTests
         var tier = stored.Chosen.Terms();
         var crossing = stored.Chosen with { FineMax = 2_000_000, Tier = tier with { Fine = tier.Fine! with { Max = 2_000_000 } } };
         BasisText.Changed(stored with { Chosen = crossing }, Firm, false).ShouldNotContain("较轻");
+    }
+
+    [Theory]
+    [InlineData("V231", "V231/pre_code", "spot-lighter")]
+    [InlineData("V231", "V231/code", "ordered-by-law")]
+    [InlineData("V227", "V227/pre_code", null)]
+    public void A_lighter_new_law_or_a_confiscation_of_goods_is_not_passed_over_on_the_spot(string code, string key, string? refusal)
+    {
+        var choice = Choice(code, key);
+        (DecideOnSpot.NeedsCase(choice.Chosen, Compared(choice))?.Code).ShouldBe(refusal);
     }
 
     [Theory]
