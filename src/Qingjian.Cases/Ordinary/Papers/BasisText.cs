@@ -45,9 +45,13 @@ internal static partial class BasisText
         var compared = law.Chosen.InForceOnActDay ? null : OldOrLighter.Compare(law, law.Candidates, party, defied, BeijingTime.DayOf(law.At));
         if (compared is not { Undecided: false, Options.Count: > 0, Other: { } old })
             return "";
+        // A duty that the officers wrote may belong to any of the old articles.
+        var written = law is { NamesEarlierDuty: true, DutyReason: not null } && !law.NamesLaterLaw();
+        if (written && law.Compared is null && compared.Options.Any(each => each.PenaltyLaw != old.PenaltyLaw))
+            return "";
         var fine = old.Terms().Fine is { } terms && (terms.Min ?? terms.Max) is not null ? $"，罚款为{terms.InWords()}" : "";
         // The sentence before this one has named the duty.
-        if (law.Broken().ViolatedLaw == old.ViolatedLaw)
+        if (written || law.Broken().ViolatedLaw == old.ViolatedLaw)
             return $"行为发生时的处罚依据是{CaseText.Article(old.PenaltyLaw)}{fine}。";
         return $"行为发生时的规定是{CaseText.Article($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{fine}。";
     }

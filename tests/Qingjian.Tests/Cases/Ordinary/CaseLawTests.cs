@@ -154,6 +154,9 @@ public sealed class CaseLawTests
         BasisChoosing.LaterDuty(unknown, written: false)!.Message.ShouldContain("请勾选");
         BasisChoosing.LaterDuty(unknown, written: true)!.Message.ShouldContain("尚未施行");
         BasisChoosing.LaterDuty(unknown with { Chosen = fresh.Chosen with { ViolatedLaw = "固体废物污染环境防治法第78条" } }, written: true).ShouldBeNull();
+        var vented = Choice("V209", "V209/code/vented") with { NamesEarlierDuty = true, DutyReason = "当时的条款" };
+        var written = vented with { Chosen = vented.Chosen with { ViolatedLaw = "大气污染防治法第49条第2款" } };
+        BasisText.Earlier(written, Firm, false).ShouldStartWith("行为发生时的处罚依据是");
         var tier = stored.Chosen.Terms();
         var crossing = stored.Chosen with { FineMax = 2_000_000, Tier = tier with { Fine = tier.Fine! with { Max = 2_000_000 } } };
         BasisText.Changed(stored with { Chosen = crossing }, Firm, false).ShouldNotContain("较轻");
