@@ -157,6 +157,8 @@ public sealed class CaseLawTests
         var vented = Choice("V209", "V209/code/vented") with { NamesEarlierDuty = true, DutyReason = "当时的条款" };
         var written = vented with { Chosen = vented.Chosen with { ViolatedLaw = "大气污染防治法第49条第2款" } };
         BasisText.Earlier(written, Firm, false).ShouldStartWith("行为发生时的处罚依据是");
+        var picked = Choice("V049", "V049/code") with { NamesEarlierDuty = true, Compared = "V049/pre_code/air" };
+        picked.Broken().ViolatedLaw.ShouldBe("大气污染防治法第24条第1款");
         var tier = stored.Chosen.Terms();
         var crossing = stored.Chosen with { FineMax = 2_000_000, Tier = tier with { Fine = tier.Fine! with { Max = 2_000_000 } } };
         BasisText.Changed(stored with { Chosen = crossing }, Firm, false).ShouldNotContain("较轻");

@@ -78,6 +78,9 @@ const conditions = computed(() => !chosen.value ? [] : [
 // An article that fines only on a condition is also the basis of a case that ends without a penalty.
 const mustProve = computed(() => found.value.length > 0 || (!!chosen.value?.tier?.if && !!chosen.value.tier.id))
 const compared = computed(() => comparison.value?.options.find(one => one.key === model.value.compared)?.key)
+// Papers name the duty of the old tier as broken, so it is asked for even where the ranges are the same.
+const mustCompare = computed(() => comparison.value?.undecided
+  || (!chosen.value?.inForceOnActDay && new Set(comparison.value?.options.map(one => one.violatedLaw)).size > 1))
 const ownDuty = computed(() => !!chosen.value?.violatedLaw && !!model.value.ownDuty)
 
 const lacks = (needed: unknown, given: string | undefined, fault: string) => (needed && !given?.trim() ? [fault] : undefined)
@@ -87,7 +90,7 @@ const check = (now: Model) => ({
   dutyReason: lacks(ownDuty.value, now.dutyReason, '请写明改写的理由'),
   counted: ahead.value?.counts && !now.counted ? [`请填写${ahead.value.counts}`] : undefined,
   condition: lacks(mustProve.value, now.condition, '请写明认定这一情形的事实'),
-  compared: lacks(comparison.value?.undecided, compared.value, '请选出本案对照的一档'),
+  compared: lacks(mustCompare.value, compared.value, '请选出本案对照的一档'),
   oldLawReason: lacks(comparison.value?.needsReason, now.oldLawReason, '请写明仍适用旧法的理由，或者改选新法'),
 })
 async function submit() {
@@ -150,7 +153,7 @@ async function submit() {
             :hint="`${mustProve ? '' : '建议处罚的必须填写。'}写入告知书和决定书；证据在“对应证据”中勾选。`">
             <el-input :id="id" v-model="model.condition" type="textarea" :rows="2" maxlength="500" />
           </FormField>
-          <FormField v-if="comparison && (comparison.undecided || (compared && comparison.options.length > 1))" field="compared" required
+          <FormField v-if="comparison && (mustCompare || (compared && comparison.options.length > 1))" field="compared" required
             :label="`按本案事实，${chosen?.inForceOnActDay ? '新法' : '旧法'}中对照哪一档`">
             <el-radio-group v-model="model.compared" aria-label="对照的档次" class="options">
               <el-radio v-for="one in comparison.options" :key="one.key" :value="one.key">
