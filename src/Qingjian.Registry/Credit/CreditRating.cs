@@ -78,7 +78,7 @@ internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
     public DateOnly? ToldOn { get; set; }
 
     /// <summary>Nothing shows that it knows the result: neither a notice nor an objection of its own.</summary>
-    public bool Untold => IsUntold(WithoutAccount, ToldOn, AskedAt);
+    public bool Untold => WithoutAccount && ToldOn is null && AskedAt is null;
 
     /// <summary>Last Beijing day for objections; it does not bind the enterprise while that is <see cref="Untold"/>.</summary>
     public DateOnly ObjectUntil { get; set; }
@@ -91,9 +91,6 @@ internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
     public DateOnly? PublishedOn { get; set; }
     public RatingState State { get; set; }
     public long Version { get; set; }
-
-    /// <summary>The rule of <see cref="Untold"/>, which the rows of the list share.</summary>
-    public static bool IsUntold(bool withoutAccount, DateOnly? toldOn, DateTimeOffset? askedAt) => withoutAccount && toldOn is null && askedAt is null;
 
     /// <summary>Counts the time for objections from a notice on paper; without one, from the first result.</summary>
     public void CountFrom(DateOnly? told)

@@ -28,9 +28,10 @@ internal static class ListRatings
     )
     {
         /// <summary>The last day for objections as people read it, or that their time has not begun.</summary>
-        public string ObjectionEnd => Untold ? "未起算" : $"{ObjectUntil:yyyy-MM-dd}";
+        public string ObjectionEnd => NotBegun ? "未起算" : $"{ObjectUntil:yyyy-MM-dd}";
 
-        internal bool Untold => CreditRating.IsUntold(WithoutAccount, ToldOn, AskedAt);
+        // An objection does not start the time: without a notice it cannot be late.
+        internal bool NotBegun => WithoutAccount && ToldOn is null;
     }
 
     public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Duty.ReadSources, r => r.RatedAt)
@@ -46,7 +47,7 @@ internal static class ListRatings
             60
         ),
         // A day stays a date in the export.
-        ["objectUntil"] = new("异议截止", r => r.Untold ? r.ObjectionEnd : (object)r.ObjectUntil, 18),
+        ["objectUntil"] = new("异议截止", r => r.NotBegun ? r.ObjectionEnd : (object)r.ObjectUntil, 18),
         ["publishedOn"] = new("公布日期") { None = "未公布" },
         ["notice"] = new("书面告知", r => r.ToldOn is { } day ? $"{day:yyyy-MM-dd}" : (r.WithoutAccount ? "未登记" : ""), 14),
     };

@@ -134,6 +134,7 @@ public abstract class CreditTests(HostFixture host)
         await engineer.Take(path, "tell", new { on = "2027-01-10" }).Done();
         await engineer.Take(path, "untell", new { reason = "选错了企业" }).Done();
         await engineer.Take(path, "enter-objection", new { on = "2027-01-12", reason = "另一家企业的异议" }).Done();
+        (await lead.GetAsync(path).Done()).GetProperty("thing").Text("objectionEnd").ShouldBe("未起算");
         await engineer.Take(path, "withdraw-objection", new { reason = "选错了企业" }).Done();
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
         await engineer.Take(path, "tell", new { on = "2027-02-20" }).Done();
