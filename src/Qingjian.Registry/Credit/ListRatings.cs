@@ -23,8 +23,7 @@ internal static class ListRatings
         RatingState State,
         long Version,
         bool WithoutAccount,
-        DateOnly? ToldOn,
-        DateTimeOffset? AskedAt
+        DateOnly? ToldOn
     )
     {
         /// <summary>The last day for objections as people read it, or that their time has not begun.</summary>
