@@ -69,7 +69,8 @@ async function show() {
         </FormField>
         <PartyFields v-model="model.party" :on-site="data.clue.onSite" />
         <FormField v-slot="{ id }" field="facts" label="违法事实" required><el-input :id="id" v-model="model.facts" type="textarea" :rows="3" /></FormField>
-        <FormField v-slot="{ id }" field="basisKey" label="依据" required hint="只能选罚款下限不超过当场处罚限额的档次">
+        <FormField v-slot="{ id }" field="basisKey" label="依据" required
+          :hint="`依据按行为终了日 ${data.clue.actTo} 列出；行为在此以前已经终了的，请回到线索点“提出立案”。只能选罚款下限不超过当场处罚限额的档次`">
           <CausePicker :id="id" v-model="model.cause" :facts="model.facts" :act-day="data.clue.actTo" :element="data.clue.element"
             :suggested="data.clue.suggestedCauses" :form="model.party.form" :only="data.bases.map(one => one.key)" with-tiers>
             <template #typed>
