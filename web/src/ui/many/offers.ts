@@ -36,6 +36,9 @@ export function offerOf(served: Schemas['CheckManyOffer'], own?: readonly AskedF
 
 const reach = (offer: Offer) => offer.can.length + offer.cannot.filter(one => one.code === SINGLY).length
 
-/** The usual next step of most of the things; of equals the first. */
-export const usualOf = (offers: readonly Offer[]) =>
-  offers.filter(offer => offer.usual).reduce<Offer | undefined>((best, offer) => (!best || reach(offer) > reach(best) ? offer : best), undefined)
+/** The usual next step of most of the things; of equals the first. None where no thing can take it while another act can be taken. */
+export function usualOf(offers: readonly Offer[]) {
+  const usual = offers.filter(offer => offer.usual)
+    .reduce<Offer | undefined>((best, offer) => (!best || reach(offer) > reach(best) ? offer : best), undefined)
+  return usual?.can.length === 0 && offers.some(offer => offer.can.length > 0) ? undefined : usual
+}

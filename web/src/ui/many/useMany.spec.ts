@@ -47,6 +47,15 @@ it('fetches a form only when a ticked thing can take its act, and once for a sel
   expect(dismiss).not.toHaveBeenCalled()
 })
 
+it('does not open on an act that no ticked thing can take while another can be taken', async () => {
+  const many = await ticked(1)
+  const acts = [{ ...offer, act: 'accept', can: [] }, { ...offer, act: 'reassign', usual: false, can: ['0'] }]
+  vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ versions: { 0: 1 }, acts })))
+  await many.check()
+  expect(many.offers).toHaveLength(2)
+  expect(many.chosen).toBeUndefined()
+})
+
 it('stops after the part that is on its way, and keeps the rest ticked', async () => {
   const many = await ticked(25)
   const begun = many.take()
