@@ -18,6 +18,9 @@ namespace Qingjian.Monitoring.Line.Gateway;
 /// <summary>The lines to all monitors the caller may see, with what needs a person first.</summary>
 internal static class ListLinks
 {
+    // An outlet that was torn down never gets a logger again, so its warning has to end.
+    private const int LeftOutletDays = 90;
+
     // The checks of a clock: far off, off.
     private static readonly string[] ClockChecks = ["L03", "L02"];
 
@@ -149,12 +152,21 @@ internal static class ListLinks
                 || station.Mn.Contains(text, StringComparison.OrdinalIgnoreCase)
                 || station.EnterpriseName.Contains(text, StringComparison.OrdinalIgnoreCase)
             );
-        return [.. found.Select(station => Row(station, links.Find(station.Mn)?.Look(station, now), addresses, keys, book, now))];
+        return [.. found.Select(station => Row(station, links.Find(station.Mn)?.Look(station, now), stations, addresses, keys, book, now))];
     }
 
-    internal static LinkRow Row(Station station, LinkView? link, KnownAddresses addresses, KeyPlan keys, Rulebook book, DateTimeOffset now)
+    internal static LinkRow Row(
+        Station station,
+        LinkView? link,
+        VisibleStations stations,
+        KnownAddresses addresses,
+        KeyPlan keys,
+        Rulebook book,
+        DateTimeOffset now
+    )
     {
         var day = BeijingTime.DayOf(now);
+        List<string> ofLine = link is null ? [] : Warnings(station, link, addresses, keys, book.PatternsOn(day), now);
         return new LinkRow(
             station.MonitorId,
             station.Mn,
@@ -171,9 +183,17 @@ internal static class ListLinks
             link?.Connections ?? 0,
             link?.Packets ?? 0,
             link?.Refusals.Values.Sum(refusal => refusal.Times) ?? 0,
-            link is null ? [] : Warnings(station, link, addresses, keys, book.PatternsOn(day), now)
+            [.. LeftOutlets(station, stations, day).Select(outlet => $"{outlet}已没有数采仪，仍需监控的请绑定"), .. ofLine]
         );
     }
+
+    // The outlets whose binding to this logger has ended, and for which no logger speaks now.
+    private static IEnumerable<string> LeftOutlets(Station station, VisibleStations stations, DateOnly day) =>
+        station
+            .Bindings.Where(binding => !station.Idle && binding.Until < day && binding.Until >= day.AddDays(-LeftOutletDays))
+            .Where(binding => stations.SpeakersOf(binding.OutletId, day).Count == 0)
+            .Select(binding => binding.OutletName)
+            .Distinct();
 
     internal static string NameOf(int command) => Hj212.Commands.NameOf(command) ?? string.Create(CultureInfo.InvariantCulture, $"未知命令 {command}");
 

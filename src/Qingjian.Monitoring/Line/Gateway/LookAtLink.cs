@@ -61,7 +61,7 @@ internal static class LookAtLink
         var clocks = await ClocksTold(id, db, stop);
         return TypedResults.Ok(
             new LinkFile(
-                ListLinks.Row(station, link, addresses, keys, book, now),
+                ListLinks.Row(station, link, stations, addresses, keys, book, now),
                 EditionOf(link?.LastVersion ?? ProtocolVersion.Auto),
                 [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.NameOf(count.Key), count.Value))],
                 link is null ? [] : [.. link.Findings.Select(found => Of(found.Key, found.Value)).OrderByDescending(found => found.LastAt)],
