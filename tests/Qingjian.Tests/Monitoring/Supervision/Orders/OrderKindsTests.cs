@@ -66,6 +66,8 @@ public abstract class OrderKindsTests(HostFixture host)
         var closed = await scene.Order(enterprise);
         (closed.GetProperty("state").GetString(), closed.GetProperty("ongoing").GetBoolean()).ShouldBe(("closed", false));
         SupervisionScene.Kinds(closed).ShouldBe(["order.issue", "order.again", "order.close"]);
+        using var officer = await scene.Officer();
+        (await officer.GetStringAsync($"/api/orders/export?format=csv&columns=dueAt&outletId={scene.OutletId}")).ShouldContain("不需反馈");
     }
 
     [Fact]
