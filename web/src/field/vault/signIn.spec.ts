@@ -7,7 +7,8 @@ let named: string | null = null
 const namedPost = () => get('/api/field/now').then(() => named)
 
 function serve(duties: string[], passwordDue = false) {
-  const session = { name: '田甜', duties, passwordDue, post: { id: 'older' }, posts: [{ id: 'older', role: 'other' }, { id: 'field', role: 'enforcementOfficer' }] }
+  const posts = [{ id: 'older', role: 'other' }, { id: 'field', role: 'enforcementOfficer' }]
+  const session = { name: '田甜', duties, passwordDue, post: posts[0], posts }
   vi.stubGlobal('isSecureContext', true)
   vi.stubGlobal('fetch', async (request: Request) => {
     named = request.headers.get('X-Post')
