@@ -197,7 +197,7 @@ useLive('imports', () => void follow())
       </li>
       <li>
         <b>填好后上传</b>
-        <input ref="input" type="file" accept=".xlsx,.xls,.csv,.txt,.htm,.html,.xml,.geojson,.json,.kml,.ovkml,.kmz,.gpx,.zip" class="only-read"
+        <input v-if="kind" ref="input" type="file" accept=".xlsx,.xls,.csv,.txt,.htm,.html,.xml,.geojson,.json,.kml,.ovkml,.kmz,.gpx,.zip" class="only-read"
           tabindex="-1" aria-hidden="true"
           @change="choose(($event.target as HTMLInputElement).files?.[0])">
         <el-button type="primary" :disabled="!kind" :loading="busy && !batch && !columns" @click="input?.click()">选择文件</el-button>
