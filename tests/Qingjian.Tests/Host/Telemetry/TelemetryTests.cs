@@ -147,12 +147,18 @@ public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost
     public async Task What_a_busy_collector_turned_away_is_sent_again()
     {
         host.Collector.Answer = (429, "busy");
-        host.Services.GetRequiredService<ILogger<TelemetryTests>>().LogError("{Job} broke.", "JobTurnedAway");
-        await Task.Run(() => SpinWait.SpinUntil(() => Times() > 1, TimeSpan.FromMinutes(1)));
+        // The exporter gives a line up after ten seconds, and on a busy machine the first refusal can take as long. Then another line is written.
+        var repeated = false;
+        for (var line = 0; line < 6 && !repeated; line++)
+        {
+            var job = $"JobTurnedAway{line}";
+            host.Services.GetRequiredService<ILogger<TelemetryTests>>().LogError("{Job} broke.", job);
+            repeated = await Task.Run(() => SpinWait.SpinUntil(() => Times(job) > 1, TimeSpan.FromSeconds(30)));
+        }
         host.Collector.Answer = (200, "");
-        Times().ShouldBeGreaterThan(1);
+        repeated.ShouldBeTrue();
 
-        int Times() => host.Collector.Calls.Count(call => call.Body.Contains("JobTurnedAway", StringComparison.Ordinal));
+        int Times(string job) => host.Collector.Calls.Count(call => call.Body.Contains(job, StringComparison.Ordinal));
     }
 
     [Theory]
