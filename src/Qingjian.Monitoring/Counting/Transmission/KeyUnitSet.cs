@@ -7,7 +7,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>Key units that work today, and whether they are connected.</summary>
-internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard links) : IDataset
+internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard links, MonitoringDb db) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, bool Connected) : CountedRow(Title, Path, Division, null);
 
@@ -17,19 +17,23 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
         Measures =
         [
             Measure.Count<Row>("count", "重点排污单位", "家", "在产的重点排污单位", _ => true),
-            Measure.Rate<Row>("connected-rate", "自动监控覆盖率", "在用的数采仪已与本系统通讯过的单位 ÷ 在产的重点排污单位", row => row.Connected),
+            Measure.Rate<Row>("connected-rate", "自动监控覆盖率", "在用并绑定排放口的数采仪已与本系统通讯过的单位 ÷ 在产的重点排污单位", row => row.Connected),
         ],
     };
 
     public DatasetModel Model => Described;
 
-    /// <summary>Loggers in use that have spoken.</summary>
-    public static List<Station> Speaking(IStations stations, LinkBoard links) =>
-        [.. stations.All.Where(station => station.State == MonitorState.Active && links.Find(station.Mn)?.LastPacketAt is not null)];
+    /// <summary>Loggers in use that have spoken and are bound to an outlet on that day.</summary>
+    public static List<Station> Speaking(IStations stations, LinkBoard links, DateOnly day) =>
+        [
+            .. stations.All.Where(station =>
+                station.State == MonitorState.Active && station.Bindings.Any(binding => binding.Holds(day)) && links.Find(station.Mn)?.LastPacketAt is not null
+            ),
+        ];
 
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
     {
-        var connected = Speaking(stations, links).Select(station => station.EnterpriseId).ToHashSet();
+        var connected = Speaking(stations, links, db.Today).Select(station => station.EnterpriseId).ToHashSet();
         return (await sources.WorkingKeyUnits(slice.Division, stop)).ConvertAll(firm => new Row(
             firm.Name,
             $"/sources/{firm.Id}",

@@ -14,7 +14,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal static class ShowCoverage
 {
     /// <param name="Units">Key units that work.</param>
-    /// <param name="Connected">Of them, those with a logger in use that has spoken.</param>
+    /// <param name="Connected">Of them, those with a logger in use that has spoken and is bound to an outlet today.</param>
     /// <param name="Missing">Names of those not connected, at most 50.</param>
     internal sealed record AreaLine(
         string Division,
@@ -51,7 +51,7 @@ internal static class ShowCoverage
         var (from, to) = await ListRates.Period(query, db, stop);
         var firms = await sources.WorkingKeyUnits(query.Division, stop);
         var today = db.Today;
-        var speaking = KeyUnitSet.Speaking(stations, links);
+        var speaking = KeyUnitSet.Speaking(stations, links, today);
         var firmsSpeaking = speaking.Select(station => station.EnterpriseId).ToHashSet(StringComparer.Ordinal);
         var outletsSpeaking = speaking
             .SelectMany(station => station.Bindings)

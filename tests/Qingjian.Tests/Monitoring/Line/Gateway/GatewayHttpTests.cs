@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Net.Http.Json;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -11,6 +12,8 @@ using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Gateway.Seals;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry;
+using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Shouldly;
@@ -287,6 +290,37 @@ public abstract class GatewayHttpTests(HostFixture host)
 
         await engineer.PostAsJsonAsync($"/api/links/{monitor}/addresses/withdraw", new { address = "10.9.8.7", note = "线路已停用" }).Done();
         (await Warnings()).ShouldContain("来自未核实的地址 10.9.8.7");
+    }
+
+    [Fact]
+    public async Task A_firm_left_without_a_logger_is_not_connected_and_its_outlet_is_warned_of_for_ninety_days()
+    {
+        using var engineer = await host.Engineer();
+        var (firm, outlet, monitor, mn) = await host.NewMonitor(engineer);
+        using var logger = host.Logger();
+        logger.Send(Realtime(mn, 0));
+        SpinWait.SpinUntil(() => host.Services.GetRequiredService<LinkBoard>().Find(mn)?.LastPacketAt is not null, 60_000).ShouldBeTrue();
+
+        (await Ended(daysAgo: 0)).ShouldBe((1, false));
+        (await Ended(daysAgo: 1)).ShouldBe((0, true));
+        (await Ended(daysAgo: 90)).ShouldBe((0, true));
+        (await Ended(daysAgo: 91)).ShouldBe((0, false));
+
+        async Task<(int Connected, bool Warned)> Ended(int daysAgo)
+        {
+            await host.InScope(async services =>
+            {
+                var db = services.GetRequiredService<RegistryDb>();
+                (await db.Enterprises.SingleAsync(each => each.Id == firm)).Tags = ["重点排污单位"];
+                (await db.Bindings.SingleAsync(each => each.OutletId == outlet)).Until = db.Today.AddDays(-daysAgo);
+                await db.Commit(new Act("test.scene", "scene", outlet, "布置场景"), default);
+                await services.GetRequiredService<IStations>().Reload(default);
+                return true;
+            });
+            var coverage = (await engineer.Read("/api/transmission/coverage")).GetProperty("total");
+            var warnings = (await engineer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings").ToString();
+            return (coverage.GetProperty("connected").GetInt32(), warnings.Contains("DA001排放口已没有数采仪", StringComparison.Ordinal));
+        }
     }
 
     [Theory]

@@ -84,7 +84,7 @@ const below = (share: number | null | undefined, target: number) => share !== nu
               </tbody>
             </table>
           </div>
-          <p class="hint">联网：在用的数采仪已与本系统通讯过。传输有效率按重点单位的小时数据统计，目标 {{ percent(data.target) }}。</p>
+          <p class="hint">联网：在用并绑定排放口的数采仪已与本系统通讯过。传输有效率按重点单位的小时数据统计，目标 {{ percent(data.target) }}。</p>
         </template>
       </template>
     </LoadState>
