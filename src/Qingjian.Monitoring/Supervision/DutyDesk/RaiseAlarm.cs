@@ -35,6 +35,9 @@ internal sealed class RaiseAlarm(
     {
         /// <summary>Its line in <see cref="DutyAlarm.AwaitedOrders"/>: empty for a warning, which nobody has to decide; null without an order.</summary>
         public string? Order { get; init; }
+
+        /// <summary>It replaces an exceedance or a warning of the same hour or day, so nothing has happened once more.</summary>
+        public bool JudgedAgain { get; init; }
     }
 
     public Task Hear(VerdictReached fact, CancellationToken stop)
@@ -134,7 +137,13 @@ internal sealed class RaiseAlarm(
             return;
         var title = SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + known.Name : known.Name;
         var order = orderClass.NeedsAnswer ? DutyAlarm.OrderKey(trigger, factor.Code, BeijingTime.DayOf(since)) : "";
-        await Add(kind, [new(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path) { Order = order }], stop);
+        var again =
+            kind == "verdict"
+            && await db
+                .Verdicts.Where(v => v.OutletId == outlet && v.Factor == factor.Code && v.StartAt == since && v.SupersededBy == source)
+                .AnyAsync(v => v.Outcome == VerdictOutcome.Exceeded || v.Outcome == VerdictOutcome.Warning, stop);
+        var cause = new Cause(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path);
+        await Add(kind, [cause with { Order = order, JudgedAgain = again }], stop);
     }
 
     private async Task Add(string kind, List<Cause> causes, CancellationToken stop)
@@ -178,7 +187,8 @@ internal sealed class RaiseAlarm(
         if (open.Find(a => a.OutletId == outlet.Id && (OfValues.Contains(kind) ? OfValues.Contains(a.Kind) : a.Title == cause.Title)) is { } same)
         {
             Grow(same, cause);
-            return new("duty.alarm.again", "duty-alarm", same.Id, $"警情再次发生（第{same.Times}次）：{outlet.EnterpriseName} {cause.Title}") { Rows = [same] };
+            var said = cause.JudgedAgain ? "警情的数据已重新判定" : $"警情再次发生（第{same.Times}次）";
+            return new("duty.alarm.again", "duty-alarm", same.Id, $"{said}：{outlet.EnterpriseName} {cause.Title}") { Rows = [same] };
         }
         var alarm = new DutyAlarm
         {
@@ -204,7 +214,8 @@ internal sealed class RaiseAlarm(
 
     private static void Grow(DutyAlarm open, Cause cause)
     {
-        open.Times++;
+        if (!cause.JudgedAgain)
+            open.Times++;
         open.AwaitedOrders =
             open.AwaitedOrders is { } awaited && cause.Order is { } order ? string.Join('\n', awaited.Split('\n').Append(order).Distinct()) : null;
         open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MostSentences));

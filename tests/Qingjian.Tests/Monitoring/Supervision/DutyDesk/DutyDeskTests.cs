@@ -104,7 +104,9 @@ public abstract class DutyDeskTests(HostFixture host)
     {
         var scene = await SupervisionScene.Kiln(host);
         scene.Dust(7, 35.2m);
-        scene.Dust(8, 40m);
+        scene.Dust(8, 40m, qn: 1);
+        await scene.Judge();
+        scene.Dust(8, 47.5m, qn: 2);
         await scene.Judge();
         host.Clock.Advance(TimeSpan.FromMinutes(31));
         await scene.Run<TellUnattended>();
@@ -114,7 +116,8 @@ public abstract class DutyDeskTests(HostFixture host)
             .GetProperty("items")
             .EnumerateArray()
             .Single(one => one.GetProperty("enterpriseId").GetString() == scene.EnterpriseId);
-        // Both hours are one alarm while nobody has answered it.
+        // Both hours are one alarm while nobody has answered it, and the hour that was judged again counts once.
+        alarm.GetProperty("sentence").ToString().ShouldContain("47.5");
         alarm.GetProperty("times").GetInt32().ShouldBe(2);
         var position = alarm.GetProperty("position").GetInt64();
         (
