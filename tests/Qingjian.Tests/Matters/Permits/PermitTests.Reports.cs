@@ -9,6 +9,7 @@ using Qingjian.Monitoring;
 using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
@@ -194,6 +195,34 @@ public abstract partial class PermitTests
             .ShouldBe(listed ? AmountMatch.Understated : AmountMatch.Agrees);
 
     [Fact]
+    public async Task The_total_of_a_plant_is_held_against_the_permits_where_each_measured_outlet_has_one()
+    {
+        host.Clock.SetBeijing(2027, 1, 4);
+        using var desk = await host.Engineer();
+        var id = await Holder(desk, "两窑水泥厂");
+        await ImportSamples.Import(desk, "outlets", "企业,排放口编号,排放口名称,介质,监测因子\n两窑水泥厂,DA002,二线窑尾,废气,二氧化硫");
+        await Measured(id, "a21026", days: 1, kilograms: 40_000);
+        await Measured(id, "a21026", days: 1, kilograms: 2700, nth: 1);
+        await ImportSamples.Import(desk, "permit-reports", "单位名称,报告时段,排放口编码,污染物,实际排放量（吨）\n两窑水泥厂,2026年年报,全厂合计,SO2,39.5");
+
+        (await GapsWithPermit(nth: 0, tonnes: 40)).ShouldBeEmpty();
+        (await GapsWithPermit(nth: 1, tonnes: 1)).ShouldHaveSingleItem().Text("facts").ShouldContain("有实测的排放口合计的许可年排放量41吨");
+        (await GapsWithPermit(nth: 1, tonnes: 3)).ShouldBeEmpty();
+
+        async Task<List<JsonElement>> GapsWithPermit(int nth, decimal tonnes)
+        {
+            await host.InScope(async all =>
+            {
+                var (db, outlet) = (all.GetRequiredService<RegistryDb>(), (await all.GetRequiredService<ISources>().OutletsOf(id, default))[nth].Id);
+                (await db.Factors.SingleAsync(row => row.OutletId == outlet && row.Code == "a21026")).YearlyTonnes = tonnes;
+                await db.Commit(new Act("test.permit", "outlet", outlet, "许可年排放量"), default);
+                return true;
+            });
+            return await Rows(desk, $"gaps?state=open&enterpriseId={id}");
+        }
+    }
+
+    [Fact]
     public void Nought_does_not_agree_with_some_kilograms_of_a_metal() =>
         new ComparedAmount("DW001", "w20121", "总镍", 0, 0.009m, 0, 100) { Match = AmountMatch.NotEntered }
             .Judge(new(10, 0.01m, 75, []))
@@ -202,10 +231,10 @@ public abstract partial class PermitTests
     private static async Task<JsonElement> Report(HttpClient who, string id, string period) =>
         (await who.Read($"/api/sources/{id}/permit/reports")).GetProperty("periods").EnumerateArray().Single(each => each.Text("name") == period);
 
-    private Task<bool> Measured(string id, string factor, int days, decimal kilograms, decimal substituted = 0, int valid = 24) =>
+    private Task<bool> Measured(string id, string factor, int days, decimal kilograms, decimal substituted = 0, int valid = 24, int nth = 0) =>
         host.InScope(async all =>
         {
-            var (db, outlet) = (all.GetRequiredService<MonitoringDb>(), (await all.GetRequiredService<ISources>().OutletsOf(id, default))[0]);
+            var (db, outlet) = (all.GetRequiredService<MonitoringDb>(), (await all.GetRequiredService<ISources>().OutletsOf(id, default))[nth]);
             db.DayAmounts.AddRange(
                 Enumerable
                     .Range(0, days)
