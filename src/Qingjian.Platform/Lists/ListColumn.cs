@@ -44,9 +44,6 @@ public sealed class ListColumn<TRow>(string title, Func<TRow, object?>? value, d
     /// <summary>Makes the column a deadline, and says whether it is still running. While it is, the page shows the time that is left.</summary>
     public Func<TRow, bool>? Runs { get; init; }
 
-    /// <summary>The cell of the export, where the page does not show the field as it is either.</summary>
-    public Func<TRow, object?>? Exported { get; init; }
-
     /// <summary>The name of the order that a click on its heading asks for, where that is not its key.</summary>
     public string? SortsBy { get; init; }
 

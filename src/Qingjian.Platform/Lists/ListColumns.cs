@@ -22,7 +22,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
         var sheet = new SheetColumns<TRow>();
         foreach (var (key, column) in this)
         {
-            var value = column.Exported ?? ValueOf(key, column);
+            var value = ValueOf(key, column);
             sheet[key] = new(
                 column.Title,
                 row => Plain(value(row)) is var cell && cell is Toned toned ? toned.Word : cell,

@@ -80,7 +80,7 @@ internal static class ListVerdicts
         ["startAt"] = new("数据时间", 20),
         ["period"] = new("均值", r => r.Period == LimitPeriod.Day ? "日均值" : "小时均值", 13),
         ["outcome"] = new("结论") { As = CellKind.State },
-        ["value"] = new("数值", 12) { Exported = r => ExportedValue.Of(r.Value) },
+        ["value"] = new("数值", r => ExportedValue.Of(r.Value), 12) { As = CellKind.Number },
         ["limit"] = new("限值", r => NumberOr(r.Limit), 14) { As = CellKind.Number },
         ["unit"] = new("单位", 13),
         ["multiple"] = new("超标倍数", 10) { None = "不适用" },

@@ -164,7 +164,7 @@ internal static class ListOrders
         ["outletName"] = new("排放口", 22),
         ["title"] = new("事项", 36),
         ["summary"] = new("说明", 70),
-        ["value"] = new("数值", 17) { Exported = r => ExportedValue.Of(r.Value) },
+        ["value"] = new("数值", r => ExportedValue.Of(r.Value), 17) { As = CellKind.Number },
         ["limit"] = new("限值", 10),
         ["multiple"] = new("超标倍数", 10) { None = "不适用" },
         ["colour"] = new(
@@ -192,7 +192,7 @@ internal static class ListOrders
             14
         ),
         ["issuedAt"] = new("下发时间", 18),
-        ["dueAt"] = new("反馈期限") { Runs = r => OrderLife.Waiting.Contains(r.State), Exported = r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt },
+        ["dueAt"] = new("反馈期限", r => r.Class == "warning" ? "不需反馈" : (object)r.DueAt) { Runs = r => OrderLife.Waiting.Contains(r.State) },
         ["answeredAt"] = new("反馈时间", 18) { None = "未反馈" },
         ["closedAt"] = new("办结时间", 18) { None = "未办结" },
         ["returns"] = new("退回次数", 10),

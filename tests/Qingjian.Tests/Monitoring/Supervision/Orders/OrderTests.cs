@@ -451,7 +451,7 @@ public abstract class OrderTests(HostFixture host)
     {
         var scene = await SupervisionScene.SewagePlant(host);
         for (var hour = 0; hour < 24; hour++)
-            scene.Hour(hour, "w01018:Avg=62;w00000:Avg=10,Cou=36", day: 17);
+            scene.Hour(hour, $"w01018:Avg={(hour == 0 ? 63 : 62)};w00000:Avg=10,Cou=36", day: 17);
         await scene.Judge();
         await scene.Run<CloseDays>();
         await scene.Judge();
@@ -465,6 +465,10 @@ public abstract class OrderTests(HostFixture host)
         order.GetProperty("class").GetString().ShouldBe("handling");
         order.GetProperty("trust").GetString().ShouldBe("memory");
         order.GetProperty("goesOn").GetBoolean().ShouldBeFalse("the day is over");
+        // The mean is 62.041666…; a trace keeps more decimals.
+        foreach (var list in new[] { "orders", "verdicts" })
+            (await officer.GetStringAsync($"/api/{list}/export?format=csv&columns=value&outletId={scene.OutletId}")).ShouldContain("62.0417");
+        ExportedValue.Of(0.0000123456m).ShouldBe(0.00001235m);
         // Five workdays after Wednesday 2026-11-18 end on Wednesday 11-25; the check is due at its midnight.
         order.GetProperty("checkDueAt").GetDateTimeOffset().ShouldBe(new DateTimeOffset(2026, 11, 26, 0, 0, 0, TimeSpan.FromHours(8)));
     }
