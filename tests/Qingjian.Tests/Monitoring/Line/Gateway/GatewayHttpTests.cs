@@ -301,17 +301,16 @@ public abstract class GatewayHttpTests(HostFixture host)
         logger.Send(Realtime(mn, 0));
         SpinWait.SpinUntil(() => host.Services.GetRequiredService<LinkBoard>().Find(mn)?.LastPacketAt is not null, 60_000).ShouldBeTrue();
 
-        (await Ended(daysAgo: 0)).ShouldBe((1, false));
-        (await Ended(daysAgo: 1)).ShouldBe((0, true));
-        (await Ended(daysAgo: 90)).ShouldBe((0, true));
-        (await Ended(daysAgo: 91)).ShouldBe((0, false));
+        (await Ended(daysAgo: 0)).ShouldBe((true, false));
+        (await Ended(daysAgo: 1)).ShouldBe((false, true));
+        (await Ended(daysAgo: 90)).ShouldBe((false, true));
+        (await Ended(daysAgo: 91)).ShouldBe((false, false));
 
-        async Task<(int Connected, bool Warned)> Ended(int daysAgo)
+        async Task<(bool Connected, bool Warned)> Ended(int daysAgo)
         {
             await host.InScope(async services =>
             {
                 var db = services.GetRequiredService<RegistryDb>();
-                (await db.Enterprises.SingleAsync(each => each.Id == firm)).Tags = ["重点排污单位"];
                 (await db.Bindings.SingleAsync(each => each.OutletId == outlet)).Until = db.Today.AddDays(-daysAgo);
                 await db.Commit(new Act("test.scene", "scene", outlet, "布置场景"), default);
                 await services.GetRequiredService<IStations>().Reload(default);
@@ -319,7 +318,7 @@ public abstract class GatewayHttpTests(HostFixture host)
             });
             var coverage = (await engineer.Read("/api/transmission/coverage")).GetProperty("total");
             var warnings = (await engineer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings").ToString();
-            return (coverage.GetProperty("connected").GetInt32(), warnings.Contains("DA001排放口已没有数采仪", StringComparison.Ordinal));
+            return (!coverage.Each("missing", "enterpriseId").Contains(firm), warnings.Contains("DA001排放口已没有数采仪", StringComparison.Ordinal));
         }
     }
 
