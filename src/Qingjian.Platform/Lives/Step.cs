@@ -100,6 +100,9 @@ public static class TimeLine
     /// <summary>How the line of a step ends that its doer did not enter himself.</summary>
     internal const string EnteredForAnother = "代为录入";
 
+    private const string ObjectionEntered = "credit-rating.enter-objection";
+    private const string ObjectionWithdrawn = "credit-rating.withdraw-objection";
+
     /// <summary>The lines of these acts name their doer, and after their words who brought them in. Rights, audit trail and the actor of the entries stay
     /// the caller's.</summary>
     public static async Task<T> DoneBy<T>(this ModuleDb db, Doer doer, Func<Task<T>> acts)
@@ -168,14 +171,20 @@ public static class TimeLine
         return step;
     }
 
-    /// <summary>The steps without those that begin or name a planned visit of which the caller may not know.</summary>
+    /// <summary>The steps without those that begin or name a planned visit of which the caller may not know. An enterprise does not read an
+    /// objection that was entered in its name and withdrawn, or the withdrawal: they tell of another enterprise.</summary>
     public static IQueryable<Step> KnownSteps(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);
         var withheld = db.WithheldVisits();
-        return db.Set<Step>()
-            .AsNoTracking()
-            .Where(step => !withheld.Any(visit => step.Title.Contains(visit.Number) || step.Path == "/tasks/" + visit.ObjectId));
+        var all = db.Set<Step>();
+        var known = all.AsNoTracking().Where(step => !withheld.Any(visit => step.Title.Contains(visit.Number) || step.Path == "/tasks/" + visit.ObjectId));
+        if (db.Caller.EnterpriseId is null)
+            return known;
+        return known.Where(step =>
+            (step.Kind != ObjectionEntered && step.Kind != ObjectionWithdrawn)
+            || !all.Any(later => later.ObjectId == step.ObjectId && later.Kind == ObjectionWithdrawn && later.Position >= step.Position)
+        );
     }
 
     /// <summary>The time line of some objects, newest first.</summary>

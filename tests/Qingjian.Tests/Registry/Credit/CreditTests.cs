@@ -3,6 +3,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Registry.Credit;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
 using Shouldly;
 using Xunit;
@@ -133,9 +134,10 @@ public abstract class CreditTests(HostFixture host)
         (await engineer.Take(path, "tell", new { on = "2027-01-03" }).Code()).ShouldBe("rating-day");
         await engineer.Take(path, "tell", new { on = "2027-01-10" }).Done();
         await engineer.Take(path, "untell", new { reason = "选错了企业" }).Done();
-        await engineer.Take(path, "enter-objection", new { on = "2027-01-12", reason = "另一家企业的异议" }).Done();
+        string[] fileIds = [await MattersScene.Upload(engineer, "异议书.png", 1)];
+        await engineer.Take(path, "enter-objection", new { on = "2027-01-12", reason = "另一家企业的异议", fileIds }).Done();
         (await lead.GetAsync(path).Done()).GetProperty("thing").Text("objectionEnd").ShouldBe("未起算");
-        await engineer.Take(path, "withdraw-objection", new { reason = "选错了企业" }).Done();
+        await engineer.Take(path, "withdraw-objection", new { reason = "是另一家企业交来的" }).Done();
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
         await engineer.Take(path, "tell", new { on = "2027-02-20" }).Done();
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-objection-runs");
@@ -143,6 +145,14 @@ public abstract class CreditTests(HostFixture host)
         (await engineer.Take(path, "enter-objection", new { on = "2027-02-18", reason = "当日为标准气校准" }).Code()).ShouldBe("rating-objection-late");
         await engineer.Take(path, "enter-objection", new { on = "2027-02-17", reason = "当日为标准气校准" }).Done();
         (await lead.GetAsync(path).Done()).GetProperty("thing").Text("state").ShouldBe("disputed");
+
+        // Once it has an account, the firm reads its own objection and nothing of the other firm's.
+        using var party = await host.As(Role.Enterprise, "611002", firm);
+        var read = await party.Read(path);
+        read.ToString().ShouldNotContain("另一家企业");
+        read.Each("steps", "reason").ShouldContain("当日为标准气校准");
+        (await party.GetAsync($"/api/files/{fileIds[0]}").Refused()).Status.ShouldBe(404);
+        (await lead.Read(path)).ToString().ShouldContain("另一家企业的异议");
         host.Clock.SetBeijing(2026, 11, 18, 10);
     }
 }
