@@ -28,7 +28,7 @@ internal static class CommandSettings
     {
         if (Console.IsInputRedirected || Console.IsOutputRedirected || BackupLibrary.FingerprintAt(backup) is not { } fingerprint)
             return null;
-        Console.Write($"这份备份是加密的。请输入或者粘贴编号为 {BackupOptions.NumberOf(fingerprint)} 的备份密钥（44 个字符），再按回车：");
-        return BackupKey.Written("输入的密钥", Console.ReadLine() ?? "");
+        Console.Write($"这份备份是加密的。请输入或者粘贴编号为 {BackupOptions.NumberOf(fingerprint)} 的备份密钥（44 个字符，屏幕上只显示星号），再按回车：");
+        return BackupKey.Written("输入的密钥", HiddenInput.Read(() => Console.ReadKey(intercept: true), Console.Out));
     }
 }
