@@ -104,6 +104,19 @@ public abstract class SignInTests(HostFixture host)
     }
 
     [Fact]
+    public async Task A_phone_is_answered_in_the_session_of_its_owner_and_not_of_his_namesake()
+    {
+        var person = NewId.Make();
+        using var owner = await host.As(Role.EnforcementOfficer, name: "王某", personId: person);
+        using var namesake = await host.As(Role.EnforcementOfficer, name: "王某");
+        owner.DefaultRequestHeaders.Add("X-Person", person);
+        namesake.DefaultRequestHeaders.Add("X-Person", person);
+        await owner.Read("/api/session");
+        var (status, problem) = await namesake.GetAsync("/api/session").Refused();
+        (status, problem.Text("code")).ShouldBe((401, "other-person"));
+    }
+
+    [Fact]
     public async Task A_person_is_told_how_much_waits_in_his_other_post()
     {
         var name = await Account(Role.EnforcementOfficer, Role.LegalReviewer);

@@ -13,6 +13,11 @@ let shownPost: string | undefined
 /** Names the post that the page shows. All tabs share one session, and the server refuses this one's requests once that belongs to another post. */
 export function showPost(id: string | undefined) { shownPost = id }
 
+let owner: string | undefined
+
+/** Names the person who enrolled this phone. In anybody else's session the server refuses all but signing in and out. */
+export function nameOwner(personId: string | undefined) { owner = personId }
+
 let confirmed = () => Promise.resolve(false)
 
 /** Called once by the frame: asks for a password or code, and says whether the server took it. What was refused for want of it is then sent again. */
@@ -59,6 +64,7 @@ async function send(request: Request): Promise<Response> {
   request.headers.set('X-Strict', '1')
   const sentAs = shownPost
   if (sentAs && !/^\/api\/session(\/post)?$/.test(new URL(request.url).pathname)) request.headers.set('X-Post', sentAs)
+  if (owner && (reads.has(request.method) || new URL(request.url).pathname !== '/api/session')) request.headers.set('X-Person', owner)
   const coming = fetch(request)
   unasked?.push(coming)
   const answer = await coming

@@ -58,6 +58,11 @@ internal static class IdentifyCaller
             return Refusal
                 .Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。")
                 .ToProblem(StatusCodes.Status401Unauthorized);
+        // An enrolled phone names its owner, by the id that he had when he enrolled it.
+        if (http.Request.Headers["X-Person"] is [{ } owner] && owner != caller.PersonId && owner != caller.FormerPersonId)
+            return Refusal
+                .Of("other-person", "这个浏览器现在登录的是别人的账号。请在“我”里用您自己的账号重新登录。")
+                .ToProblem(StatusCodes.Status401Unauthorized);
         var own = http.Request.Path.StartsWithSegments("/api/session");
         if (!own && session.PasswordDue(account, policy, now))
             return Refusal.Of("password-due", "首次登录、口令被重设或到期后，须先修改口令才能继续。").ToProblem(StatusCodes.Status403Forbidden);

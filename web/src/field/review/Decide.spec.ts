@@ -1,9 +1,7 @@
-import 'fake-indexeddb/auto'
 import { flushPromises, mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
 import { area, form, money } from '@/features/cases/ordinary/fields'
-import { online, signedOut } from '../link/link'
-import { phone, type Phone } from '../vault/vault'
+import { online } from '../link/link'
 import Decide from './Decide.vue'
 
 it('asks for the reason of a lower fine only when the fine is lowered', async () => {
@@ -21,13 +19,5 @@ it('asks for the reason of a lower fine only when the fine is lowered', async ()
   expect(page.text()).toContain('改变数额的理由')
   await page.get('button.filled').trigger('click')
   await flushPromises()
-  expect(send).toHaveBeenCalledOnce()
-
-  // Nothing is decided once somebody else has signed in on an enrolled phone.
-  phone.value = { personName: '田甜' } as Phone
-  vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ name: '高峰' })))
-  await page.get('input').setValue(1000)
-  await page.get('button.filled').trigger('click')
-  await vi.waitFor(() => expect(signedOut.value).toBe(true))
   expect(send).toHaveBeenCalledOnce()
 })

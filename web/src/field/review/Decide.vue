@@ -3,7 +3,6 @@ import { computed, ref, shallowRef } from 'vue'
 import { askedOf, bodyOf, isNothing } from '@/features/cases/ordinary/fields'
 import { plainText } from '@/ui/words'
 import { online } from '../link/link'
-import { requireOwnSession } from '../site/trips'
 import { Hindrance, say, useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
 import PaperText from './PaperText.vue'
@@ -30,7 +29,6 @@ const read = () => run(async () => {
   scrollTo(0, 0)
 })
 const take = () => run(async () => {
-  await requireOwnSession()
   await props.offer.form!.send(body(), props.version)
   say(`已${props.offer.word}`)
   emit('done')

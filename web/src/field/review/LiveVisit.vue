@@ -11,7 +11,6 @@ import { plainText, shortText } from '@/ui/words'
 import { offset } from '../link/clock'
 import Bubbles from '../site/Bubbles.vue'
 import Sketch from '../site/Sketch.vue'
-import { requireOwnSession } from '../site/trips'
 import Writer from '../site/Writer.vue'
 import Icon from '../ui/Icon.vue'
 import { useBusy } from '../ui/say'
@@ -37,12 +36,10 @@ const tracks = computed(() => (track.data.value?.tracks ?? []).map(his => ({ ...
 /** What the house handed out last, with a line in the log. */
 const handed = ref<{ href: string, word: string }>()
 const dial = (personId: string) => run(async () => {
-  await requireOwnSession()
   const { phone } = await call('POST', `${at}/calls`, { id: newId(), personId })
   handed.value = { href: `tel:${phone}`, word: `拨打 ${phone}` }
 })
 const watchStream = () => run(async () => {
-  await requireOwnSession()
   handed.value = { href: (await call('POST', `${at}/stream/open`)).address, word: '在视频平台打开' }
 })
 
@@ -50,7 +47,6 @@ const watchStream = () => run(async () => {
 let draft = { id: newId(), text: '' }
 async function write(text: string) {
   if (draft.text !== text) draft = { id: newId(), text }
-  await requireOwnSession()
   await call('POST', `${at}/messages`, draft)
   draft = { id: newId(), text: '' }
   await load.reload()

@@ -4,7 +4,7 @@ import { isoText } from '@/ui/words'
 import { now } from '../link/clock'
 import { deliverServed, type Served } from '../serve/delivery'
 import type { Fix } from '../site/lines'
-import { hear, isOwnSession, linked } from '../site/trips'
+import { hear, linked } from '../site/trips'
 import { say } from '../ui/say'
 import { newId } from '../vault/seal'
 import { shelved } from '../vault/shelved'
@@ -72,7 +72,6 @@ export async function send() {
   if (sending || !linked() || !next()) return
   sending = true
   try {
-    if (!await isOwnSession()) return
     for (let letter = next(); letter; letter = next()) await settle(letter)
   } catch {
     // The next round tries again.

@@ -12,7 +12,7 @@ import { write } from '../sending/letters'
 import Icon from '../ui/Icon.vue'
 import { useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
-import { requireOwnSession, trips } from './trips'
+import { trips } from './trips'
 import { camera, current, muted, refresh, ring, start, trouble, unanswered } from './videoCall'
 
 const id = String(useRoute().params.id)
@@ -32,10 +32,7 @@ const barred = computed(() => {
   return online.value ? media.data.value?.missing : '现在离线，不能视频连线。可以打电话；拍照和录像照常保存在手机里。'
 })
 
-const begin = () => run(async () => {
-  await requireOwnSession()
-  await start(id)
-})
+const begin = () => run(() => start(id))
 </script>
 
 <template>

@@ -4,9 +4,9 @@ import type { Answer, Schemas } from '@/api/served'
 import { dateText, toMillis } from '@/ui/words'
 import { now } from '../link/clock'
 import { online, signedOut } from '../link/link'
-import { Hindrance, say } from '../ui/say'
+import { say } from '../ui/say'
 import { shelved } from '../vault/shelved'
-import { phone, reportsOnly, stage } from '../vault/vault'
+import { reportsOnly, stage } from '../vault/vault'
 
 export type Trip = Schemas['ReadTripsTrip']
 export type Rules = Schemas['TrackRules']
@@ -29,20 +29,9 @@ export const isDue = (trip: Trip) => trip.endsAt === null && (trip.visitOn ?? ''
 // What the app asks by itself does not keep a session alive.
 const unasked = <T>(question: () => Promise<T>) => new Promise<T>((resolve, reject) => void byItself(() => { question().then(resolve, reject) }))
 
-/** Whether the session is that of the phone's officer: the office pages in the same browser may have signed in another. */
-export const isOwnSession = async () => (await unasked(() => get('/api/session'))).name === phone.value?.personName
-
-/** Stops an act on an enrolled phone that would be recorded under another name, and lets the app offer the sign-in. */
-export async function requireOwnSession() {
-  if (!phone.value || await isOwnSession()) return
-  signedOut.value = true
-  throw new Hindrance('这个浏览器现在登录的是别人的账号。请用您自己的账号重新登录。')
-}
-
 export const recallTrips = () => Promise.all([mine.change(), heard.change()])
 
 export async function refreshTrips() {
-  if (!await isOwnSession()) return
   const fresh = await unasked(() => get('/api/outings/mine'))
   await mine.change(() => fresh)
   await heard.change(all => Object.fromEntries(Object.entries(all).filter(([id]) => fresh.trips.some(trip => trip.id === id))))

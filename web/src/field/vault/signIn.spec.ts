@@ -1,7 +1,8 @@
 import 'fake-indexeddb/auto'
 import { expect, it, vi } from 'vitest'
-import { get } from '@/api/client'
-import { changePassword, fieldPost, signIn, stage, wake } from './vault'
+import { call, get } from '@/api/client'
+import { signedOut } from '../link/link'
+import { changePassword, fieldPost, phone, signIn, stage, wake, type Phone } from './vault'
 
 let named: string | null = null
 const namedPost = () => get('/api/field/now').then(() => named)
@@ -36,4 +37,18 @@ it('takes the post of an officer, except for a head, who is offered it', async (
   await signIn('tt', 'own')
   expect([stage.value, fieldPost()]).toEqual(['set-up', undefined])
   expect(await namedPost()).toBeNull()
+})
+
+it('neither acts nor signs in as a namesake of the person who enrolled the phone', async () => {
+  phone.value = { personId: 'tian', personName: '田甜' } as Phone
+  const done: string[] = []
+  vi.stubGlobal('fetch', (request: Request) => {
+    if (request.headers.get('X-Person') === 'tian') return Promise.resolve(Response.json({ code: 'other-person', title: '别人的账号' }, { status: 401 }))
+    done.push(`${request.method} ${new URL(request.url).pathname}`)
+    return Promise.resolve(Response.json({ name: '田甜' }))
+  })
+  await expect(call('POST', '/api/tasks/one/accept', { version: 1 })).rejects.toThrow('别人的账号')
+  await expect(signIn('tt2', 'own')).rejects.toThrow('这部手机是田甜登记的')
+  expect([signedOut.value, done]).toEqual([true, ['POST /api/session', 'DELETE /api/session']])
+  phone.value = undefined
 })

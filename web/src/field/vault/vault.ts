@@ -1,5 +1,5 @@
 import { computed, ref, shallowRef, watch } from 'vue'
-import { call, get, showPost } from '@/api/client'
+import { call, get, nameOwner, showPost } from '@/api/client'
 import { Problem } from '@/api/problem'
 import type { Answer, Schemas } from '@/api/served'
 import { signedOut } from '../link/link'
@@ -24,9 +24,10 @@ const onlyReports = (duties: readonly string[] = []) => duties.includes('registe
 /** Who is signed in; undefined while the server has not been asked. */
 export const session = shallowRef<Answer<'/api/session'>>()
 
-// An enrolled phone names no post: it starts without the server, and what waits on it is sent in any post of its officer.
+// An enrolled phone names its owner and no post: it starts without the server, and what waits on it is sent in any post of its officer.
 const shownPost = () => stage.value === 'leading' ? session.value?.post : undefined
 watch([stage, session], () => showPost(shownPost()?.id), { flush: 'sync' })
+watch(phone, () => nameOwner(phone.value?.personId), { flush: 'sync' })
 
 interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for the house; earlier editions made none. */ forHouse?: string }
 export const vault = shallowRef<Vault>()
@@ -78,13 +79,13 @@ export async function changePassword(current: string, password: string) {
 }
 
 async function enter() {
-  const now = await get('/api/session')
+  const now = await get('/api/session').catch(async (thrown: unknown) => {
+    if (!(thrown instanceof Problem) || thrown.code !== 'other-person') throw thrown
+    await call('DELETE', '/api/session')
+    throw new Hindrance(`这部手机是${phone.value?.personName}登记的，请用本人的账号登录。`)
+  })
   if (now.passwordDue) return false
   if (now.factorDue) throw new Hindrance('从这里登录须用动态码。请先在电脑上登录，在右上角菜单“动态码”中设置。')
-  if (phone.value && now.name !== phone.value.personName) {
-    await call('DELETE', '/api/session')
-    throw new Hindrance(`这部手机是${phone.value.personName}登记的，请用本人的账号登录。`)
-  }
   // A session begins in the oldest post. Whoever heads visits may have come to approve, and changes under 我.
   const post = phone.value || !now.duties.includes('triageClues') ? fieldPost(now) : undefined
   if (post) await takePost(post.id)
