@@ -44,7 +44,7 @@ public abstract class ProblemTests(HostFixture host)
             .GetProperty("items")
             .EnumerateArray()
             .Single(each => each.Text("enterpriseId") == scene.EnterpriseId);
-        problem.GetProperty("beforeIds").GetArrayLength().ShouldBe(1);
+        problem.GetProperty("beforeIds").GetArrayLength().ShouldBe(1, "of the two photos, that of the officers shows no problem");
         var at = $"/api/problems/{problem.Id()}";
         (await Assign(lead, at, "2026-11-01").Refused()).Problem.Text("code").ShouldBe("problem-due");
         await Assign(lead, at, "2026-11-25").Done();
@@ -315,6 +315,17 @@ public abstract class ProblemTests(HostFixture host)
         else
             await scene.Accepted(lead, wang, task);
         var record = await scene.Arrived(wang, task);
+        await MattersScene.Post(
+            wang,
+            $"/api/inspections/{record}/photos",
+            new
+            {
+                fileId = await MattersScene.Upload(wang, "亮证.png", 5),
+                subject = "两名检查人出示执法证件",
+                proves = "两名执法人员到场并亮证",
+                takenAt = host.Clock.GetUtcNow(),
+            }
+        );
         await scene.Filled(wang, record, found);
         (await scene.Seal(wang, record)).StatusCode.ShouldBe(HttpStatusCode.OK);
     }
