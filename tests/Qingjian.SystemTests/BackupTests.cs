@@ -100,6 +100,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
             "the restored house is healthy and makes readings of all packets",
             () => again.Said
         );
+        using var keeper = await Desk.Of("xitong", again);
+        var listed = (await keeper.Get("/api/backups"))["backups"]!.AsArray();
+        listed.Count(row => row!["madeBy"]!.ToString() == "恢复时补记").ShouldBe(1, "the restored backup is listed");
         using var uploader = await Desk.Of("zhifa1", again);
         foreach (var (file, digest) in digests)
             SHA256.HashData(await uploader.Download($"/api/files/{file}")).ShouldBe(digest);
