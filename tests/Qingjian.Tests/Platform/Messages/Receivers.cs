@@ -104,16 +104,16 @@ internal sealed class WebReceiver : IDisposable
         Address = $"http://127.0.0.1:{port}";
         listener.Prefixes.Add(Address + "/");
         listener.Start();
-        _ = Listen();
+        _ = Task.Run(Listen);
     }
 
     public void Dispose() => listener.Close();
 
     private async Task Listen()
     {
-        try
+        while (listener.IsListening)
         {
-            while (true)
+            try
             {
                 var call = await listener.GetContextAsync();
                 using var reader = new StreamReader(call.Request.InputStream, Encoding.UTF8);
@@ -129,8 +129,9 @@ internal sealed class WebReceiver : IDisposable
                     await call.Response.OutputStream.WriteAsync(body);
                 call.Response.Close();
             }
+            // A caller that has given up waiting must not end the listening for the next one.
+            catch (Exception fault) when (fault is HttpListenerException or IOException or InvalidOperationException) { }
         }
-        catch (Exception fault) when (fault is HttpListenerException or ObjectDisposedException or InvalidOperationException) { }
     }
 }
 
