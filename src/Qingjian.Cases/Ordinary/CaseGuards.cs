@@ -115,7 +115,7 @@ internal static class CaseGuards
     {
         if (file.Notice?.ReceivedOn is null)
             return Refusal.Of("notice-not-served", "事先告知书尚未送达，不能作出决定（生态环境行政处罚办法第四十四条）。");
-        if (file.Defence is { WaivedAt: not null } waived && (!file.Notice.HearingOffered || waived.HearingWaived || waived.HearingAskedAt is not null))
+        if (file.WindowWaived())
             return null;
         if (window is null)
             return Refusal.Of("no-window", "没有陈述申辩期限的记录，请先登记告知书的送达（生态环境行政处罚办法第四十四条）。");
@@ -128,6 +128,10 @@ internal static class CaseGuards
             )
             : null;
     }
+
+    /// <summary>Whether the party has given up all that its time to be heard is for.</summary>
+    public static bool WindowWaived(this Case file) =>
+        file.Defence is { WaivedAt: not null } waived && (file.Notice?.HearingOffered != true || waived.HearingWaived || waived.HearingAskedAt is not null);
 
     /// <summary>Days of an act that cannot be.</summary>
     public static Refusal? ActDays(DateOnly from, DateOnly to, DateOnly today) =>
@@ -201,8 +205,11 @@ internal static class CaseGuards
 
     /// <summary>Why collective discussion is mandatory (art 52), or null.</summary>
     public static string? DiscussionNeeded(Case file, Penalty penalty, ThresholdForCase threshold) =>
-        threshold.Heavy(file.Party.CountsAs(), penalty) is { } heavy ? heavy
-        : penalty.Fine is not null && file.Violations().Any(one => one.Assessment is { BeyondTable: true }) ? "罚款数额或者调整幅度超出裁量基准"
+        threshold.Heavy(file.Party.CountsAs(), penalty) ?? DiscussionNeededAnyway(file, penalty);
+
+    /// <summary>The same for a penalty that is not a heavy one.</summary>
+    public static string? DiscussionNeededAnyway(Case file, Penalty penalty) =>
+        penalty.Fine is not null && file.Violations().Any(one => one.Assessment is { BeyondTable: true }) ? "罚款数额或者调整幅度超出裁量基准"
         : file.Report?.Complex == true ? "案情复杂"
         : file.Report?.PublicInterest == true ? "涉及重大公共利益"
         : null;

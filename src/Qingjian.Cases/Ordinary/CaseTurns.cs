@@ -57,7 +57,7 @@ internal static class CaseTurns
             {
                 Box = InboxBox.Returned,
             };
-        if (file.TakesPaperFile() && file is { Law: null } or { Assessment: null, Report.Proposed.Fine: not null })
+        if (file.LacksPaperFile())
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
         foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
             yield return turn;
@@ -103,6 +103,8 @@ internal static class CaseTurns
             case CaseState.Suspended:
                 yield return file.By(Duty.DecideCases, null, "恢复调查");
                 break;
+            case CaseState.UnderReview or CaseState.LegalReview when file.LacksPaperFile():
+                break;
             case CaseState.UnderReview when file.Notice is null && file.Stands(file.Review) && file.Report!.Proposed.IsNone():
                 yield return file.Decides("作出不予处罚决定");
                 break;
@@ -119,20 +121,18 @@ internal static class CaseTurns
                 yield return file.By(Duty.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
                 break;
             case CaseState.LegalReview:
-                yield return file.ByOfficers(
-                    file.Notice?.ReceivedOn is null ? Notify
-                    : file.Notice.HearingOffered && !file.DiscussionStands() ? "提请集体讨论"
-                    : "期满后作出决定"
-                );
-                yield return file.Decides("作出决定");
+                yield return file.ByOfficers(ToHear(file) ?? ToSubmit(file) ?? "期满后作出决定");
+                if (IsPrepared(file))
+                    yield return file.DecidesAfterWindow("作出决定");
                 break;
             case CaseState.Collective when !file.DiscussionStands():
                 yield return file.By(Duty.DecideCases, null, "集体讨论");
                 break;
             case CaseState.Collective:
-                if (file.Notice?.ReceivedOn is null)
-                    yield return file.ByOfficers(Notify);
-                yield return file.Decides("作出决定");
+                if ((ToHear(file) ?? ToSubmit(file)) is { } step)
+                    yield return file.ByOfficers(step);
+                if (IsPrepared(file))
+                    yield return file.DecidesAfterWindow("作出决定");
                 break;
             case CaseState.Decided or CaseState.NoPenalty:
                 yield return file.ByOfficers("送达决定书");
@@ -173,21 +173,42 @@ internal static class CaseTurns
     // The officers see that the party is heard; the heads decide once it was, or its time is over.
     private static IEnumerable<Turn> OfHearing(Case file)
     {
-        var held = file.Hearing?.RecordedAt is not null;
-        var step =
-            file.State == CaseState.Hearing && file.Hearing is not null && !held ? "举行听证"
-            : file.Defence?.HearingAskedAt is not null && !held ? "通知听证"
-            : "期满后作出决定";
+        var step = ToHear(file) ?? $"期满后{ToSubmit(file) ?? "作出决定"}";
         yield return file.ByOfficers(step);
-        var decide = file.Decides(step);
-        if (file.Defence is { AnsweredAt: not null } or { WaivedAt: not null })
-            yield return decide;
-        else if (file.HeardUntil is { } last && file.Defence?.Unanswered != true)
-            yield return decide with
-            {
-                ShowsFrom = BeijingTime.StartOf(last.AddDays(1)),
-            };
+        if (IsPrepared(file) && (file.HeardUntil is not null || file.Defence is { AnsweredAt: not null } or { WaivedAt: not null }))
+            yield return file.DecidesAfterWindow(step);
     }
+
+    private static bool LacksPaperFile(this Case file) =>
+        file.TakesPaperFile() && file is { Law: null } or { Assessment: null, Report.Proposed.Fine: not null };
+
+    // What the officers still have to do so that the party is heard.
+    private static string? ToHear(Case file) =>
+        file switch
+        {
+            { Notice: null or { ReceivedOn: null } } => Notify,
+            { Defence.HearingAskedAt: not null, Hearing: null } => "通知听证",
+            { Defence.HearingAskedAt: not null, Hearing.RecordedAt: null } => "举行听证",
+            _ => null,
+        };
+
+    // The review that they still have to ask for. A notice offers the hearing for the same heavy penalties that need a discussion.
+    private static string? ToSubmit(Case file)
+    {
+        if (CaseGuards.LegalReviewNeeded(file) is not null && !file.LegalReviewStands())
+            return "提请法制审核";
+        var needed = file.Notice is { } notice && (notice.HearingOffered || CaseGuards.DiscussionNeededAnyway(file, notice.Penalty) is not null);
+        return needed && !file.DiscussionStands() ? "提请集体讨论" : null;
+    }
+
+    // Whether the officers have done their part before the decision. A report that proposes no penalty needs no notice.
+    private static bool IsPrepared(Case file) =>
+        !file.LacksPaperFile()
+        && file.Defence?.Unanswered != true
+        && (file.Notice is null ? file.Report?.Proposed.IsNone() == true : (ToHear(file) ?? ToSubmit(file)) is null);
+
+    private static Turn DecidesAfterWindow(this Case file, string step) =>
+        file.HeardUntil is { } last && !file.WindowWaived() ? file.Decides(step) with { ShowsFrom = BeijingTime.StartOf(last.AddDays(1)) } : file.Decides(step);
 
     // The right to ask the court lapses for good, so the heads hear of it too.
     private static IEnumerable<Turn> OfCourtWindow(Case file)

@@ -100,6 +100,7 @@ public abstract class CaseInboxTests(HostFixture host)
                 },
             }
         );
+        (await Step(story, story.Leader)).ShouldBeNull();
         story.Day(10, 21);
         (await Step(story, story.Leader)).ShouldBe("期满后作出决定");
         (await Line(story, story.Party)).ShouldBeNull();

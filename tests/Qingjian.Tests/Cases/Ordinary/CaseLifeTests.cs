@@ -1,4 +1,6 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Matters;
+using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Tests.Registry.Rivers;
@@ -85,6 +87,38 @@ public class CaseLifeTests
     {
         foreach (var state in Enum.GetValues<CaseState>())
             ((ILiving)In(state)).Standing().Turns.Any(turn => turn.Box == InboxBox.Todo && turn.Of is not null).ShouldBe(!Ended.Contains(state), $"{state}");
+    }
+
+    [Fact]
+    public void A_head_is_asked_to_decide_only_when_the_officers_have_done_their_part()
+    {
+        var file = In(CaseState.Notified);
+        var penalty = new Penalty(false, 300_000, []);
+        var report = new Report("", "", penalty, false, false, "r", "", default);
+        file.Report = report;
+        file.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
+        file.HeardUntil = new DateOnly(2026, 10, 20);
+        Only(Duty.ReadCases).Step.ShouldBe("期满后提请集体讨论");
+
+        file.State = CaseState.Collective;
+        file.Discussion = new(default, "", [new("p3", "", "", true, "")], "", "", file.EvidenceVersion, "d", default);
+        file.Report = report with { PaperId = Elsewhere.Id };
+        Only(Duty.ReadCases).Step.ShouldBe("登记原案卷的证据、依据和裁量");
+        file.Report = report with { Complex = true };
+        Only(Duty.ReadCases).Step.ShouldBe("提请法制审核");
+        file.Report = report;
+        file.Defence = new() { HearingAskedAt = DateTimeOffset.UnixEpoch };
+        Only(Duty.ReadCases).Step.ShouldBe("通知听证");
+        file.Defence = null;
+        Only(Duty.DecideCases).Step.ShouldBe("作出决定");
+        Only(Duty.DecideCases).ShowsFrom.ShouldBe(BeijingTime.StartOf(new DateOnly(2026, 10, 21)));
+
+        Turn Only(Duty duty)
+        {
+            var turn = CaseTurns.Of(file).Where(each => each.Of != Duty.StateDefence).ShouldHaveSingleItem();
+            turn.Of.ShouldBe(duty);
+            return turn;
+        }
     }
 
     [Fact]

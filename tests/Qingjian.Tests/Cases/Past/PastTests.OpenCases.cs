@@ -58,6 +58,7 @@ public abstract partial class PastTests
         await story.Act(story.Officer, "assess", await story.ByTable(null, 100_000));
         await story.Refused(story.Leader, "decide", new { }, "window-open");
         story.Day(11, 24);
+        (await story.Leader.Box("todo")).ShouldContain(story.Case);
         await story.DecideAndServe();
 
         (await story.Words("DOC25")).ShouldContain($"2026年11月16日向你（单位）送达《行政处罚事先告知书》（演{past.Tag}环罚告〔2026〕9号）");
@@ -73,6 +74,7 @@ public abstract partial class PastTests
         var story = past.Case;
         await past.OpenCase("当前环节,调查终结日期,罚款金额（元）", "案件审查,2026-11-02,100000");
         (await story.Officer.Box("todo")).ShouldContain(story.Case);
+        (await story.Reviewer.Box("todo")).ShouldNotContain(story.Case);
         await AddEvidence(story);
         await story.Basis();
         await story.Act(story.Officer, "assess", await story.ByTable(null, 100_000));
