@@ -80,7 +80,10 @@ internal sealed class CaseOrigin(
     public Task<CaseDraft> Draft(Clue clue, CancellationToken stop) => Draft(clue, [], stop);
 
     /// <summary>The draft of a clue together with others on the same matter, whose days and words it takes in.</summary>
-    public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken stop)
+    public Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken stop) => Draft(clue, along, null, stop);
+
+    /// <summary>The same with the last Beijing day of the act as an officer gives it; null takes that of the clues.</summary>
+    public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, DateOnly? actTo, CancellationToken stop)
     {
         List<Clue> all = [.. along.Prepend(clue).OrderBy(each => each.FactFrom ?? each.FoundAt)];
         var record = await Record(clue, stop);
@@ -88,6 +91,8 @@ internal sealed class CaseOrigin(
         var found = BeijingTime.DayOf(clue.FoundAt);
         var from = all.Min(FirstDay);
         var to = all.Max(each => LastDay(each) ?? BeijingTime.DayOf(record?.StartedAt ?? each.FoundAt));
+        if (actTo is { } last)
+            (from, to) = (last < from ? last : from, last);
         var facts = Facts(all, record);
         // What was noted in passing gives way to the signed record, and a grid worker establishes nothing.
         var (ids, recorded) = (all.ConvertAll(each => each.Id), record is not null);

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
@@ -31,7 +32,9 @@ internal sealed class DecideOnSpot(
     IOfficers officers,
     Clocks clocks,
     TakeEffect effect,
-    CaseOffice office
+    CaseOffice office,
+    Rulebook book,
+    Statutes statutes
 )
 {
     private const string Steps = "生态环境行政处罚办法第六十八条";
@@ -74,6 +77,9 @@ internal sealed class DecideOnSpot(
     {
         /// <summary>The party as the officer enters it; it goes before <see cref="Person"/>.</summary>
         public PartyInput? Party { get; init; }
+
+        /// <summary>Last Beijing day of the act, which chooses the law; null takes the clue's.</summary>
+        public DateOnly? ActTo { get; init; }
     }
 
     internal sealed record Citizen(string Name, string IdNumber, string Address);
@@ -103,7 +109,9 @@ internal sealed class DecideOnSpot(
 
     public static void Map(RouteGroupBuilder clues)
     {
-        clues.MapGet("/{clue}/spot-penalty", (string clue, DecideOnSpot act, CancellationToken stop) => act.Read(clue, stop)).Requires(Duty.InvestigateCases);
+        clues
+            .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken stop) => act.Read(clue, actTo, stop))
+            .Requires(Duty.InvestigateCases);
         clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Duty.InvestigateCases);
     }
 
@@ -130,11 +138,13 @@ internal sealed class DecideOnSpot(
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 
-    private async Task<Results<Ok<Draft>, ProblemHttpResult>> Read(string clue, CancellationToken stop)
+    private async Task<Results<Ok<Draft>, ProblemHttpResult>> Read(string clue, DateOnly? actTo, CancellationToken stop)
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, stop) is not { } found)
             return Problems.NotFound();
-        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), stop), summary.On(db.Today));
+        if (InFuture(actTo) is { } future)
+            return future.ToProblem();
+        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), actTo, stop), summary.On(db.Today));
         var others = (await officers.Qualified(found.Division, db.Now, stop)).Where(each => each.PersonId != db.Caller.PersonId);
         return TypedResults.Ok(
             new Draft(
@@ -147,6 +157,8 @@ internal sealed class DecideOnSpot(
             )
         );
     }
+
+    private Refusal? InFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;
 
     private async Task<Refusal?> VisitOver(CaseDraft draft, CancellationToken stop)
     {
@@ -188,7 +200,9 @@ internal sealed class DecideOnSpot(
 
     private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken stop)
     {
-        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), stop), db.Today);
+        if (InFuture(ask.ActTo) is { } future)
+            return future;
+        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), ask.ActTo, stop), db.Today);
         var party = ask.Person is { } one ? new Party(PartyKind.Person, one.Name.Trim(), one.IdNumber.Trim(), null, one.Address.Trim(), null) : draft.Party;
         if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
             return faulty;
@@ -203,7 +217,7 @@ internal sealed class DecideOnSpot(
         if (db.Strict && (await Nameless(party, source, stop) ?? await office.Unfit(draft.Agency, stop)) is { } incomplete)
             return incomplete;
         if (law.Lapsed(draft.ActTo, draft.FoundOn, HarmDone.None) is { } lapsed)
-            return lapsed;
+            return ask.ActTo is null ? lapsed : Refusal.OfField(lapsed.Code, "actTo", $"{lapsed.Message}危害后果须回到线索，在“提出立案”时注明。");
         if (!Articles(ask, draft, party).Try(out var articles, out var why) || !(await Pair(ask, clue, stop)).Try(out var pair, out why))
             return why;
         return new SpotPenalty
@@ -216,7 +230,7 @@ internal sealed class DecideOnSpot(
             PartyName = party.Name,
             Party = party,
             Place = draft.Place,
-            Facts = ask.Facts.Trim(),
+            Facts = ask.ActTo < today ? $"{Passages.Ended(ask.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : ask.Facts.Trim(),
             Violated = articles.Violated,
             Basis = articles.Basis,
             CauseName = Bases(draft).FirstOrDefault(each => each.Key == ask.BasisKey)?.Name,
@@ -233,7 +247,7 @@ internal sealed class DecideOnSpot(
     private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request ask, Work work)
     {
         var receiver = ask.Receiver.Trim();
-        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Stop), work.Stop);
+        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Stop), ask.ActTo, work.Stop);
         var choice = ask.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == ask.BasisKey), draft);
         var decision = await work.Issue("DOC27", head =>
             office.Quotation.Into(
@@ -327,6 +341,8 @@ internal sealed class DecideOnSpot(
     {
         if (ask.BasisKey is null)
         {
+            if (db.Strict)
+                return TypedArticles(ask, draft.ActTo);
             if (Cites(ask.Violated) && Cites(ask.Basis))
                 return (ask.Violated!.Trim(), ask.Basis!.Trim());
             return Refusal.OfField(
@@ -363,6 +379,17 @@ internal sealed class DecideOnSpot(
         return (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
 
         static bool Cites(string? text) => text is { Length: <= 200 } && Regex.IsMatch(text, @"^\s*\S.*第.+条") && !Regex.IsMatch(text, "[0-9]{5}");
+    }
+
+    // The form shows both articles in one field.
+    private Outcome<(string Violated, string Basis)> TypedArticles(Request ask, DateOnly actDay)
+    {
+        var check = new FormCheck();
+        var duty = TypedBasis.Cited(check, "basis", "违反的条款", ask.Violated ?? "", actDay, statutes);
+        var penalty = TypedBasis.CitedPenalty(check, "basis", ask.Basis ?? "", actDay, book.Causes(db.Today), statutes);
+        if (!check.IsGood)
+            return check.ToRefusal() with { Code = "no-basis" };
+        return (TypedBasis.Written(duty), TypedBasis.Written(penalty));
     }
 
     private async Task<Outcome<IReadOnlyList<CaseRole>>> Pair(Request ask, Clue clue, CancellationToken stop)

@@ -44,10 +44,7 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
         var check = new FormCheck();
         var name = check.Required("typedBasis.name", "违法行为的名称", Typed.Line(Name).TrimEnd('案', '。'), 40);
         var duty = Cited(check, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
-        var penalty = Cited(check, "typedBasis.penalty", "处罚的条款", Penalty, actDay, statutes);
-        // Typing an article of the catalogue would pass by its tiers, its range and 从旧兼从轻.
-        if (penalty.Count > 0 && catalogue.For(actDay).FirstOrDefault(row => Citation.First(row.PenaltyArticle) == penalty[0]) is { } listed)
-            check.Fault("typedBasis.penalty", $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
+        var penalty = CitedPenalty(check, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
         List<FurtherPenalty> further =
         [
             .. (Shall ?? []).Distinct().Select(kind => new FurtherPenalty([kind], Ordered.Shall)),
@@ -86,6 +83,15 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
             else if (statutes.On(place.Law, actDay) is { Whole: true } && statutes.Read(place, actDay) is null)
                 check.Fault(field, $"已导入的原文中没有{place}，请核对条、款、项。");
         return places;
+    }
+
+    /// <summary>The same for the article that punishes. Typing one of the catalogue would pass by its tiers, its range and 从旧兼从轻.</summary>
+    public static List<Citation> CitedPenalty(FormCheck check, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
+    {
+        var penalty = Cited(check, field, "处罚的条款", typed, actDay, statutes);
+        if (penalty.Count > 0 && catalogue.For(actDay).FirstOrDefault(row => Citation.First(row.PenaltyArticle) == penalty[0]) is { } listed)
+            check.Fault(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
+        return penalty;
     }
 
     /// <summary>The places that a citation means as lawyers write it; null where it cannot be read.</summary>

@@ -183,6 +183,28 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
     }
 
     [Fact]
+    public async Task The_last_day_of_the_act_chooses_the_law_and_stands_in_the_decision()
+    {
+        const string actTo = "2026-08-10";
+        const string basisKey = "V019/regulation";
+        var story = await CaseStory.Begin(host);
+        var form = $"/api/clues/{story.Clue}/spot-penalty";
+        (await story.Officer.GetStringAsync(form)).ShouldNotContain(basisKey);
+        (await story.Officer.GetStringAsync($"{form}?actTo={actTo}")).ShouldContain(basisKey);
+        await story.Officer.GetAsync($"{form}?actTo=2099-01-01").Barred("act-days", "不能晚于今天");
+        await Decide(story, new { actTo = "2099-01-01" }).Barred("act-days", "不能晚于今天");
+        await Decide(story, new { actTo = "2024-01-10", basisKey }).Barred("limitation", "提出立案");
+        await Decide(story, new { basisKey }).Barred("no-basis", "第五十一条");
+
+        var decided = (await Decide(story, new { actTo, basisKey }).Taken())!;
+        var papers = (await story.Officer.GetFromJsonAsync<JsonNode>($"/api/spot-penalties/{decided["id"]}"))!["papers"]!.AsArray();
+        var decision = papers.Single(each => $"{each!["code"]}" == "DOC27")!;
+        var words = MoneyStory.Said((await story.Officer.GetFromJsonAsync<JsonNode>($"/api/papers/{decision["id"]}"))!);
+        words.ShouldContain("该行为终了于2026年8月10日");
+        words.ShouldContain("《排污许可管理条例》第四十三条");
+    }
+
+    [Fact]
     public async Task Complete_case_on_the_spot_with_a_warning_under_a_local_rule()
     {
         var story = await CaseStory.Begin(host);

@@ -9,7 +9,7 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
-import { plainText } from '@/ui/words'
+import { dayOfCell, plainText, today } from '@/ui/words'
 import CausePicker from '../choosing/CausePicker.vue'
 import { pickedOf, TYPED } from '../choosing/pick'
 import { yuan } from '../ordinary/case'
@@ -20,14 +20,17 @@ import PartyFields from '../ordinary/PartyFields.vue'
 const router = useRouter()
 const page = usePage(() => '当场处罚')
 const path = `/api/clues/${page.param('clue')}/spot-penalty` as const
-const load = useLoad(() => get(path))
 const model = ref({
   secondOfficerId: '', certificatesShown: false, facts: '', party: partyTyped(), cause: pickedOf(), violated: '',
   basis: '', warning: false, fine: undefined as number | undefined, rightsTold: false, statement: '', finding: '', receiver: '', refusedToSign: false,
-  ground: '' as Schemas['CashGround'] | '', receiptNo: '', note: '', landsOn: null as string | null,
+  ground: '' as Schemas['CashGround'] | '', receiptNo: '', note: '', landsOn: null as string | null, actTo: null as string | null,
 })
-watch(load.data, draft => {
-  if (!draft || model.value.facts) return
+const load = useLoad(() => get(path, model.value.actTo ? { actTo: model.value.actTo } : {}))
+watch(() => model.value.actTo, day => { if (day && (day !== load.data.value?.clue.actTo || load.loading.value)) void load.reload() })
+watch(load.data, (draft, before) => {
+  // A later answer brings the bases of another day and must not undo what was typed.
+  if (!draft || before) return
+  model.value.actTo = draft.clue.actTo
   model.value.facts = draft.clue.facts
   model.value.secondOfficerId = draft.colleagues.find(one => draft.clue.officers.some(crew => crew.personId === one.personId))?.personId ?? ''
   model.value.party = partyTyped(draft.clue.party)
@@ -35,8 +38,10 @@ watch(load.data, draft => {
 const citizen = computed(() => model.value.party.form === 'naturalPerson' || model.value.party.form === 'individualBusiness')
 const most = computed(() => (citizen.value ? load.data.value?.limits.person : load.data.value?.limits.organisation) ?? 0)
 
-const check = ({ party, cause }: typeof model.value) =>
-  ({ ...partyFaults(party), basisKey: cause.tier || cause.code === TYPED ? undefined : ['请选择案由和档次，或者自填依据'] })
+const check = ({ party, cause, actTo }: typeof model.value) => ({
+  ...partyFaults(party), actTo: actTo ? undefined : ['请填写违法行为终了日'],
+  basisKey: cause.tier || cause.code === TYPED ? undefined : ['请选择案由和档次，或者自填依据'],
+})
 
 let made = ''
 async function save() {
@@ -69,12 +74,15 @@ async function show() {
         </FormField>
         <PartyFields v-model="model.party" :on-site="data.clue.onSite" />
         <FormField v-slot="{ id }" field="facts" label="违法事实" required><el-input :id="id" v-model="model.facts" type="textarea" :rows="3" /></FormField>
-        <FormField v-slot="{ id }" field="basisKey" label="依据" required
-          :hint="`依据按行为终了日 ${data.clue.actTo} 列出；行为在此以前已经终了的，请回到线索点“提出立案”。只能选罚款下限不超过当场处罚限额的档次`">
+        <FormField v-slot="{ id }" field="actTo" label="违法行为终了日" required hint="法律依据按终了日选取；行为仍在继续的填今天。早于今天的写入决定书">
+          <el-date-picker :id="id" v-model="model.actTo" value-format="YYYY-MM-DD" :disabled-date="(cell: Date) => dayOfCell(cell) > today()" />
+        </FormField>
+        <FormField v-slot="{ id }" field="basisKey" label="依据" required hint="只能选罚款下限不超过当场处罚限额的档次">
           <CausePicker :id="id" v-model="model.cause" :facts="model.facts" :act-day="data.clue.actTo" :element="data.clue.element"
             :suggested="data.clue.suggestedCauses" :form="model.party.form" :only="data.bases.map(one => one.key)" with-tiers>
             <template #typed>
-              <FormField v-slot="{ id: typedId }" field="basis" label="其他依据" required>
+              <FormField v-slot="{ id: typedId }" field="basis" label="其他依据" required
+                hint="系统不核对自填条款的处罚种类、罚款幅度和行为发生时是否已经施行，也不比较新旧法；没有导入原文的，不核对条号。请对照原文填写">
                 <div class="more">
                   <el-input :id="typedId" v-model="model.violated" placeholder="违反的条款，例如：某条例第10条" />
                   <el-input v-model="model.basis" placeholder="处罚的条款，例如：某条例第30条" aria-label="处罚的条款" />

@@ -1,0 +1,34 @@
+using Qingjian.Tests.Cases.Collection;
+using Qingjian.Tests.Cases.Ordinary;
+using Qingjian.Tests.Fixtures;
+using Xunit;
+
+namespace Qingjian.Tests.Cases.Summary;
+
+/// <summary>Has a host of its own, because it completes the bureau's details, which change the words of papers.</summary>
+public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    [Fact]
+    public async Task Articles_typed_on_the_page_are_checked_as_in_an_ordinary_case()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.CompleteAgency();
+        story.Officer.DefaultRequestHeaders.Add("X-Strict", "1");
+        var ask = new
+        {
+            person = new
+            {
+                name = "王五",
+                idNumber = "610102199001011237",
+                address = "商州区东新路88号",
+            },
+            fine = 100,
+            basisKey = (string?)null,
+            violated = "某条例第10条",
+            basis = "某条例第30条",
+        };
+        await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1106条" }).Barred("no-basis", "已在案由目录中");
+        await SummaryTests.Decide(story, ask with { violated = "水污染防治法第10条" }).Barred("no-basis", "不适用于此后终了的行为");
+        await SummaryTests.Decide(story, ask).Taken();
+    }
+}
