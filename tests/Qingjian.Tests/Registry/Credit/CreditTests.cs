@@ -135,7 +135,18 @@ public abstract class CreditTests(HostFixture host)
         await engineer.Take(path, "tell", new { on = "2027-01-10" }).Done();
         await engineer.Take(path, "untell", new { reason = "选错了企业" }).Done();
         string[] fileIds = [await MattersScene.Upload(engineer, "异议书.png", 1)];
-        await engineer.Take(path, "enter-objection", new { on = "2027-01-12", reason = "另一家企业的异议", fileIds }).Done();
+        await engineer
+            .Take(
+                path,
+                "enter-objection",
+                new
+                {
+                    on = "2027-01-12",
+                    reason = "另一家企业的异议",
+                    fileIds,
+                }
+            )
+            .Done();
         (await lead.GetAsync(path).Done()).GetProperty("thing").Text("objectionEnd").ShouldBe("未起算");
         await engineer.Take(path, "withdraw-objection", new { reason = "是另一家企业交来的" }).Done();
         (await lead.Take(path, "publish").Code()).ShouldBe("rating-untold");
