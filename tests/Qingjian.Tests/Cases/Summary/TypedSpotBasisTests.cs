@@ -28,6 +28,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
             basis = "某条例第30条",
         };
         await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1106条" }).Barred("no-basis", "已在案由目录中");
+        await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1132条" }).Barred("no-basis", "款、项已在案由目录中");
         await SummaryTests.Decide(story, ask with { violated = "水污染防治法第10条" }).Barred("no-basis", "不适用于此后终了的行为");
         await SummaryTests.Decide(story, ask).Taken();
     }
