@@ -56,13 +56,14 @@ internal static partial class BasisText
         return $"行为发生时的规定是{CaseText.Article($"{old.ViolatedLaw}；{old.PenaltyLaw}")}{fine}。";
     }
 
-    /// <summary>Which law is applied after a change, in the words of 处罚法 art 37. A range that is the same or crosses is not called lighter.</summary>
+    /// <summary>Which law is applied after a change (处罚法 art 37). A range that is the same or crosses is not called lighter, and the older
+    /// law is not called repealed: a regulation may stand beside a new statute.</summary>
     public static string Changed(LawChoice law, Party party, bool defied)
     {
         var compared = law.Chosen.InForceOnActDay ? null : OldOrLighter.Compare(law, law.Candidates, party, defied, BeijingTime.DayOf(law.At));
         var lighter = compared is { ChosenIsLighter: true } ? "且新的规定处罚较轻，" : "";
         var applied = law.Chosen.InForceOnActDay ? "行为发生时" : "新";
-        return $"行为发生后法律已被修改或者废止，{lighter}依照《行政处罚法》第三十七条的规定，适用{applied}的规定。";
+        return $"行为发生后有新的规定施行，{lighter}依照《行政处罚法》第三十七条的规定，适用{applied}的规定。";
     }
 
     /// <summary>A kind of penalty as the article of one of the violations words it: 责令停工整治 for 责令停产整治.</summary>

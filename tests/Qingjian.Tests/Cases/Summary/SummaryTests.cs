@@ -112,7 +112,7 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
         );
         foreach (var said in new[] { "王五", "秦雪峰", "顾长河", "财0001", "申请行政复议", "无异议" })
             words.ShouldContain(said);
-        words.ShouldNotContain("法律已被修改");
+        words.ShouldNotContain("有新的规定施行");
 
         await story.Leader.Ask(spot, "close", new { }).Barred("not-filed", "第五十二条");
         story.On("2026-09-14");

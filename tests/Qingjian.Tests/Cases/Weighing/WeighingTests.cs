@@ -157,7 +157,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         await story.DecideAndClose(720000);
         (await story.TextOf("DOC25")).ShouldContain("依据《固体废物污染环境防治法》第一百一十二条");
         (await story.TextOf("DOC25")).ShouldMatch(
-            "(?s)第三十七条的规定，适用行为发生时的规定。.*所需处置费用3倍以上5倍以下（不足20万元的按20万元计算）；本案所需处置费用为50000元，据此计算为600000元至1000000元。"
+            "(?s)有新的规定施行，.*第三十七条的规定，适用行为发生时的规定。.*所需处置费用3倍以上5倍以下（不足20万元的按20万元计算）；本案所需处置费用为50000元，据此计算为600000元至1000000元。"
         );
     }
 
