@@ -386,17 +386,10 @@ internal sealed class DecideOnSpot(
     {
         var check = new FormCheck();
         var duty = TypedBasis.Cited(check, "basis", "违反的条款", ask.Violated ?? "", actDay, statutes);
-        var catalogue = book.Causes(db.Today);
-        var penalty = TypedBasis.CitedPenalty(check, "basis", ask.Basis ?? "", actDay, catalogue, statutes);
-        // No legal review follows that would notice a listed article typed without its paragraph or item.
-        if (check.IsGood && penalty.Find(place => catalogue.For(actDay).Any(row => Covers(place, Citation.First(row.PenaltyArticle)))) is { } wide)
-            check.Fault("basis", $"{wide}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
+        var penalty = TypedBasis.CitedPenalty(check, "basis", ask.Basis ?? "", actDay, book.Causes(db.Today), statutes);
         if (!check.IsGood)
             return check.ToRefusal() with { Code = "no-basis" };
         return (TypedBasis.Written(duty), TypedBasis.Written(penalty));
-
-        static bool Covers(Citation typed, Citation? listed) =>
-            listed is not null && listed == (typed with { Paragraph = typed.Paragraph ?? listed.Paragraph, Item = typed.Item ?? listed.Item });
     }
 
     private async Task<Outcome<IReadOnlyList<CaseRole>>> Pair(Request ask, Clue clue, CancellationToken stop)

@@ -91,7 +91,12 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
         var penalty = Cited(check, field, "处罚的条款", typed, actDay, statutes);
         if (penalty.Count > 0 && catalogue.For(actDay).FirstOrDefault(row => Citation.First(row.PenaltyArticle) == penalty[0]) is { } listed)
             check.Fault(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
+        else if (penalty.Count > 0 && catalogue.For(actDay).Any(row => Covers(penalty[0], Citation.First(row.PenaltyArticle))))
+            check.Fault(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
         return penalty;
+
+        static bool Covers(Citation wide, Citation? place) =>
+            place is not null && place == (wide with { Paragraph = wide.Paragraph ?? place.Paragraph, Item = wide.Item ?? place.Item });
     }
 
     /// <summary>The places that a citation means as lawyers write it; null where it cannot be read.</summary>

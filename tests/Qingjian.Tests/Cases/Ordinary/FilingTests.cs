@@ -188,7 +188,16 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task A_typed_basis_is_told_to_the_party_only_after_legal_review_has_confirmed_it()
     {
         var story = await CaseStory.Begin(host);
-        foreach (var (penalty, most) in new[] { ("生态环境法典第一千一百零七条", 5), ("某条例", 5), ("某条例第5条", 0), ("水污染防治法第83条第2项", 5) })
+        foreach (
+            var (penalty, most) in new[]
+            {
+                ("生态环境法典第一千一百零七条", 5),
+                ("生态环境法典第1132条", 5),
+                ("某条例", 5),
+                ("某条例第5条", 0),
+                ("水污染防治法第83条第2项", 5),
+            }
+        )
         {
             var unfit = new
             {
