@@ -11,7 +11,7 @@ const allowed = new Set([
 /** English words left on the page, outside codes, inputs and what stands for itself. */
 export const leftovers = page => page.evaluate(list => {
   const allowed = new Set(list)
-  const skip = 'code, pre, kbd, .code, .raw, script, style, noscript, svg, canvas, [lang=en], .mono'
+  const skip = 'code, pre, kbd, .code, .raw, script, style, noscript, svg, canvas, [lang=en], [translate=no], .mono'
   const found = new Set()
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
   while (walker.nextNode()) {

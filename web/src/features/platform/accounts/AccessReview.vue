@@ -50,6 +50,7 @@ function done(answer: unknown) {
       <el-button size="small" type="primary" @click="ask(rows)">收回所选</el-button>
       <span class="hint">{{ summary(rows) }}</span>
     </template>
+    <template #cell-name="{ row }"><span translate="no">{{ plainText(row.name) }}</span></template>
     <template #cell-doubt="{ row }"><StateTag v-bind="words.AccessDoubt[row.doubt]" /></template>
     <template #row-actions="{ row }"><el-button link type="primary" @click.stop="ask([row])">{{ remedyOf(row) }}</el-button></template>
   </ListPage>

@@ -22,7 +22,7 @@ const menu = useMenuChoices()
           <slot :view="data" />
           <details v-if="data.state.fixedBy" class="hint">
             <summary><StateTag word="已固定" tone="blue" /> 由机房人员在服务器上指定，不能在这里修改。</summary>
-            来自{{ data.state.fixedBy }}
+            来自<span translate="no">{{ data.state.fixedBy }}</span>
           </details>
           <p v-else-if="data.state.unreadable"><StateTag word="需重新设置" tone="bad" /> 保存的密钥无法解密，请重新填写。</p>
           <p v-else-if="data.state.changedAt" class="hint">{{ plainText(data.state.changedBy ?? '') }} {{ minuteText(data.state.changedAt) }} 设置</p>

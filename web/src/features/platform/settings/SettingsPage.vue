@@ -52,8 +52,8 @@ const start = useLoad(() => get('/api/settings/start'))
         <template #default="{ data }">
           <el-table :data="data">
             <TableColumn v-slot="{ row }" :of="data" label="设置" width="150">{{ row.name }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="现在" min-width="200">{{ row.value }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="来自" min-width="240">{{ row.fixedBy ?? '默认值' }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="data" label="现在" min-width="200"><span translate="no">{{ row.value }}</span></TableColumn>
+            <TableColumn v-slot="{ row }" :of="data" label="来自" min-width="240"><span translate="no">{{ row.fixedBy ?? '默认值' }}</span></TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="不在页面设置的原因" min-width="240">{{ row.why }}</TableColumn>
           </el-table>
         </template>
