@@ -23,7 +23,7 @@ function opened(slip?: Schemas['PasswordSlip']) {
 
 <template>
   <span v-if="load.data.value?.userName">
-    <RouterLink :to="{ path: '/accounts', query: { q: load.data.value.userName } }">{{ load.data.value.userName }}</RouterLink>
+    <RouterLink :to="{ path: '/accounts', query: { q: load.data.value.userName } }" translate="no">{{ load.data.value.userName }}</RouterLink>
     （{{ load.data.value.disabled ? '已停用' : plainText(load.data.value.posts.join('、')) || '无岗位' }}）
   </span>
   <span v-else-if="load.data.value">暂无账号，收不到任务。<el-button type="primary" size="small" class="no-print" @click="opening = true">开通账号</el-button></span>
