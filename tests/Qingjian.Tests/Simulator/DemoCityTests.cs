@@ -48,14 +48,16 @@ public sealed class DemoCityTests
         plants.Select(p => p.Mn).Distinct().Count().ShouldBe(plants.Count);
     }
 
-    [Fact]
-    public void Every_day_holds_an_exceedance_to_look_at()
+    [Theory]
+    [InlineData(1, 2)]
+    [InlineData(4, 6)]
+    public void Every_day_holds_an_exceedance_to_look_at(int place, int hours)
     {
-        var plants = CityPlants.Read(City);
+        var plant = CityPlants.Read(City)[place];
         for (var day = new DateTime(2026, 11, 1); day.Month == 11; day = day.AddDays(1))
             Enumerable
                 .Range(0, 24)
-                .Count(h => Script.Excess(plants[4], 4, plants[4].Factors.First(f => f.Code == Script.Worst(plants[4])), day.AddHours(h)) > 1)
-                .ShouldBeGreaterThan(5);
+                .Count(h => Script.Excess(plant, place, plant.Factors.First(f => f.Code == Script.Worst(plant)), day.AddHours(h)) > 1)
+                .ShouldBeGreaterThanOrEqual(hours);
     }
 }

@@ -15,6 +15,9 @@ internal static class Script
         // Two plants are in trouble every day, so that there is always something to see.
         if (place is 4 or 9 && local.Hour is 1 or 2 or 3 or 7 or 8 or 13 or 14 or 19 or 20)
             return place == 4 ? 2.9 : 3.4;
+        // The incinerator of the demo's first firm exceeds for two hours a day, so that the firm and its contractor have an order on any date.
+        if (place == 1 && local.Hour is 5 or 17)
+            return 3.2;
         var day = local.Date.Ticks;
         if (Weather.Unit(plant.Mn + "bad", day) > 0.02)
             return 1;
