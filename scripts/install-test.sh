@@ -65,6 +65,7 @@ try "the service tells systemd that it is ready" soon grep READY=1 "$work/notifi
 try "it is healthy" page /health/ready '"status":"healthy"'
 try "it lives" page /health/live healthy
 try "it serves the office and the public site" eval "page /sign-in '<form' && page /inbox '<div id=' && page /public '<div id='"
+try "it serves the description of the interface that the build wrote" eval "curl -sf $pages/openapi/v1.json | cmp - web/src/api/openapi.json"
 try "it knows no other health page" eval "! curl -sf $pages/health/nonsense"
 # systemctl and the firewall are stand-ins that note what they are asked.
 mkdir "$work/bin"

@@ -6,7 +6,8 @@ using Microsoft.OpenApi;
 
 namespace Qingjian.Host.Interface;
 
-/// <summary>Anybody may ask for the description, and making it takes seconds: so it is made once, for whoever asks first, and kept.</summary>
+/// <summary>Anybody may ask for the description, and making it takes half a minute. So the one that the build wrote is served; where the
+/// build wrote none, it is made for whoever asks first. Either is kept.</summary>
 internal sealed class KeptDocument([FromKeyedServices("v1")] IOpenApiDocumentProvider provider)
 {
     private readonly Lazy<Task<Forms>> kept = new(() => Task.Run(() => Make(provider)));
@@ -23,15 +24,21 @@ internal sealed class KeptDocument([FromKeyedServices("v1")] IOpenApiDocumentPro
 
     private static async Task<Forms> Make(IOpenApiDocumentProvider provider)
     {
+        var built = Path.Combine(AppContext.BaseDirectory, "openapi.json");
+        var plain = File.Exists(built) ? await File.ReadAllBytesAsync(built) : await Describe(provider);
+        using var packed = new MemoryStream();
+        await using (var zip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+            await zip.WriteAsync(plain);
+        return new(plain, packed.ToArray(), Convert.ToHexStringLower(SHA256.HashData(plain), 0, 16));
+    }
+
+    private static async Task<byte[]> Describe(IOpenApiDocumentProvider provider)
+    {
         var document = await provider.GetOpenApiDocumentAsync();
-        using MemoryStream plain = new(),
-            packed = new();
+        using var plain = new MemoryStream();
         await using (var text = new StreamWriter(plain, leaveOpen: true))
             document.SerializeAsV31(new OpenApiJsonWriter(text, new OpenApiJsonWriterSettings { Terse = true }));
-        await using (var zip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
-            plain.WriteTo(zip);
-        var bytes = plain.ToArray();
-        return new(bytes, packed.ToArray(), Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 16));
+        return plain.ToArray();
     }
 
     private sealed record Forms(byte[] Plain, byte[] Packed, string Digest);
