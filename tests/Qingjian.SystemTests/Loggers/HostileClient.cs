@@ -52,6 +52,9 @@ internal sealed class HostileClient : IDisposable
     {
         (this.kind, this.plant, this.number) = (kind, plant, number);
         socket.Bind(new IPEndPoint(new IPAddress([127, 0, (byte)(1 + (int)kind), (byte)(1 + number / 100)]), 0));
+        // A full accept queue can drop a connection that this side takes for open. A silent client learns that only by a probe.
+        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 60);
         if (kind == Kind.NeverReading)
             socket.ReceiveBufferSize = 1024;
     }
