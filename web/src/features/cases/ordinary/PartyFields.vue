@@ -4,10 +4,12 @@ import FormField from '@/ui/FormField.vue'
 import { formProposed, partyWords, type PartyTyped } from './party'
 
 /** The party inside a FormPage: the officer chooses its kind, and the kind sets the fields. Start it with `partyTyped`, check it with `partyFaults`. */
-const { at = 'party.', onlyPerson = false, onSite = null } = defineProps<{
+const { at = 'party.', onlyPerson = false, complete = false, onSite = null } = defineProps<{
   /** What the names of the fields begin with. */
   at?: string
   onlyPerson?: boolean
+  /** A paper is issued at once, so nothing that it must name can be added later. */
+  complete?: boolean
   /** Whom the officers met; offered as the person or the operator. */
   onSite?: { name: string, idNumber: string } | null
 }>()
@@ -21,7 +23,7 @@ const hint = computed(() => {
   if (!words.value) return '请对照营业执照或者身份证选定。类别决定听证门槛、可用的档次和文书写法。'
   return `${words.value.what}。听证门槛按${trader.value || person.value ? '公民' : '法人或者其他组织'}的数额。`
 })
-const later = '文书须载明，请尽早补上'
+const later = computed(() => complete ? '' : '文书须载明，请尽早补上')
 
 function takeOnSite() {
   if (onSite) Object.assign(party.value, { [person.value ? 'name' : 'representative']: onSite.name, idNumber: onSite.idNumber })
@@ -41,17 +43,17 @@ function takeOnSite() {
     <FormField v-if="!person" v-slot="{ id }" :field="`${at}creditCode`" label="统一社会信用代码">
       <el-input :id="id" v-model="party.creditCode" maxlength="30" />
     </FormField>
-    <FormField v-if="words?.representative" v-slot="{ id }" :field="`${at}representative`" :label="words.representative">
+    <FormField v-if="words?.representative" v-slot="{ id }" :field="`${at}representative`" :label="words.representative" :required="complete">
       <el-input :id="id" v-model="party.representative" maxlength="50" :placeholder="later" />
     </FormField>
-    <FormField v-if="person || trader" v-slot="{ id }" :field="`${at}idNumber`" :label="trader ? '经营者身份证件号码' : '身份证件号码'">
+    <FormField v-if="person || trader" v-slot="{ id }" :field="`${at}idNumber`" :label="trader ? '经营者身份证件号码' : '身份证件号码'" :required="complete">
       <el-input :id="id" v-model="party.idNumber" maxlength="30" :placeholder="later" />
     </FormField>
     <p v-if="onSite && (person || trader) && !party.idNumber" class="whole">
       <el-button link type="primary" @click="takeOnSite()">{{ person ? '当事人' : '经营者' }}就是笔录中的现场负责人{{ onSite.name }}</el-button>
     </p>
     <template v-if="words">
-      <FormField v-slot="{ id }" :field="`${at}address`" :label="words.address">
+      <FormField v-slot="{ id }" :field="`${at}address`" :label="words.address" :required="complete">
         <el-input :id="id" v-model="party.address" maxlength="200" :placeholder="later" />
       </FormField>
       <FormField v-slot="{ id }" :field="`${at}phone`" label="联系电话"><el-input :id="id" v-model="party.phone" maxlength="30" /></FormField>

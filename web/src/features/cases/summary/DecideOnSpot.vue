@@ -72,7 +72,7 @@ async function show() {
         <FormField v-slot="{ id }" field="certificatesShown" label="出示证件" required>
           <el-checkbox :id="id" v-model="model.certificatesShown">两人都已向当事人出示执法证件</el-checkbox>
         </FormField>
-        <PartyFields v-model="model.party" :on-site="data.clue.onSite" />
+        <PartyFields v-model="model.party" :on-site="data.clue.onSite" complete />
         <FormField v-slot="{ id }" field="facts" label="违法事实" required><el-input :id="id" v-model="model.facts" type="textarea" :rows="3" /></FormField>
         <FormField v-slot="{ id }" field="actTo" label="违法行为终了日" required hint="法律依据按终了日选取；行为仍在继续的填今天。早于今天的写入决定书">
           <el-date-picker :id="id" v-model="model.actTo" value-format="YYYY-MM-DD" :disabled-date="(cell: Date) => dayOfCell(cell) > today()" />
@@ -123,4 +123,5 @@ async function show() {
 
 <style scoped>
 .more { display: grid; gap: var(--gap-1); margin-top: var(--gap-1); } .line { display: flex; gap: var(--gap-2); align-items: center; white-space: nowrap; }
+.line .el-checkbox { flex: none; }
 </style>
