@@ -58,6 +58,6 @@ public sealed class DemoCityTests
             Enumerable
                 .Range(0, 24)
                 .Count(h => Script.Excess(plant, place, plant.Factors.First(f => f.Code == Script.Worst(plant)), day.AddHours(h)) > 1)
-                .ShouldBeGreaterThanOrEqual(hours);
+                .ShouldBeGreaterThanOrEqualTo(hours);
     }
 }
