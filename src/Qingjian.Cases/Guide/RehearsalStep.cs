@@ -19,7 +19,7 @@ internal sealed class RehearsalStep(MattersDb db) : IOpeningSource
             { State: RehearsalState.Finished } => $"{BeijingTime.InChinese(BeijingTime.DayOf(furthest.ActedAt))}走完全部环节",
             _ => $"正在等“{furthest.State.InChinese()}”",
         };
-        var path = furthest is null or { State: RehearsalState.Finished } ? "/rehearsals" : $"/rehearsals/{furthest.Id}";
-        return [new(OpeningStep.Rehearsal, (int)(furthest?.State ?? 0), RehearsalLife.Desks.Length, "个环节", summary, path, Duty.ManagePeople, [])];
+        // The list, because the furthest may lie in a county that the reader cannot open.
+        return [new(OpeningStep.Rehearsal, (int)(furthest?.State ?? 0), RehearsalLife.Desks.Length, "个环节", summary, "/rehearsals", Duty.ManagePeople, [])];
     }
 }

@@ -66,6 +66,9 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
 
     private const string Colleagues = "names and units of a city's people are known to all of them: whom one may ask to come along";
 
+    /// <summary>The register of departments and the opening guide cover the whole city. They name the bureau's own units in any county, and no more.</summary>
+    private static readonly string[] NameUnits = ["/api/departments/offers", "/api/opening", "/api/opening/sample"];
+
     private readonly Callers callers = new(host);
 
     [Fact]
@@ -176,8 +179,9 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
         async Task<string?> Told(string address, Duty? duty, string division)
         {
             var text = (await callers.Ask(await callers.Holding(duty, division), "GET", address)).Text;
+            var allowed = NameUnits.Contains(address.Split('?')[0]) ? "registry_organisation" : null;
             return names.Find(name => text.Contains(name, StringComparison.Ordinal))
-                ?? Id().Matches(text).Select(id => foreign.GetValueOrDefault(id.Value)).FirstOrDefault(table => table is not null);
+                ?? Id().Matches(text).Select(id => foreign.GetValueOrDefault(id.Value)).FirstOrDefault(table => table is not null && table != allowed);
         }
 
         static IEnumerable<string> Keys(JsonElement sets) =>
