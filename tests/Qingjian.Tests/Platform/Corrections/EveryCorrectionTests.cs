@@ -16,18 +16,18 @@ namespace Qingjian.Tests.Platform.Corrections;
 /// <summary>Every state machine of the running program says how a slip in it is put right, and what it declares works.</summary>
 public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
 {
-    /// <summary>Their rules need what a bare thing lacks: its handlers, its author or its case. Their declarations are checked all the same.</summary>
+    /// <summary>Their rules need what a bare thing lacks: its handlers, author, case or paper. Their declarations are checked all the same.</summary>
     private static readonly string[] NotBare =
     [
         .. "preservation seizure crime-transfer detention-transfer referral transfer-demand damage-claim".Split(' '),
-        .. "case spot-penalty oversight station-audit blind-round improvement".Split(' '),
+        .. "case spot-penalty oversight station-audit blind-round improvement site-order phone-service".Split(' '),
     ];
 
     /// <summary>The first query of each kind takes its time, so the short run drives these, of different rooms, and the long run all.</summary>
     private static readonly string[] Always = ["lesson", "linked-measure", "survey", "third-party"];
 
     /// <summary>Texts that have a form of their own, which any words do not meet.</summary>
-    private static readonly string[] Formed = ["label", "quietHours"];
+    private static readonly string[] Formed = ["label", "quietHours", "creditCode"];
 
     private readonly Dictionary<Role, HttpClient> people = [];
 
@@ -137,6 +137,11 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
             ("Channel", Qingjian.Matters.Complaints.Channel.CityLine),
             ("People", 1),
             ("Seats", 1),
+            ("QuietHours", "22:00-06:00"),
+            ("Longitude", 109.99407),
+            ("Latitude", 34.02497),
+            ("Radius", 500),
+            ("BeginsAt", new DateTimeOffset(2026, 11, 19, 8, 0, 0, TimeSpan.FromHours(8))),
             ("EndsAt", new DateTimeOffset(2026, 11, 19, 10, 0, 0, TimeSpan.FromHours(8))),
         ];
         foreach (var (name, value) in fitting)
