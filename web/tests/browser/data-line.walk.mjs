@@ -28,6 +28,9 @@ const tell = (page, method, path, body) => page.evaluate(async ([verb, address, 
   return answer.json()
 }, [method, path, body])
 
+/** The kiln's constant dust values and missing hours earn orders too, whenever the server's jobs come to them. */
+const ordersForNox = async page => (await ask(page, `/api/orders?outletId=${kiln.outlet}`)).items.filter(one => one.title.includes('氮氧化物'))
+
 async function register() {
   const page = await desk('jiankong')
   const owner = (await ask(page, `/api/sources?q=${encodeURIComponent(firm)}`)).items[0].id
@@ -69,7 +72,7 @@ async function warning() {
   const items = await until(
     'the warning',
     async () => {
-      const found = (await ask(page, `/api/orders?outletId=${kiln.outlet}`)).items
+      const found = await ordersForNox(page)
       return found.length > 0 && found
     },
     120,
@@ -130,7 +133,7 @@ async function order() {
   for (const [hour, nox] of [[2, 520], [3, 560], [4, 455]]) await logger.hour(at(hour), { a21002: nox, a34013: 12, a19001: 10 })
   logger.close()
   const page = await desk('jianguan')
-  const found = await until('the order', async () => (await ask(page, `/api/orders?outletId=${kiln.outlet}&class=dispatch`)).items[0], 120)
+  const found = await until('the order', async () => (await ordersForNox(page)).find(one => one.class === 'dispatch'), 120)
   kiln.order = found.number
   await openRow(page, '/orders', firm, kiln.order)
   await expectText(page, '事中调度', '待反馈', '455')
