@@ -37,6 +37,8 @@ public abstract class AnyOrderTests(HostFixture host, int rounds)
         var written = await DayStory.Written(other);
         await TellerScenes.Close(other, DayStory.Day.Day);
         (await DayStory.Written(other)).ShouldBe(written);
+        await one.CloseOutlet();
+        await other.CloseOutlet();
     }
 
     [Fact]
@@ -97,6 +99,7 @@ public abstract class AnyOrderTests(HostFixture host, int rounds)
             }
             return true;
         });
+        await scene.CloseOutlet();
     }
 }
 

@@ -21,9 +21,7 @@ public abstract class LateDataTests(HostFixture host, int rounds)
     private sealed record Packet(DateTime At, string Text, char Flag, long Qn, bool Late);
 
     private static Config Rounds(int rounds) =>
-        Environment.GetEnvironmentVariable("QINGJIAN_LONG") is null
-            ? Config.QuickThrowOnFailure.WithMaxTest(rounds).WithReplay(117, 2027)
-            : Config.QuickThrowOnFailure.WithMaxTest(30 * rounds);
+        Campaign.IsLong ? Config.QuickThrowOnFailure.WithMaxTest(rounds) : Config.QuickThrowOnFailure.WithMaxTest(rounds).WithReplay(117, 2027);
 
     [Fact]
     public void Late_and_corrected_hours_of_a_furnace_say_of_all_days_what_they_would_have_said_in_time() =>
@@ -98,6 +96,8 @@ public abstract class LateDataTests(HostFixture host, int rounds)
             first.ShouldNotContain(line => line.Contains("NOT AS REPLAYED", StringComparison.Ordinal), $"{day} in time");
             second.ShouldBe(first, $"{day}");
         }
+        await inTime.CloseOutlet();
+        await afterwards.CloseOutlet();
     }
 
     private static List<Packet> Packets(Random chance)
@@ -176,7 +176,7 @@ public abstract class LateDataTests(HostFixture host, int rounds)
     }
 }
 
-public sealed class LateDataOnSqlite(SqliteHost host) : LateDataTests(host, Campaign.Size(1, 3)), IClassFixture<SqliteHost>;
+public sealed class LateDataOnSqlite(SqliteHost host) : LateDataTests(host, Campaign.Size(1, 90)), IClassFixture<SqliteHost>;
 
 [Retold]
-public sealed class LateDataOnPostgres(PostgresHost host) : LateDataTests(host, 1), IClassFixture<PostgresHost>;
+public sealed class LateDataOnPostgres(PostgresHost host) : LateDataTests(host, Campaign.Size(1, 30)), IClassFixture<PostgresHost>;

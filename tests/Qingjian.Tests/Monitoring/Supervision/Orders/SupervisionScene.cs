@@ -169,6 +169,15 @@ public sealed class SupervisionScene
         return scene;
     }
 
+    /// <summary>Closes the outlet, so that the days of later scenes on this host are closed without judging it again.</summary>
+    public Task CloseOutlet() =>
+        Host.InScope(services =>
+            services
+                .GetRequiredService<RegistryDb>()
+                .Outlets.Where(outlet => outlet.Id == OutletId)
+                .ExecuteUpdateAsync(set => set.SetProperty(outlet => outlet.Closed, true))
+        );
+
     public Task<HttpClient> Enterprise() => Host.As(Role.Enterprise, "611002", enterpriseId: EnterpriseId, name: "环保专员");
 
     public Task<HttpClient> Officer(string division = "611002") => Host.As(Role.SupervisionOfficer, division, name: "监管科员");
