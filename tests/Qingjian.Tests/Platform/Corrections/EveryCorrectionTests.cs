@@ -27,7 +27,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
     private static readonly string[] Always = ["lesson", "linked-measure", "survey", "third-party"];
 
     /// <summary>Texts that have a form of their own, which any words do not meet.</summary>
-    private static readonly string[] Formed = ["label", "quietHours", "creditCode"];
+    private static readonly string[] Formed = ["label", "quietHours"];
 
     private readonly Dictionary<Role, HttpClient> people = [];
 
@@ -98,10 +98,11 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         var open = offer.GetProperty("thing").Each("fields", "key").Intersect(texts.Select(field => field.Key)).ToList();
         if (open.Count > 0)
         {
-            var values = open.Select(key => new { key, value = "更正后的内容" });
+            var values = open.Select(key => new { key, value = Corrected(key) });
             await Send("correct", values, thing.Version);
             var now = (await who.Read($"/api/corrections/of/{thing.Id}?fields=true")).GetProperty("thing").GetProperty("fields").EnumerateArray();
-            faults.AddRange(now.Where(field => open.Contains(field.Text("key")) && field.Text("value") != "更正后的内容").Select(field => $"{field} stayed"));
+            var stayed = now.Where(field => open.Contains(field.Text("key")) && field.Text("value") != Corrected(field.Text("key")));
+            faults.AddRange(stayed.Select(field => $"{field} stayed"));
         }
         if (offer.GetProperty("withdraws").GetBoolean())
         {
@@ -127,6 +128,8 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
                 faults.Add($"{purpose}: {(await answer.Content.ReadFromJsonAsync<JsonElement>()).Text("title")}");
         }
     }
+
+    private static string Corrected(string? key) => key == "creditCode" ? "91611002MA0000001F" : "更正后的内容";
 
     // Texts that later acts fill in are there, and the rules across fields hold.
     private static void Fill<T>(T bare, List<CorrectedField<T>> texts)
