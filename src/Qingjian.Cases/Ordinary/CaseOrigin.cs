@@ -100,6 +100,7 @@ internal sealed class CaseOrigin(
             .Where(each => ids.Contains(each.ClueId!) && (recorded || each.ByGridWorker))
             .Select(each => each.ClueId)
             .ToListAsync(stop);
+        var established = all.FindAll(each => each is { SourceCode: not "public_complaint", SourceSubcode: not "grid" } && !impressions.Contains(each.Id));
         var causes = law.Causes(to < from ? from : to);
         return new CaseDraft(
             clue.Id,
@@ -109,7 +110,7 @@ internal sealed class CaseOrigin(
             await agencies.For(clue.Division, stop),
             await Sighted(clue, record, enterprise, stop) ?? Party(clue, record, enterprise),
             record?.Content.Place is { Length: > 0 } place ? place : clue.Place,
-            Discharge(clue) + Facts(all.FindAll(each => each.SourceCode != "public_complaint" && !impressions.Contains(each.Id)), record),
+            Discharge(clue) + Facts(established, record),
             from,
             to < from ? from : to,
             record?.Id,

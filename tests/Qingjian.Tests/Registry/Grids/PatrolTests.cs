@@ -49,6 +49,7 @@ public abstract class PatrolTests(HostFixture host)
 
         host.Clock.SetBeijing(2026, 11, 18, 9, 45);
         using var other = await host.As(Role.EnforcementOfficer, "611002");
+        (await other.Read($"/api/clues/{clue}/case-draft")).Text("facts").ShouldBeEmpty("a grid worker establishes no facts of a case");
         (await other.PostAsJsonAsync($"/api/grids/patrols/{round}/end", new { seen = "代为结束" }).Refused()).Status.ShouldBe(422);
         await worker.PostAsJsonAsync($"/api/grids/patrols/{round}/end", new { seen = "沿河走访三家砂厂" }).Done();
         (await worker.PostAsJsonAsync($"/api/grids/patrols/{round}/end", new { seen = "再结束一次" }).Refused()).Status.ShouldBe(422);
