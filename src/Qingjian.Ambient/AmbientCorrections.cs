@@ -24,7 +24,7 @@ internal static class AmbientCorrections
     {
         services.Corrects<StationAudit>(it =>
             it.By(Duty.WriteReports)
-                .NotFor((x, caller) => x.AuditorId != caller.PersonId, "核查的内容由核查人更正。")
+                .NotFor((x, caller) => !caller.Is(x.AuditorId), "核查的内容由核查人更正。")
                 .Field(x => x.Scope, "核查内容")
                 .Field(x => x.Day, "核查日期")
                 .Holds(x => x.Day <= BeijingTime.DayOf(x.BegunAt), "核查日期不能晚于登记的那天。")
@@ -36,7 +36,7 @@ internal static class AmbientCorrections
         );
         services.Corrects<BlindRound>(it =>
             it.By(Duty.WriteReports)
-                .NotFor((x, caller) => x.OrganiserId != caller.PersonId, "盲样考核由组织者更正。")
+                .NotFor((x, caller) => !caller.Is(x.OrganiserId), "盲样考核由组织者更正。")
                 .Field(x => x.Title, "名称")
                 .Later(x => x.DueAt, "报送截止时间")
                 .While(x => x.State == BlindRoundState.Open)

@@ -238,5 +238,5 @@ internal static class CasesCorrections
         services.Corrects<Rehearsal>(it => it.NotCorrected("演练只是试走一遍，不留业务数据。").WithdrawnBy("abandon"));
     }
 
-    private static bool IsStranger(SideTrack track, Caller caller) => !NameList.In(track.Handlers).Contains(caller.PersonId);
+    private static bool IsStranger(SideTrack track, Caller caller) => !caller.IsAmong(NameList.In(track.Handlers));
 }

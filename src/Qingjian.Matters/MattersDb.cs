@@ -9,12 +9,18 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters;
 
 /// <summary>The rows of all wings, here and in the room above: their things move in one commit with clues and tasks.</summary>
-internal sealed class MattersDb(DbContextOptions<MattersDb> options, CallerContext caller, TimeProvider clock, IEnumerable<WingRows> wings)
-    : ModuleDb(options, caller, clock)
+internal sealed class MattersDb(
+    DbContextOptions<MattersDb> options,
+    CallerContext caller,
+    TimeProvider clock,
+    IEnumerable<WingRows> wings,
+    IPostHolders holders
+) : ModuleDb(options, caller, clock)
 {
     protected override string Prefix => "matters";
 
@@ -34,9 +40,20 @@ internal sealed class MattersDb(DbContextOptions<MattersDb> options, CallerConte
     private bool RecordsPoints => Caller.May(Duty.CheckOrders);
     private DbSet<Campaign> AllCampaigns => Set<Campaign>();
 
+    /// <summary>The recusals that stand in any area, for one enterprise or for all. One that was declared before its account was joined to a person binds
+    /// that person.</summary>
+    public async Task<List<(string PersonId, Recusal Row)>> StandingRecusals(string? enterpriseId, CancellationToken stop)
+    {
+        var all = Recusals.IgnoreQueryFilters().AsNoTracking().Where(row => row.EndedAt == null);
+        List<(string, Recusal)> standing = [];
+        foreach (var row in await (enterpriseId is null ? all : all.Where(row => row.EnterpriseId == enterpriseId)).ToListAsync(stop))
+            standing.Add((await holders.PresentId(row.PersonId, stop), row));
+        return standing;
+    }
+
     protected override LambdaExpression? Known(Type entity)
     {
-        Expression<Func<Clue, bool>> reported = clue => IsAbsent(Reporter) || clue.RegisteredBy == Reporter;
+        Expression<Func<Clue, bool>> reported = clue => IsAbsent(Reporter) || clue.RegisteredBy == Reporter || clue.RegisteredBy == Caller.FirstPersonId;
         Expression<Func<FieldTask, bool>> given = task => IsAbsent(Reporter) || task.Guests.Contains(NamedReporter);
         Expression<Func<CampaignPoint, bool>> reached = point =>
             IsAbsent(PointReader)

@@ -18,7 +18,7 @@ internal sealed class CorrectionLookups(ISources sources, IDivisions divisions, 
 
     public async Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken stop)
     {
-        var people = (await holders.HoldingIn(duty, division, stop)).Where(person => person != db.Caller.PersonId).ToList();
+        var people = (await holders.HoldingIn(duty, division, stop)).Where(person => !db.Caller.Is(person)).ToList();
         var areas = await holders.Holding(duty, stop);
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))

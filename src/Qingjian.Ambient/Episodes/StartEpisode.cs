@@ -7,7 +7,7 @@ namespace Qingjian.Ambient.Episodes;
 internal sealed class StartEpisode(Staging staging) : ActOn<Episode, Plain>
 {
     public override async Task<Refusal?> Not(Episode thing, Work work) =>
-        thing.ProposedById == work.Caller.PersonId ? Refusal.Of("episode-own", "自己提请的预警不能自己批准，请由其他负责人办理。")
+        work.Caller.Is(thing.ProposedById) ? Refusal.Of("episode-own", "自己提请的预警不能自己批准，请由其他负责人办理。")
         : !thing.Recorded && thing.UntilAt <= work.Now ? Refusal.Of("episode-late", "预计解除时间已过，请选择不予启动；仍需预警的，请重新提请。")
         : await staging.Rival(thing, Beginning(thing, work), thing.UntilAt, work.Stop) is { } number
             ? Refusal.Of("episode-overlap", $"提请之后，这段时间已经启动了{number}，请选择不予启动。")

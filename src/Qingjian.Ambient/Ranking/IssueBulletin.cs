@@ -14,9 +14,7 @@ internal sealed class IssueBulletin : ActOn<QualityBulletin, Plain>
 
     public override Task<Refusal?> Not(QualityBulletin thing, Work work) =>
         Task.FromResult(
-            NameList.In(thing.Writers).Contains(work.Caller.PersonId)
-                ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。")
-                : null
+            work.Caller.IsAmong(NameList.In(thing.Writers)) ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。") : null
         );
 
     public override async Task<Refusal?> Do(QualityBulletin thing, Plain ask, Work work)

@@ -7,7 +7,7 @@ namespace Qingjian.Ambient.Release;
 internal sealed class ApproveRelease(ComparePlaces compare) : ActOn<DataRelease, Plain>
 {
     public override async Task<Refusal?> Not(DataRelease thing, Work work) =>
-        thing.SubmitterId == work.Caller.PersonId
+        work.Caller.Is(thing.SubmitterId)
             ? Refusal.OfCaller("release-own", "自己报批的不能自己批准，请由其他负责人批准。")
             : SubmitRelease.Unexplained(thing, await compare.Shared(thing.Division, thing.Days(), work.Stop));
 

@@ -72,7 +72,7 @@ internal sealed class CauseDraft : ILiving<CauseDraftState>, IOfHouse
 
     public bool IsOpen() => State is CauseDraftState.Drafting or CauseDraftState.Waiting;
 
-    public bool IsBy(Caller caller) => NameList.In(Writers).Contains(caller.PersonId);
+    public bool IsBy(Caller caller) => caller.IsAmong(NameList.In(Writers));
 
     public void WrittenBy(Caller caller) => Writers = NameList.Of(NameList.In(Writers).Union([caller.PersonId]));
 

@@ -36,7 +36,7 @@ internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningPar
     public override Task<Refusal?> Do(Rehearsal thing, Plain ask, Work work)
     {
         var caller = work.Caller;
-        if (RehearsalLife.DeskOf(thing.State)!.Role is { } role && !thing.Roles.Exists(each => each.PersonId == caller.PersonId && each.Role == role))
+        if (RehearsalLife.DeskOf(thing.State)!.Role is { } role && !thing.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
             thing.Roles = [.. thing.Roles, new(caller.PersonId, caller.Name, role, null, caller.PostTitle, work.Today)];
         thing.ActedAt = work.Now;
         return Task.FromResult<Refusal?>(null);

@@ -10,13 +10,21 @@ using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Mobile;
 
 /// <summary>Takes in a receipt, or an order with its receipt, from the export of a phone whose officer cannot sign in. It gets the id that it would have
 /// got from the phone, so either may come first.</summary>
-internal sealed class ReceiveExported(MattersDb db, HouseKeys keys, ReceiveReceipt receipts, ReceiveSiteOrder orders, IOptions<JsonOptions> json)
+internal sealed class ReceiveExported(
+    MattersDb db,
+    HouseKeys keys,
+    IPostHolders holders,
+    ReceiveReceipt receipts,
+    ReceiveSiteOrder orders,
+    IOptions<JsonOptions> json
+)
 {
     private const string Place = "served";
 
@@ -36,11 +44,11 @@ internal sealed class ReceiveExported(MattersDb db, HouseKeys keys, ReceiveRecei
             return Refusal.Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。").ToProblem(StatusCodes.Status404NotFound);
         if (phone.State == PhoneState.Lost)
             return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。").ToProblem();
-        var officer = new Doer(phone.PersonId, phone.PersonName, "执法人员");
+        var officer = new Doer(await holders.PresentId(phone.PersonId, stop), phone.PersonName, "执法人员");
         IResult answer = Open(request, phone, await keys.Get(stop)) switch
         {
-            { Order: { } order } => (await db.DoneBy(officer, () => orders.Handle(order, phone.PersonId, stop))).Result,
-            { Service: { } service } => (await db.DoneBy(officer, () => receipts.Handle(service, phone.PersonId, stop))).Result,
+            { Order: { } order } => (await db.DoneBy(officer, () => orders.Handle(order, officer.PersonId, stop))).Result,
+            { Service: { } service } => (await db.DoneBy(officer, () => receipts.Handle(service, officer.PersonId, stop))).Result,
             _ => Refusal.Of("notebook-unfit", "这份回证的签名或者密钥与本系统对不上，没有收下。请在手机上重新导出。").ToProblem(),
         };
         return answer is ProblemHttpResult problem ? problem : TypedResults.NoContent();

@@ -47,7 +47,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         return ($"法律已有变化，请{(handles ? ChangedLaw.Returner(file.State).Name : "")}退回补充调查", since);
     }
 
-    private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && role.PersonId == db.Caller.PersonId);
+    private bool Handles(List<CaseRole> roles) => roles.Any(role => role.Role == CaseRoleKind.Investigator && db.Caller.Is(role.PersonId));
 
     private bool MayReturn(CaseState state) => state is not (CaseState.Filed or CaseState.Investigating) && db.Caller.May(ChangedLaw.Returner(state).Duty);
 

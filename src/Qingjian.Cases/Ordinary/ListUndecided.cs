@@ -44,7 +44,7 @@ internal static class ListUndecided
         var lines = (
             from row in rows
             let officers = row.Roles.FindAll(role => role.Role == CaseRoleKind.Investigator)
-            where !mine || officers.Exists(role => role.PersonId == db.Caller.PersonId)
+            where !mine || officers.Exists(role => db.Caller.Is(role.PersonId))
             orderby row.DueOn ?? DateOnly.MaxValue, row.Title
             select new Line(row.Id, row.Party.Name, row.CauseName, row.State.InChinese(), officers.ConvertAll(role => role.Name), row.FiledOn, row.DueOn)
         ).ToList();

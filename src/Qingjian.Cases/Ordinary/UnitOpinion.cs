@@ -71,7 +71,7 @@ internal sealed class UnitHeads(IPostHolders holders)
             return work.Case.Filing.Unit;
         var heads = await holders.HoldingIn(Duty.DispatchTasks, work.Case.Division, work.Stop);
         return heads.Count == 0 ? new(UnitStanding.NoPost)
-            : heads.Contains(work.Caller.PersonId)
+            : work.Caller.IsAmong(heads)
                 ? new(UnitStanding.Approver)
                 {
                     ById = work.Caller.PersonId,

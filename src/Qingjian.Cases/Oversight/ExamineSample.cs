@@ -15,7 +15,7 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
     {
         if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Stop) is not { } sample)
             return Refusal.Of("oversight-sample-unknown", "这次稽查没有这一件，请刷新页面。");
-        return sample.Involved.Contains(work.Caller.PersonId) ? OversightSides.OwnWork : sample;
+        return work.Caller.IsAmong(sample.Involved) ? OversightSides.OwnWork : sample;
     }
 
     public override Task<Refusal?> Not(OversightRound thing, Work work) => Task.FromResult(thing.NotMember(work.Caller));

@@ -105,8 +105,7 @@ internal sealed class OversightFinding : ILiving<OversightFindingState>, IOverse
     public void DueOn(DateOnly day) => (DueAt, Reminded) = (BeijingTime.EndOf(day), false);
 
     /// <summary>Why the caller may not judge it, or null.</summary>
-    public Refusal? Partial(Caller caller) =>
-        this.NotInspecting(caller) ?? (Involved.Contains(caller.PersonId) || OwnerId == caller.PersonId ? OversightSides.OwnWork : null);
+    public Refusal? Partial(Caller caller) => this.NotInspecting(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWork : null);
 
     public Standing Standing() =>
         new("oversight-finding", "稽查整改", $"{Number} {Sort.InChinese()}", OrganisationName, State.InChinese(), $"/oversight-findings/{Id}", Turns());

@@ -106,7 +106,7 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
 
     /// <summary>Why the caller may not examine for it, or null.</summary>
     public Refusal? NotMember(Caller caller) =>
-        TeamIds().Contains(caller.PersonId) ? this.NotInspecting(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
+        caller.IsAmong(TeamIds()) ? this.NotInspecting(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
 
     public Standing Standing() =>
         new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", Turns());

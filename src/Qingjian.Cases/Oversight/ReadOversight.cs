@@ -61,7 +61,7 @@ internal static class ReadOversight
                 ],
                 [
                     .. from person in await personnel.Present(stop)
-                    let above = person.Division == caller.DivisionCode && person.Id != caller.PersonId && readers.ContainsKey(person.Id)
+                    let above = person.Division == caller.DivisionCode && !caller.Is(person.Id) && readers.ContainsKey(person.Id)
                     select new Colleague(person.Id, $"{person.Name}（{person.Organisation}）", person.OrganisationId, above),
                 ]
             )
@@ -78,17 +78,7 @@ internal static class ReadOversight
         return TypedResults.Ok(new Papers(round.Version, examines, samples.ConvertAll(Show), findings.ConvertAll(ListFindings.Row.Of)));
 
         Sample Show(OversightSample s) =>
-            new(
-                s.Id,
-                s.Kind,
-                $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}",
-                s.Number,
-                s.Title,
-                s.Drawn,
-                s.Involved.Contains(db.Caller.PersonId),
-                s.ExaminedBy,
-                s.Note
-            );
+            new(s.Id, s.Kind, $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}", s.Number, s.Title, s.Drawn, db.Caller.IsAmong(s.Involved), s.ExaminedBy, s.Note);
     }
 
     // The picks are those that lie before the team, not what the method would give: that is what a reader compares them with.

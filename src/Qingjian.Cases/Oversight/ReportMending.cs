@@ -17,7 +17,7 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
 
     public override Task<Refusal?> Not(OversightFinding thing, Work work) =>
         Task.FromResult(
-            thing.OwnerId == work.Caller.PersonId || (thing.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
+            work.Caller.Is(thing.OwnerId) || (thing.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
                 ? null
                 : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );

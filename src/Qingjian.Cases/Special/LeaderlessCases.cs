@@ -34,7 +34,7 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
                 .Select(each => new Stake.Ties(each.EnterpriseId, each.Roles, each.Recusal))
                 .SingleAsync(stop);
             var (heads, bound) = (await holders.HoldingIn(Duty.DecideCases, team.Division, stop), await Stake.Holders(file, db, stop));
-            if (!bound.Has(db.Caller) && !team.Members.Any(member => heads.Contains(member.PersonId) && !bound.Contains(member.PersonId)))
+            if (!db.Caller.IsAmong(bound) && !team.Members.Any(member => heads.Contains(member.PersonId) && !bound.Contains(member.PersonId)))
                 found.Add(team);
         }
         return found;

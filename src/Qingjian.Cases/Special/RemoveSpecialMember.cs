@@ -17,7 +17,7 @@ internal sealed class RemoveSpecialMember(CaseOffice office) : ActOnTrack<Specia
     {
         if (track.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
             return Refusal.OfField("member-unknown", "personId", "这位人员不在专案组中。");
-        if (member.PersonId == work.Caller.PersonId || work.Case.IsHandledBy(member.PersonId))
+        if (work.Caller.Is(member.PersonId) || work.Case.IsHandledBy(member.PersonId))
             return Refusal.OfField("member-needed", "personId", "不能调出自己和本案的承办人。");
         if (track.Tasks.Any(task => task.PersonId == member.PersonId && task.DoneOn is null))
             return Refusal.OfField("member-busy", "personId", $"{member.Name}还有未完成的任务，请先登记任务结果。");

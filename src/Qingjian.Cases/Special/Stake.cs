@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Special;
@@ -21,12 +20,9 @@ internal static class Stake
             .. (await db.Recused(file.EnterpriseId, stop)).Keys,
         ];
 
-    public static bool Has(this HashSet<string> holders, Caller caller) =>
-        holders.Contains(caller.PersonId) || (caller.FormerPersonId is { } former && holders.Contains(former));
-
     /// <summary>Why the caller may not lay or lift the seal, or change the team behind it; null when he may.</summary>
     public static async Task<Refusal?> NoStake(this CaseWork work) =>
-        (await Holders(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Stop)).Has(work.Caller)
+        work.Caller.IsAmong(await Holders(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Stop))
             ? Refusal.OfCaller("own-case", "您是本案的调查人员，或者与本案有应当回避的情形，不能决定本案是否保密、由谁查看。请由其他局领导办理。")
             : null;
 }

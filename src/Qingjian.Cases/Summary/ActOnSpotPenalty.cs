@@ -22,5 +22,5 @@ internal abstract class ActOnSpotPenalty<TAsk>(Clocks clocks) : ActOn<SpotPenalt
     /// <summary>Does it, or says why not.</summary>
     protected abstract Task<Refusal?> Change(SpotPenalty spot, TAsk ask, Work work);
 
-    protected static bool ByOfficer(SpotPenalty spot, Work work) => spot.Officers.Any(each => each.PersonId == work.Caller.PersonId);
+    protected static bool ByOfficer(SpotPenalty spot, Work work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));
 }

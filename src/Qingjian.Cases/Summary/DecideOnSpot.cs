@@ -145,7 +145,7 @@ internal sealed class DecideOnSpot(
         if (InFuture(actTo) is { } future)
             return future.ToProblem();
         var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), actTo, stop), summary.On(db.Today));
-        var others = (await officers.Qualified(found.Division, db.Now, stop)).Where(each => each.PersonId != db.Caller.PersonId);
+        var others = (await officers.Qualified(found.Division, db.Now, stop)).Where(each => !db.Caller.Is(each.PersonId));
         return TypedResults.Ok(
             new Draft(
                 draft,
@@ -394,7 +394,7 @@ internal sealed class DecideOnSpot(
 
     private async Task<Outcome<IReadOnlyList<CaseRole>>> Pair(Request ask, Clue clue, CancellationToken stop)
     {
-        if (string.IsNullOrEmpty(ask.SecondOfficerId) || ask.SecondOfficerId == db.Caller.PersonId)
+        if (string.IsNullOrEmpty(ask.SecondOfficerId) || db.Caller.Is(ask.SecondOfficerId))
             return Refusal.OfField("two-officers", "secondOfficerId", "执法人员不得少于两人，请选择另一名具有执法资格的人员（行政处罚法第四十二条）。");
         var (pair, recused) = (new List<CaseRole>(), await db.Recused(clue.EnterpriseId, stop));
         foreach (var id in new[] { db.Caller.PersonId, ask.SecondOfficerId })

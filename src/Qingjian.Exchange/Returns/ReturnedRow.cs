@@ -72,7 +72,7 @@ internal static class ReturnedRowLife
     /// but not for those who publish.</summary>
     public static Refusal? NotFor(this ReportedMatter matter, Caller caller) =>
         (caller.May(Duty.ReportUpward) && matter.Mends != Duty.Publish)
-        || (caller.May(matter.Mends) && (matter.People.Count == 0 || matter.People.Contains(caller.PersonId)))
+        || (caller.May(matter.Mends) && (matter.People.Count == 0 || caller.IsAmong(matter.People)))
             ? null
             : Refusal.Of("not-mender", "这一条由它的承办人员或者负责上报的人员更正。");
 }

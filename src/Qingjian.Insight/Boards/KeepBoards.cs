@@ -99,14 +99,14 @@ internal static class KeepBoards
         );
 
     private static Refusal? Foreign(Board board, Caller caller) =>
-        board.OwnerId == caller.PersonId ? null : Refusal.Of("board-foreign", "只能修改自己的看板。可以先复制一份，再修改复制的。");
+        caller.Is(board.OwnerId) ? null : Refusal.Of("board-foreign", "只能修改自己的看板。可以先复制一份，再修改复制的。");
 
     private static IQueryable<Board> Own(InsightDb db)
     {
-        var person = db.Caller.PersonId;
-        return db.Set<Board>().AsNoTracking().Where(board => board.OwnerId == person);
+        var (person, former) = (db.Caller.PersonId, db.Caller.FirstPersonId);
+        return db.Set<Board>().AsNoTracking().Where(board => board.OwnerId == person || board.OwnerId == former);
     }
 
     private static View Show(Board board, Caller caller) =>
-        new(board.Id, board.Version, board.Title, board.Period, board.Pieces, board.OwnerName, board.OwnerId == caller.PersonId);
+        new(board.Id, board.Version, board.Title, board.Period, board.Pieces, board.OwnerName, caller.Is(board.OwnerId));
 }

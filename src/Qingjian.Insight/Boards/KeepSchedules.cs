@@ -68,8 +68,8 @@ internal static class KeepSchedules
 
     private static IQueryable<BoardSchedule> Own(InsightDb db)
     {
-        var person = db.Caller.PersonId;
-        return db.Set<BoardSchedule>().Where(each => each.PersonId == person);
+        var (person, former) = (db.Caller.PersonId, db.Caller.FirstPersonId);
+        return db.Set<BoardSchedule>().Where(each => each.PersonId == person || each.PersonId == former);
     }
 
     private static View Show(BoardSchedule each) => new(each.Id, each.BoardId, each.Title, each.Rhythm, each.DueOn, each.Halted);

@@ -65,7 +65,7 @@ internal static class ReadIssues
 
     private static IQueryable<BoardIssue> Own(InsightDb db)
     {
-        var person = db.Caller.PersonId;
-        return db.Set<BoardIssue>().AsNoTracking().Where(issue => issue.PersonId == person);
+        var (person, former) = (db.Caller.PersonId, db.Caller.FirstPersonId);
+        return db.Set<BoardIssue>().AsNoTracking().Where(issue => issue.PersonId == person || issue.PersonId == former);
     }
 }

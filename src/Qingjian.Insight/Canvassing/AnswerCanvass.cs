@@ -20,7 +20,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
 
     public override Task<Refusal?> Not(CanvassReply thing, Work work) =>
         Task.FromResult(
-            work.Caller.DivisionCode == thing.Division || (thing.Offices.Count == 0 && work.Caller.PersonId == thing.AskerId)
+            work.Caller.DivisionCode == thing.Division || (thing.Offices.Count == 0 && work.Caller.Is(thing.AskerId))
                 ? null
                 : Refusal.OfCaller("canvass-own", $"这一行由{thing.Area}自己填报。")
         );

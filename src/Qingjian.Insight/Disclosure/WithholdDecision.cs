@@ -7,9 +7,7 @@ namespace Qingjian.Insight.Disclosure;
 internal sealed class WithholdDecision : ActOn<Publication, Plain>
 {
     public override Task<Refusal?> Not(Publication thing, Work work) =>
-        Task.FromResult(
-            thing.WithheldAskedBy == work.Caller.PersonId ? Refusal.OfCaller("same-person", "提请不予公开的人员不得自己批准，请由其他负责人审批。") : null
-        );
+        Task.FromResult(work.Caller.Is(thing.WithheldAskedBy) ? Refusal.OfCaller("same-person", "提请不予公开的人员不得自己批准，请由其他负责人审批。") : null);
 
     public override Task<Refusal?> Do(Publication thing, Plain ask, Work work)
     {

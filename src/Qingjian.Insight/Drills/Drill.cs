@@ -79,7 +79,7 @@ internal sealed class DrillScore
 
     /// <summary>Why the caller cannot enter this score for somebody, or null.</summary>
     public static Refusal? Unfit(DrillItem item, string personId, decimal? score, Caller caller) =>
-        personId == caller.PersonId ? Refusal.OfField("drill-own-score", "personId", "不能录入本人的成绩，请由其他人员录入。")
+        caller.Is(personId) ? Refusal.OfField("drill-own-score", "personId", "不能录入本人的成绩，请由其他人员录入。")
         : score < 0 || score > item.Most ? Refusal.OfField("drill-score", "score", $"“{item.Title}”的成绩应在0到{item.Most}分之间，请改正。")
         : null;
 }

@@ -12,7 +12,7 @@ namespace Qingjian.Insight.Letters;
 internal sealed class SignLetter(InsightDb db) : ActOn<JointLetter, Plain>
 {
     public override async Task<Refusal?> Not(JointLetter thing, Work work) =>
-        thing.DraftedBy == work.Caller.PersonId ? Refusal.OfCaller("same-person", "起草人不得自己签发，请由其他负责人签发。")
+        work.Caller.Is(thing.DraftedBy) ? Refusal.OfCaller("same-person", "起草人不得自己签发，请由其他负责人签发。")
         : thing.ReplyBy <= work.Today ? Refusal.Of("reply-day", "函中请对方回复的期限已到，请不予签发，另行起草。")
         : DraftLetter.Unfounded(await Publication(thing, work));
 

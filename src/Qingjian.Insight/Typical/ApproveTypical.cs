@@ -10,9 +10,7 @@ namespace Qingjian.Insight.Typical;
 internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : ActOnTypical<Plain>(source)
 {
     public override async Task<Refusal?> Not(TypicalCase thing, Work work) =>
-        thing.Editors.Contains(work.Caller.PersonId)
-            ? Refusal.OfCaller("same-person", "参与编写的人员不得审定，请由其他负责人审定。")
-            : await base.Not(thing, work);
+        work.Caller.IsAmong(thing.Editors) ? Refusal.OfCaller("same-person", "参与编写的人员不得审定，请由其他负责人审定。") : await base.Not(thing, work);
 
     protected override async Task<Refusal?> Do(TypicalCase thing, Plain ask, DecisionText text, Work work)
     {

@@ -29,9 +29,9 @@ internal static class AnswerCall
         var (task, call, problem) = await calls.Enter(id, callId, stop);
         if ((problem ?? call.Over()?.ToProblem()) is { } refused)
             return refused;
-        if (task.NotOfCrew(db.Caller) is null || call.PersonId == db.Caller.PersonId)
+        if (task.NotOfCrew(db.Caller) is null || db.Caller.Is(call.PersonId))
             return Refusal.Of("call-own", "连线由当班的值班人员、负责派发的人员或者局领导接听。").ToProblem();
-        var fromOther = call.AnswererId is not null && call.AnswererId != db.Caller.PersonId;
+        var fromOther = call.AnswererId is not null && !db.Caller.Is(call.AnswererId);
         if (fromOther && !request.TakeOver)
             return Refusal.Of("call-answered", $"{call.AnswererName}已经接听。要改由您来的，请按“接替”。").ToProblem();
         var line = fromOther ? $"接替{call.AnswererName}接听视频连线" : $"接听{call.PersonName}的视频连线";

@@ -25,7 +25,7 @@ internal static class DescribeCallMark
         calls.MapPut("/marks/{markId}", Handle).Requires(Duty.ReadCases).WithSummary("说明或者撤回视频连线的片段");
 
     public static bool May(FieldTask task, CallMark mark, Caller caller) =>
-        mark.PersonId == caller.PersonId || task.NotOfCrew(caller) is null || Outing.Watches(task, caller);
+        caller.Is(mark.PersonId) || task.NotOfCrew(caller) is null || Outing.Watches(task, caller);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,

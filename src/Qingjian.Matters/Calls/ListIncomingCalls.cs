@@ -63,7 +63,7 @@ internal static class ListIncomingCalls
                         call.RungAt,
                         call.Rings(db.Now),
                         call.AnswererName,
-                        call.AnswererId == db.Caller.PersonId,
+                        db.Caller.Is(call.AnswererId),
                         call.SilentSince is not null,
                         call.EndedAt is not null
                     )

@@ -31,7 +31,7 @@ internal static class RelayCall
         var (task, call, problem) = await calls.Enter(id, callId, stop);
         if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
             return refused;
-        var path = call.PersonId == db.Caller.PersonId ? VideoCall.FieldPath(call.Id) : VideoCall.DeskPath(call.Id);
+        var path = db.Caller.Is(call.PersonId) ? VideoCall.FieldPath(call.Id) : VideoCall.DeskPath(call.Id);
         return await relay.Publish(path, offer, new Act("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), stop);
     }
 
@@ -48,7 +48,7 @@ internal static class RelayCall
         var (task, call, problem) = await calls.Enter(id, callId, stop);
         if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
             return refused;
-        var path = call.PersonId == db.Caller.PersonId ? VideoCall.DeskPath(call.Id) : VideoCall.FieldPath(call.Id);
+        var path = db.Caller.Is(call.PersonId) ? VideoCall.DeskPath(call.Id) : VideoCall.FieldPath(call.Id);
         return await relay.Watch(path, offer, new Act("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), stop);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class DraftTickets(MattersDb db, IDataProtectionProvider keys)
         try
         {
             var content = JsonSerializer.Deserialize<Content>(protector.Unprotect(ticket), HouseJson.Options)!;
-            return content.About == about && content.PersonId == db.Caller.PersonId && db.Now - content.At < Lasts ? content : null;
+            return content.About == about && db.Caller.Is(content.PersonId) && db.Now - content.At < Lasts ? content : null;
         }
         catch (CryptographicException)
         {

@@ -124,9 +124,9 @@ internal sealed class Candidates(
 
         if (objects.Count(each => each.Class == Bodies) is > 0 and var serving)
             quotas.Add(new(Bodies, "第三方监测、运维机构", serving, 0, 0));
-        var interests = await db.Recusals.IgnoreQueryFilters().Where(r => r.EndedAt == null).Select(r => new { r.EnterpriseId, r.PersonId }).ToListAsync(stop);
+        var interests = await db.StandingRecusals(enterpriseId: null, stop);
         var lastCrews = drawn.GroupBy(each => each.EnterpriseId).Select(same => same.MaxBy(each => each.PreparedAt)!);
-        var recused = interests.Select(each => (each.EnterpriseId, each.PersonId)).ToList();
+        var recused = interests.Select(each => (each.Row.EnterpriseId, each.PersonId)).ToList();
         var lists = new Lists(quotas, objects, areas, recused, leftOut);
         List<(string EnterpriseId, string PersonId)> lastTime = [.. lastCrews.SelectMany(last => last.Crew.Select(person => (last.EnterpriseId, person)))];
         // Those who were drawn last time keep away only where a crew is left without them.

@@ -65,7 +65,7 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             .ToListAsync(stop);
         var (counts, keyUnits) = (made.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(), await sources.KeyUnits(stop));
         var caps = days.ToDictionary(day => day, day => (Key: budget.CapOf(true, day), Other: budget.CapOf(false, day)));
-        var interests = await db.Recusals.IgnoreQueryFilters().AsNoTracking().Where(r => r.EndedAt == null).ToListAsync(stop);
+        var interests = await db.StandingRecusals(enterpriseId: null, stop);
         var planned = tasks.Select(task => task.VisitOn).OfType<DateOnly>().Where(day => day > today);
         return new DrawSchedule
         {
@@ -77,7 +77,7 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             Listed = task => Listed(pool.Value, lists.Inspectors, objectOf[task.Id]),
             Firms = await sources.Enterprises(firms, stop),
             Exempt = (await listings.Today(stop)).Where(of => of.Any(entry => entry.ExemptsFromVisit)).Select(of => of.Key).ToHashSet(),
-            Recused = interests.ToLookup(r => (r.EnterpriseId, r.PersonId), r => r.PersonName),
+            Recused = interests.ToLookup(r => (r.Row.EnterpriseId, r.PersonId), r => r.Row.PersonName),
             Hindered = await officers.Of(people, [.. days.Union(planned).Append(today)], stop),
             IsCapped = (firm, day) => counts.GetValueOrDefault((firm, day.Year)) >= (keyUnits.Contains(firm) ? caps[day].Key : caps[day].Other),
         };

@@ -13,7 +13,7 @@ namespace Qingjian.Matters.Draws;
 internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask maker, SecretBox secrets) : ActOn<Draw, EnterValue.Request>
 {
     public override Task<Refusal?> Not(Draw thing, Work work) =>
-        Task.FromResult(thing.EnteredBy == work.Caller.PersonId ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
+        Task.FromResult(work.Caller.Is(thing.EnteredBy) ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
 
     public override async Task<Refusal?> Do(Draw thing, EnterValue.Request ask, Work work)
     {

@@ -23,7 +23,7 @@ internal static class DutyLife
         .Act<Reasoned>("drop", "终止", Duty.TriageClues, From(Running).To(Dropped));
 
     private static Refusal? NotHis(DutyItem item, Caller caller) =>
-        item.ReportedBy == caller.PersonId ? Refusal.Of("duty-own", "报进展的人不能自己确认，请由另一人确认。") : null;
+        caller.Is(item.ReportedBy) ? Refusal.Of("duty-own", "报进展的人不能自己确认，请由另一人确认。") : null;
 }
 
 /// <summary>报进展 with its proof. At 100 per cent it waits to be confirmed.</summary>

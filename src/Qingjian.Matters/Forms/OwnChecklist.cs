@@ -91,5 +91,5 @@ internal sealed class OwnChecklist : ILiving<ChecklistState>, IShared
         );
 
     public Refusal? NotOf(Caller caller) =>
-        ImportedBy == caller.PersonId ? null : Refusal.OfCaller("checklist-author", $"这份草稿由{ImportedByName}起草。要接着改，请复制一份。");
+        caller.Is(ImportedBy) ? null : Refusal.OfCaller("checklist-author", $"这份草稿由{ImportedByName}起草。要接着改，请复制一份。");
 }

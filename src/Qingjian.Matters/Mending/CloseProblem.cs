@@ -10,7 +10,7 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
     internal sealed record Request(long Version, [Asks("验收意见", Most = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IAsk;
 
     public override Task<Refusal?> Not(Problem thing, Work work) =>
-        Task.FromResult(thing.MendedBy == work.Caller.PersonId ? Refusal.Of("problem-own", "提交整改的人不能自己验收，请由另一人销号。") : null);
+        Task.FromResult(work.Caller.Is(thing.MendedBy) ? Refusal.Of("problem-own", "提交整改的人不能自己验收，请由另一人销号。") : null);
 
     public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {

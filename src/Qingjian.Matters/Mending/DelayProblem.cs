@@ -40,7 +40,7 @@ internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
     public override Task<Refusal?> Not(Problem thing, Work work) =>
         Task.FromResult(
             thing.DelayUntil is null ? Refusal.Of("problem-no-delay", "这个问题没有等待审批的延期申请。")
-            : thing.DelayAskedBy == work.Caller.PersonId ? Refusal.Of("problem-own", "申请延期的人不能自己审批，请由另一位负责人审批。")
+            : work.Caller.Is(thing.DelayAskedBy) ? Refusal.Of("problem-own", "申请延期的人不能自己审批，请由另一位负责人审批。")
             : thing.NotHis(work)
         );
 }

@@ -20,7 +20,7 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
         var (demand, last) = (string.IsNullOrWhiteSpace(ask.Demand) ? thing.Demand : ask.Demand.Trim(), ask.MendBy ?? thing.MendBy);
         if ((demand != thing.Demand || last != thing.MendBy) && thing.NotHis(work) is { } above)
             return Task.FromResult<Refusal?>(above);
-        if (last > thing.MendBy && thing.MendedBy == work.Caller.PersonId)
+        if (last > thing.MendBy && work.Caller.Is(thing.MendedBy))
             return Task.FromResult<Refusal?>(Refusal.OfField("problem-own", "mendBy", "提交整改的人不能自己延长期限，请由另一位负责人退回。"));
         var until = last is { } day && day != thing.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";
         work.Say($"退回整改{until}{(demand == thing.Demand ? "" : $"，整改要求改为：{demand}")}");

@@ -24,7 +24,7 @@ internal static class PlanLife
         .Act<Reasoned>("drop", "废止", Duty.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
 
     private static Refusal? NotHis(YearPlan plan, Caller caller) =>
-        plan.MadeBy == caller.PersonId ? Refusal.Of("plan-own", "编制计划的人不能自己批准，请由另一人批准。") : null;
+        caller.Is(plan.MadeBy) ? Refusal.Of("plan-own", "编制计划的人不能自己批准，请由另一人批准。") : null;
 }
 
 /// <summary>编制计划 for a year. The first numbers follow from the registry; whoever makes it changes them line by line.</summary>

@@ -18,8 +18,6 @@ internal static class FieldSampleLife
         .Act<ReportSample, ReportSample.Request>("report", "登记结果", Duty.HandleTasks, From(Received).To(Reported))
         .Act<ReportSample, ReportSample.Request>("correct", "更正结果", Duty.HandleTasks, From(Reported, Told).To(Reported))
         .Act<Reasoned>("void", "作废", Duty.HandleTasks, From(Taken, HandedOver, Received).To(FieldSampleState.Void), not: (sample, caller) =>
-            sample.OfficerIds.Contains(caller.PersonId) || caller.May(Duty.DispatchTasks)
-                ? null
-                : Refusal.Of("sample-officers", "样品由采样的执法人员或执法负责人作废。")
+            caller.IsAmong(sample.OfficerIds) || caller.May(Duty.DispatchTasks) ? null : Refusal.Of("sample-officers", "样品由采样的执法人员或执法负责人作废。")
         );
 }

@@ -36,6 +36,15 @@ public sealed record Caller(
     /// <summary>The id under which his account acted before it was joined to him; null for most.</summary>
     public string? FormerPersonId { get; init; }
 
+    /// <summary>The former id, or the present one where there is none. A query, which cannot call <see cref="Is"/>, compares with both.</summary>
+    public string FirstPersonId => FormerPersonId ?? PersonId;
+
+    /// <summary>Whether a stored id names him, also from before his account was joined to him.</summary>
+    public bool Is(string? personId) => personId == PersonId || personId == FirstPersonId;
+
+    /// <summary>Whether one of some stored ids names him.</summary>
+    public bool IsAmong(IEnumerable<string?> personIds) => personIds.Contains(PersonId) || (FormerPersonId is not null && personIds.Contains(FormerPersonId));
+
     private static readonly FrozenSet<Duty> None = FrozenSet<Duty>.Empty;
 
     /// <summary>The same person in each of his posts for enterprises, while he looks at all of them together; empty in one post. Together they speak for no

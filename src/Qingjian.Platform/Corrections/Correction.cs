@@ -126,7 +126,7 @@ internal sealed class Correction : ILiving<CorrectionState>
     public CorrectionState State { get; set; }
     public long Version { get; set; }
 
-    public bool IsAskedBy(Caller caller) => AskedById == caller.PersonId || AskedById == caller.FormerPersonId;
+    public bool IsAskedBy(Caller caller) => caller.Is(AskedById);
 
     public bool LiesBefore(Caller caller) => !IsAskedBy(caller) && Approvers().Any(caller.May);
 

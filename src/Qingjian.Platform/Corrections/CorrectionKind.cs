@@ -293,10 +293,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
             .OrderBy(step => step.Position)
             .Select(step => new { step.PersonId, step.PersonName })
             .ToListAsync(stop);
-        bool IsHis(string person) => person == db.Caller.PersonId || person == db.Caller.FormerPersonId;
-        if (steps.Skip(1).FirstOrDefault(step => !IsHis(step.PersonId) && step.PersonId != Caller.System.PersonId) is { } other)
+        if (steps.Skip(1).FirstOrDefault(step => !db.Caller.Is(step.PersonId) && step.PersonId != Caller.System.PersonId) is { } other)
             return $"{(other.PersonName.Length > 0 ? other.PersonName : "他人")}已经办理过这个{life!.Word}";
-        var entered = steps.Count > 0 && IsHis(steps[0].PersonId);
+        var entered = steps.Count > 0 && db.Caller.Is(steps[0].PersonId);
         return entered || (!withdraws && db.Caller.HeadsVisits) ? null : $"这个{life!.Word}不是申请人登记的";
     }
 

@@ -33,9 +33,7 @@ internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attache
 
     // What one of an enterprise's people uploads is the enterprise's: another signs for it. The person stays its reader only while he works there.
     private bool IsOwn(StoredFile file) =>
-        db.Caller.EnterpriseId is not null
-            ? file.EnterpriseId is not null && db.ScopeEnterprises.Contains(file.EnterpriseId)
-            : file.By == db.Caller.PersonId || file.By == db.Caller.FormerPersonId;
+        db.Caller.EnterpriseId is not null ? file.EnterpriseId is not null && db.ScopeEnterprises.Contains(file.EnterpriseId) : db.Caller.Is(file.By);
 
     // An entry of an earlier version has the digest alone; it cannot mean a file that came after it.
     private async Task<bool> IsEntered(StoredFile file, CancellationToken stop)

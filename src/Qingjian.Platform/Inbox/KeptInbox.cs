@@ -16,7 +16,7 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
     {
         var his = Addressed(box == InboxBox.Overdue ? InboxBox.Todo : box);
         var asked = new TurnQuestion(row => (string.IsNullOrEmpty(kind) || row.Kind == kind) && his(row), db.Now, most);
-        return Seen(asked with { PersonId = db.Caller.PersonId, OnlyOverdue = box == InboxBox.Overdue }, stop);
+        return Seen(asked with { PersonIds = [db.Caller.PersonId, db.Caller.FirstPersonId], OnlyOverdue = box == InboxBox.Overdue }, stop);
     }
 
     /// <summary>Open turns without the sealed cases and planned visits of which he may not know.</summary>
@@ -45,12 +45,8 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
     private Func<TurnRow, bool> Addressed(InboxBox? box)
     {
         var me = db.Caller;
-        var former = $"|{me.FormerPersonId ?? me.PersonId}|";
         return row =>
-            (box is null || row.Box == box)
-            && (row.Division.Length == 0 || row.Division.StartsWith(me.Division, StringComparison.Ordinal))
-            && row.IsFor(me)
-            && !row.NotPeople.Contains(former, StringComparison.Ordinal);
+            (box is null || row.Box == box) && (row.Division.Length == 0 || row.Division.StartsWith(me.Division, StringComparison.Ordinal)) && row.IsFor(me);
     }
 
     private Task<HashSet<string>> Hidden(CancellationToken stop)

@@ -20,9 +20,6 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 
     private bool MayActForHead => db.Caller.May(Duty.TriageClues) && !db.Caller.May(Duty.DispatchTasks);
 
-    // What his account did before it was joined to him is his too.
-    private string Former => db.Caller.FormerPersonId ?? db.Caller.PersonId;
-
     /// <summary>At most <paramref name="most"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
     /// <param name="box">The box.</param>
     /// <param name="kind">Only this kind of matter; null for all.</param>
@@ -199,7 +196,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
 
     private IQueryable<string> ActedOn(IQueryable<Step> steps)
     {
-        var (person, former) = (db.Caller.PersonId, Former);
+        var (person, former) = (db.Caller.PersonId, db.Caller.FirstPersonId);
         return (
             person == former ? steps.Where(step => step.PersonId == person) : steps.Where(step => step.PersonId == person || step.PersonId == former)
         ).Select(step => step.ObjectId);
@@ -209,13 +206,13 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     {
         var (me, now) = (db.Caller, db.Now);
         var (mark, role, organisation) = ($"|{me.PersonId}|", $"|{me.Role}|", me.OrganisationId);
-        var former = $"|{Former}|";
+        var former = $"|{me.FirstPersonId}|";
         return Seen()
             .Where(row =>
                 row.Box != InboxBox.Done
                 && (row.ShowsFrom == null || row.ShowsFrom <= now)
                 && (row.ShowsUntil == null || row.ShowsUntil > now)
-                && (row.People == "" || row.People.Contains(mark))
+                && (row.People == "" || row.People.Contains(mark) || row.People.Contains(former))
                 && !row.NotPeople.Contains(mark)
                 && !row.NotPeople.Contains(former)
                 && (row.Roles == "" || row.Roles.Contains(role))

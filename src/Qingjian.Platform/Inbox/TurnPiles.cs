@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Inbox;
 internal sealed record TurnQuestion(Func<TurnRow, bool> Addressed, DateTimeOffset Now, int Most)
 {
     /// <summary>Turns that name only other people are left out; null for none.</summary>
-    public string? PersonId { get; init; }
+    public string[]? PersonIds { get; init; }
 
     /// <summary>Turns that no longer show count too.</summary>
     public bool EvenLapsed { get; init; }
@@ -48,7 +48,7 @@ internal sealed class TurnPiles
     /// <summary>One answer for each pile that has fitting turns, without those of some hidden things.</summary>
     public List<FoundTurns> Find(TurnQuestion asked, HashSet<string> hidden)
     {
-        var candidates = asked.PersonId is { } person ? PilesOf(Anybody).Concat(PilesOf(person)) : piles.Values;
+        var candidates = asked.PersonIds is { } people ? people.Prepend(Anybody).Distinct().SelectMany(PilesOf) : piles.Values;
         var chosen = candidates.Where(pile => asked.Addressed(pile.Sample)).ToHashSet();
         var typesHidden = hidden.SelectMany(Of).Select(row => row.ObjectType).ToHashSet();
         var now = asked.Now.UtcTicks;

@@ -37,7 +37,7 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
     {
         if (topic is not (LiveTopics.Inbox or LiveTopics.Turns) && !Local.Contains(topic))
             return true;
-        if (change.Turns.Any(turn => turn.Fits(post)) || handlers.Contains(post.PersonId) || handlers.Contains(post.FormerPersonId))
+        if (change.Turns.Any(turn => turn.Fits(post)) || post.IsAmong(handlers))
             return true;
         if (!IsOfficial(post))
             return HearsOutside(post, topic);

@@ -111,7 +111,7 @@ public static class TimeLine
         ArgumentNullException.ThrowIfNull(doer);
         ArgumentNullException.ThrowIfNull(acts);
         var before = db.Doer;
-        db.Doer = doer.PersonId == db.Caller.PersonId ? null : doer;
+        db.Doer = db.Caller.Is(doer.PersonId) ? null : doer;
         try
         {
             return await acts();

@@ -75,8 +75,8 @@ public sealed record Turn(string Step, DateTimeOffset Since)
     {
         ArgumentNullException.ThrowIfNull(caller);
         return (Of is not { } duty || caller.May(duty))
-            && (People.Count == 0 || People.Contains(caller.PersonId))
-            && !Except.Contains(caller.PersonId)
+            && (People.Count == 0 || caller.IsAmong(People))
+            && !caller.IsAmong(Except)
             && (Roles.Count == 0 || Roles.Any(role => role == caller.Role))
             && (Organisation is null || Organisation == caller.OrganisationId)
             && !(at < ShowsFrom || at >= ShowsUntil);
@@ -174,8 +174,8 @@ internal sealed class TurnRow : ITellsOfTask
     /// <summary>Whether it is the turn of this caller, as the inbox asks it.</summary>
     public bool IsFor(Caller caller) =>
         (Duty is not { } duty || caller.May(duty))
-        && (People.Length == 0 || People.Contains($"|{caller.PersonId}|", StringComparison.Ordinal))
-        && !NotPeople.Contains($"|{caller.PersonId}|", StringComparison.Ordinal)
+        && (People.Length == 0 || caller.IsAmong(NameList.In(People)))
+        && !caller.IsAmong(NameList.In(NotPeople))
         && (Roles.Length == 0 || Roles.Contains($"|{caller.Role}|", StringComparison.Ordinal))
         && (OrganisationId is null || OrganisationId == caller.OrganisationId);
 }

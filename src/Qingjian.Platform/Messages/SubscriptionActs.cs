@@ -187,7 +187,7 @@ internal static partial class SubscriptionActs
         };
 
     private static bool Mine(MessageSubscription subscription, Caller caller) =>
-        subscription.PostId is { Length: > 0 } post && post == caller.PostId && subscription.PersonId == caller.PersonId;
+        subscription.PostId is { Length: > 0 } post && post == caller.PostId && caller.Is(subscription.PersonId);
 
     private static bool Visible(MessageSubscription subscription, Caller caller) => Mine(subscription, caller) || caller.May(Duty.ManageSettings);
 

@@ -74,7 +74,7 @@ internal sealed class Change
             (Division.Length == 0 || Division.StartsWith(post.Division, StringComparison.Ordinal))
             && post.Sees(EnterpriseId)
             && (Duty is not { } duty || post.May(duty))
-            && (People.Length == 0 || People.Contains($"|{post.PersonId}|", StringComparison.Ordinal))
+            && (People.Length == 0 || post.IsAmong(NameList.In(People)))
             && (Roles.Length == 0 || Roles.Contains($"|{post.Role}|", StringComparison.Ordinal))
             && (OrganisationId is null || OrganisationId == post.OrganisationId);
     }

@@ -13,7 +13,7 @@ internal static class SubmissionLife
         .Act<SendBack, Reasoned>("send-back", "退回", Duty.SignStatements, Way.From(Waiting).To(SentBack))
         // To take it back states nothing: it needs no signature itself.
         .Act<Plain>("withdraw", "撤回", Duty.SignedIn, Way.From(Waiting).To(Withdrawn), (submission, caller) =>
-            submission.FilledById == caller.PersonId ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
+            caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
         );
 
     /// <summary>退回: the reason goes to whoever filled it in.</summary>

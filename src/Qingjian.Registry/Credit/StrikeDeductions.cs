@@ -11,7 +11,7 @@ internal sealed class StrikeDeductions(CreditLaw law) : ActOn<CreditRating, Stri
     internal sealed record Request(long Version, string Reason, IReadOnlyList<int> Struck) : IAsk, IReasoned;
 
     public override Task<Refusal?> Not(CreditRating thing, Work work) =>
-        Task.FromResult(thing.RatedBy == work.Caller.PersonId ? Refusal.OfCaller("rating-own", "作出初评的人不能复核，请由其他人办理。") : null);
+        Task.FromResult(work.Caller.Is(thing.RatedBy) ? Refusal.OfCaller("rating-own", "作出初评的人不能复核，请由其他人办理。") : null);
 
     public override Task<Refusal?> Do(CreditRating thing, Request ask, Work work)
     {

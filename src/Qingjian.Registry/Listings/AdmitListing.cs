@@ -34,5 +34,5 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing
     }
 
     internal static Refusal? OwnProposal(Listing thing, Caller caller) =>
-        thing.ProposedBy == caller.PersonId ? Refusal.OfCaller("listing-own", "提出列入的人不能审核，请由其他人审核。") : null;
+        caller.Is(thing.ProposedBy) ? Refusal.OfCaller("listing-own", "提出列入的人不能审核，请由其他人审核。") : null;
 }

@@ -46,7 +46,7 @@ internal static class ReadCareer
     {
         if (await personnel.Find(id, stop) is null)
             return Problems.NotFound();
-        var (today, seesPrivate) = (db.Today, id == db.Caller.PersonId || db.Caller.May(Duty.KeepStaffFiles));
+        var (today, seesPrivate) = (db.Today, db.Caller.Is(id) || db.Caller.May(Duty.KeepStaffFiles));
         var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(stop);
         return TypedResults.Ok(
             new View(

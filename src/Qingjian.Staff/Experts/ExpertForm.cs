@@ -32,7 +32,7 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
             return Refusal.OfField("expert-who", name.Length == 0 ? "name" : "unit", "请选择一位同事，或者填写外聘人员的姓名和单位。");
         if (grade is not null && (person is null || law.NameOf(grade) is null))
             return Refusal.OfField("expert-grade", "grade", "梯队请从列表中选择；外聘人员不列入梯队。");
-        if (grade != expert.Grade && expert.PersonId == db.Caller.PersonId)
+        if (grade != expert.Grade && db.Caller.Is(expert.PersonId))
             return Refusal.OfField("expert-own-grade", "grade", "自己的梯队不能自己评定，请其他负责人办理。");
         // One person in two pools of a city would count twice on its ladder.
         var city = expert.Division[..4];

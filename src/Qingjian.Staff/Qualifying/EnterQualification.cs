@@ -44,7 +44,7 @@ internal static class EnterQualification
             return fault.ToProblem();
         if (await personnel.Find(request.PersonId, stop) is not { } person)
             return Refusal.OfField("qualification-person", "personId", "请选择管辖范围内的人员。").ToProblem();
-        if (person.Id == db.Caller.PersonId)
+        if (db.Caller.Is(person.Id))
             return Own.ToProblem();
         var row = new Qualification
         {

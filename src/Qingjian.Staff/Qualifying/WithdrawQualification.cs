@@ -28,7 +28,7 @@ internal static class WithdrawQualification
             return Problems.NotFound();
         if (row.WithdrawnFor is not null)
             return Refusal.Of("qualification-withdrawn", "这项资格已经撤销。").ToProblem();
-        if ((person.Id == db.Caller.PersonId ? EnterQualification.Own : AskedFields.Fault(request)) is { } fault)
+        if ((db.Caller.Is(person.Id) ? EnterQualification.Own : AskedFields.Fault(request)) is { } fault)
             return fault.ToProblem();
         db.Expect(row, request.Version);
         (row.WithdrawnFor, row.Division) = (Typed.Text(request.Reason), person.Division);

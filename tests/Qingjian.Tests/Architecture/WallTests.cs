@@ -115,6 +115,16 @@ public sealed class WallTests
     }
 
     [Fact]
+    public void The_caller_is_recognised_by_his_former_id_too()
+    {
+        // These compare in a query, with rows that only accounts and registered people have.
+        string[] queries = ["WeComContacts.cs", "StaffDb.cs"];
+        const string id = @"[\w.]*[cC]aller\.PersonId";
+        var comparing = SourceFiles("src").Where(file => Regex.IsMatch(Code(file), $@"aller\.PersonId [=!]=|[=!]= {id}|Contains\({id}\)"));
+        comparing.Select(Path.GetFileName).Except(queries).ShouldBeEmpty("use Caller.Is or Caller.IsAmong");
+    }
+
+    [Fact]
     public void No_module_names_another_modules_tables()
     {
         var strangers = new List<string>();

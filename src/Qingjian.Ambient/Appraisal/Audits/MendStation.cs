@@ -15,7 +15,7 @@ internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendSta
     ) : IAsk;
 
     public override Task<Refusal?> Not(StationAudit thing, Work work) =>
-        Task.FromResult(thing.AuditorId == work.Caller.PersonId ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
+        Task.FromResult(work.Caller.Is(thing.AuditorId) ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
 
     public override async Task<Refusal?> Do(StationAudit thing, Request ask, Work work)
     {

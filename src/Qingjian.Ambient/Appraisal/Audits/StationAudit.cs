@@ -69,7 +69,7 @@ internal sealed class StationAudit : ILiving<StationAuditState>
     public Refusal? NotAuditing(Caller caller) =>
         AuditorDivision.StartsWith(caller.Division, StringComparison.Ordinal)
         && caller.OrganisationId != LaboratoryId
-        && Mendings.All(each => each.PersonId != caller.PersonId)
+        && Mendings.All(each => !caller.Is(each.PersonId))
             ? null
             : Refusal.Of("station-audit-auditor", "这一步由核查方办理；被核查的监测站请等待反馈或者复核。");
 

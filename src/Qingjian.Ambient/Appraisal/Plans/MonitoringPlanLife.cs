@@ -14,7 +14,7 @@ internal static class MonitoringPlanLife
         .Act<DropPlannedSite, DropPlannedSite.Request>("drop-site", "移除", Duty.WriteReports, From(Draft))
         .Act<SubmitMonitoringPlan, Plain>("submit", "提交", Duty.WriteReports, From(Draft).To(Submitted))
         .Act<Plain>("approve", "批准", Duty.ApproveReports, From(Submitted).To(Approved), not: (plan, caller) =>
-            plan.SubmitterId == caller.PersonId ? Refusal.Of("monitoring-plan-own", "方案是您提交的，请由其他负责人批准。") : null
+            caller.Is(plan.SubmitterId) ? Refusal.Of("monitoring-plan-own", "方案是您提交的，请由其他负责人批准。") : null
         )
         .Act<Reasoned>("send-back", "退回修改", Duty.ApproveReports, From(Submitted, Approved).To(Draft), not: (plan, caller) =>
             plan.State is Approved && caller.DivisionCode == plan.Division

@@ -16,7 +16,7 @@ internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Re
 
     public override Task<Refusal?> Not(BlindRound thing, Work work) =>
         Task.FromResult(
-            thing.OrganiserId == work.Caller.PersonId ? Refusal.Of("blind-organiser", "您知道标准值，不能报送结果，请由监测站的人员报送。")
+            work.Caller.Is(thing.OrganiserId) ? Refusal.Of("blind-organiser", "您知道标准值，不能报送结果，请由监测站的人员报送。")
             : work.Now > thing.DueAt ? Refusal.Of("blind-late", "已经过了截止日期，不能再报送；请等待揭晓。")
             : null
         );

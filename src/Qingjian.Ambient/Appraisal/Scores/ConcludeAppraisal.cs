@@ -11,7 +11,7 @@ internal sealed class ConcludeAppraisal : ActOn<YearAppraisal, ConcludeAppraisal
     internal sealed record Request(long Version, [Asks("审定意见", Most = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IAsk;
 
     public override Task<Refusal?> Not(YearAppraisal thing, Work work) =>
-        Task.FromResult(thing.SubmitterId == work.Caller.PersonId ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
+        Task.FromResult(work.Caller.Is(thing.SubmitterId) ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
 
     public override Task<Refusal?> Do(YearAppraisal thing, Request ask, Work work)
     {

@@ -9,7 +9,7 @@ internal abstract class LabStep(IInstrumentRegister register) : ActOn<LabSample,
 {
     public override async Task<Refusal?> Not(LabSample thing, Work work)
     {
-        if (thing.Hands().Contains(work.Caller.PersonId))
+        if (work.Caller.IsAmong(thing.Hands()))
             return Refusal.Of("lab-same-person", "分析、审核和签发应由不同的人担任。您已经承担了这个样品的前一步，请交给其他人。");
         foreach (var day in thing.Counting().GroupBy(each => BeijingTime.DayOf(each.Analyst.At), each => each.Instrument.Id))
             if ((await register.Of(thing.LaboratoryId, day.Key, work.Stop)).FirstOrDefault(each => each.Unfit is not null && day.Contains(each.Id)) is { } used)

@@ -18,7 +18,7 @@ internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plai
 
     protected override async Task<Refusal?> Not(CaseWork work) =>
         work.Case.Closing is not { } closing ? Refusal.Of("closing-not-proposed", "承办人尚未提请结案（生态环境行政处罚办法第七十七条）。")
-        : closing.ProposedBy == work.Caller.PersonId ? Refusal.OfCaller("same-person", "提请结案的人员不得审批自己的文书，请由负责人审批。")
+        : work.Caller.Is(closing.ProposedBy) ? Refusal.OfCaller("same-person", "提请结案的人员不得审批自己的文书，请由负责人审批。")
         : await ClosingGrounds.Unfit(work, debts, closing.Ground);
 
     protected override async Task<Refusal?> Do(CaseWork work, Plain request)

@@ -23,8 +23,7 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
     protected override Task<Refusal?> Not(CaseWork work) =>
         Task.FromResult(
             work.Case.Recusal is not { Granted: null } asked ? Refusal.Of("no-recusal", "没有等待决定的回避申请（生态环境行政处罚办法第六条）。")
-            : asked.PersonId == work.Caller.PersonId
-                ? Refusal.OfCaller("same-person", "本人的回避不得由本人决定（生态环境行政处罚办法第六条），请由其他负责人办理。")
+            : work.Caller.Is(asked.PersonId) ? Refusal.OfCaller("same-person", "本人的回避不得由本人决定（生态环境行政处罚办法第六条），请由其他负责人办理。")
             : null
         );
 

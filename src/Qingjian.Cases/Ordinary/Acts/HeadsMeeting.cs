@@ -48,7 +48,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
                 return Refusal.OfField("no-person", "votes", "没有找到参加讨论的人员，请重新选择。");
             var post = leaders.Find(each => each.PersonId == person.PersonId);
             var title = person.JobTitle.Length == 0 && post is not null ? post.PostTitle : person.JobTitle;
-            if ((request.Strict || work.Strict) && post is null && !heads.Include(person, request.On) && person.PersonId != work.Caller.PersonId)
+            if ((request.Strict || work.Strict) && post is null && !heads.Include(person, request.On) && !work.Caller.Is(person.PersonId))
                 return Refusal.OfField(
                     "not-a-head",
                     "votes",

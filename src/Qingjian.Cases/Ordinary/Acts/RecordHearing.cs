@@ -24,7 +24,7 @@ internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing
             return Refusal.Of("no-hearing", "没有待举行的听证，请先通知听证（行政处罚法第六十四条）。");
         if (work.Now < hearing.At)
             return Refusal.Of("hearing-ahead", "听证尚未举行（行政处罚法第六十四条）。");
-        if (work.Caller.PersonId != hearing.ChairId)
+        if (!work.Caller.Is(hearing.ChairId))
             return Refusal.Of("not-chair", $"听证笔录由主持人 {hearing.ChairName} 登记。");
         var notice = await work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == hearing.NoticePaperId, work.Stop);
         return notice.Service is null

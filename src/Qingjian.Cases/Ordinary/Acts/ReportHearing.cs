@@ -18,7 +18,7 @@ internal sealed class ReportHearing(CaseOffice office) : ActOnCase<ReportHearing
         Task.FromResult(
             work.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null } hearing
                 ? Refusal.Of("no-hearing", "没有等待报告的听证，请先登记听证笔录（行政处罚法第六十四条）。")
-            : work.Caller.PersonId != hearing.ChairId ? Refusal.Of("not-chair", $"听证报告由主持人 {hearing.ChairName} 制作。")
+            : !work.Caller.Is(hearing.ChairId) ? Refusal.Of("not-chair", $"听证报告由主持人 {hearing.ChairName} 制作。")
             : null
         );
 

@@ -33,7 +33,7 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
         var file = work.Case;
         if (People(file).FirstOrDefault(each => each.Name == request.Name.Trim()) is not ({ } id, var name))
             return Refusal.OfField("no-person", "name", "所选人员不是本案的承办人、听证主持人或者听证员，请重新选择。");
-        if (request.Own && id != work.Caller.PersonId)
+        if (request.Own && !work.Caller.Is(id))
             return Refusal.OfField("recusal-own", "own", "自行回避由本人提出（生态环境行政处罚办法第六条），请选择自己。");
         file.Recusal = new(id, name, request.Reason.Trim(), request.Own ? name : file.Party.Name, work.Today);
         work.Say(request.Own ? $"{name}自行申请回避" : $"当事人申请{name}回避");

@@ -48,7 +48,7 @@ internal static class InterviewDraft
     }
 
     private static Refusal? Foreign(CaseInterview interview, MattersDb db) =>
-        interview.Handlers.Split('|').Contains(db.Caller.PersonId) ? null : Refusal.Of("not-handler", "询问笔录由本案的承办人记录。");
+        db.Caller.IsAmong(interview.Handlers.Split('|')) ? null : Refusal.Of("not-handler", "询问笔录由本案的承办人记录。");
 
     private static Refusal? Unfit(CaseInterview interview, InterviewText text) =>
         interview.State != InterviewState.Draft ? Refusal.Of("interview-fixed", "笔录已经定稿。还没有入卷的，可以先“退回修改”。")

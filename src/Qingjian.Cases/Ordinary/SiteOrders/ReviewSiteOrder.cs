@@ -11,7 +11,7 @@ internal sealed class ReviewSiteOrder(MattersDb db) : ActOn<SiteOrder, Plain>
     public override Task<bool> Useful(SiteOrder thing, Work work) => Task.FromResult(thing.ReviewedBy is null);
 
     public override async Task<Refusal?> Not(SiteOrder thing, Work work) =>
-        NameList.In(thing.OfficerIds).Contains(work.Caller.PersonId)
+        work.Caller.IsAmong(NameList.In(thing.OfficerIds))
             ? Refusal.OfCaller("same-person", "这份决定是您作出的，请由没有参与的局领导、执法负责人或者监管科室人员审核。")
         : thing.ReviewedBy is { } name ? Refusal.Of("reviewed", $"{name}已经审核过了。")
         : await db.Inspections.AnyAsync(record => record.NotebookId == thing.NotebookId && record.SealedAt != null, work.Stop) ? null

@@ -19,7 +19,7 @@ internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Reques
     public override Task<Refusal?> Not(FileReview thing, Work work) =>
         Task.FromResult(
             thing.Partial(work.Caller)
-                ?? (thing.Scoring?.ById == work.Caller.PersonId ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
+                ?? (work.Caller.Is(thing.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
         );
 
     public override Task<Refusal?> Do(FileReview thing, Request ask, Work work)

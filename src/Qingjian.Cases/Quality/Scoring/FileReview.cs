@@ -69,11 +69,11 @@ internal sealed class FileReview : ILiving<FileReviewState>
 
     /// <summary>Why the caller may not judge this file, or null.</summary>
     public Refusal? Partial(Caller caller) =>
-        Involved.Contains(caller.PersonId) ? Refusal.OfCaller("review-own-case", "您参与过本案的办理，不能评查本案。请由其他人员评查。") : null;
+        caller.IsAmong(Involved) ? Refusal.OfCaller("review-own-case", "您参与过本案的办理，不能评查本案。请由其他人员评查。") : null;
 
     /// <summary>Why the caller may not speak for the officers of the case, or null.</summary>
     public Refusal? NotHandler(Caller caller) =>
-        Handlers.Contains(caller.PersonId) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或者提出异议。");
+        caller.IsAmong(Handlers) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或者提出异议。");
 
     public Standing Standing() => new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", Turns());
 

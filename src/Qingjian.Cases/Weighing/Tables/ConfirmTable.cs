@@ -17,7 +17,7 @@ internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, Confi
     public override Task<Refusal?> Not(OwnTable thing, Work work) =>
         Task.FromResult(
             !Confirms(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
-            : (thing.AmendedBy ?? thing.ImportedBy) == work.Caller.PersonId
+            : work.Caller.Is(thing.AmendedBy ?? thing.ImportedBy)
                 ? Refusal.Of("table-own", "导入或者最后更正裁量表的人不能自己确认，请由另一名法制人员或者局领导核对。")
             : thing.Unmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
             : null

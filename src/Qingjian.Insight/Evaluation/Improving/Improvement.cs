@@ -70,7 +70,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
 
     /// <summary>Why the caller may not judge this work, or null.</summary>
     public Refusal? OwnWork(Caller caller) =>
-        caller.PersonId == OwnerId ? Refusal.OfCaller("improvement-own", "责任人不能验收、调整或者撤销自己的改进事项，请由其他负责人办理。")
+        caller.Is(OwnerId) ? Refusal.OfCaller("improvement-own", "责任人不能验收、调整或者撤销自己的改进事项，请由其他负责人办理。")
         : ByDivision.StartsWith(caller.Division, StringComparison.Ordinal) ? null
         : Refusal.OfCaller("improvement-from-above", "这是上级交办的改进事项，验收、调整和撤销由交办的机关办理。");
 

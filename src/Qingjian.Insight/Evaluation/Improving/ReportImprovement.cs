@@ -9,7 +9,7 @@ internal sealed class ReportImprovement : ActOn<Improvement, ReportImprovement.R
     internal sealed record Request(long Version, [Asks("采取的措施和效果", Most = 2000)] string Report) : IAsk;
 
     public override Task<Refusal?> Not(Improvement thing, Work work) =>
-        Task.FromResult(thing.OwnerId == work.Caller.PersonId ? null : Refusal.OfCaller("improvement-not-owner", $"改进情况由责任人{thing.OwnerName}报告。"));
+        Task.FromResult(work.Caller.Is(thing.OwnerId) ? null : Refusal.OfCaller("improvement-not-owner", $"改进情况由责任人{thing.OwnerName}报告。"));
 
     public override Task<Refusal?> Do(Improvement thing, Request ask, Work work)
     {

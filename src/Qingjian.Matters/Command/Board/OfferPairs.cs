@@ -40,7 +40,7 @@ internal static class OfferPairs
         var recused = await db.Recused(task?.EnterpriseId ?? source?.Id, stop);
         var seals = await db.CaseSeals.Where(seal => seal.ObjectId == taskId).Select(seal => seal.Readers).ToListAsync(stop);
         var able = (await free.In([division], stop)).FindAll(each =>
-            each.PersonId != db.Caller.PersonId
+            !db.Caller.Is(each.PersonId)
             && !recused.ContainsKey(each.PersonId)
             && (task is not { DrawnCrew.Count: > 0 } || task.DrawnCrew.Contains(each.PersonId))
             && seals.TrueForAll(readers => readers.Contains($"|{each.PersonId}|", StringComparison.Ordinal))

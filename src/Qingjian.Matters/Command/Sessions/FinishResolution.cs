@@ -12,7 +12,7 @@ internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishR
 
     public override async Task<Refusal?> Not(Resolution thing, Work work)
     {
-        if (thing.OwnerId != work.Caller.PersonId)
+        if (!work.Caller.Is(thing.OwnerId))
             return Refusal.OfCaller("resolution-of-other", $"这一项由{thing.Owner}负责，由他报告完成。");
         // The visit may lie in another county than the owner's.
         return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == thing.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Stop)

@@ -17,5 +17,5 @@ internal static class RewardLife
 
     /// <summary>Nobody decides on what he proposed.</summary>
     internal static Refusal? NotHis(Reward reward, Caller caller) =>
-        reward.ProposedBy == caller.PersonId ? Refusal.Of("reward-own", "提出奖励的人不能自己审批，请由另一人办理。") : null;
+        caller.Is(reward.ProposedBy) ? Refusal.Of("reward-own", "提出奖励的人不能自己审批，请由另一人办理。") : null;
 }

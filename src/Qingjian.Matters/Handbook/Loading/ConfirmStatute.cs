@@ -20,7 +20,7 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
             return beyond;
         if (thing.Faults() is [var fault, ..])
             return Refusal.Of("statute-incomplete", fault);
-        return thing.EnteredBy == work.Caller.PersonId
+        return work.Caller.Is(thing.EnteredBy)
             ? Refusal.Of("statute-own", "导入或者最后修改文本的人不能自己启用，请另一名法制审核人员或者局领导核对后启用。")
             : null;
     }

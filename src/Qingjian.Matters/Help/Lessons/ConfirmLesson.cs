@@ -8,7 +8,7 @@ internal sealed class ConfirmLesson : ActOn<Lesson, Plain>
 {
     public override Task<Refusal?> Not(Lesson thing, Work work) =>
         Task.FromResult(
-            thing.Readers.Any(reader => reader.PersonId == work.Caller.PersonId) ? Refusal.OfCaller("lesson-read", "您已经确认学过，不用再次确认。") : null
+            thing.Readers.Any(reader => work.Caller.Is(reader.PersonId)) ? Refusal.OfCaller("lesson-read", "您已经确认学过，不用再次确认。") : null
         );
 
     public override Task<Refusal?> Do(Lesson thing, Plain ask, Work work)

@@ -167,7 +167,7 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
     public void Review(string opinion, Work work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);
 
     /// <summary>Whether he registered it, or found the violation on site.</summary>
-    public bool IsHandledBy(Caller caller) => FoundBy.Append(RegisteredBy).Any(person => person == caller.PersonId || person == caller.FormerPersonId);
+    public bool IsHandledBy(Caller caller) => caller.IsAmong(FoundBy.Append(RegisteredBy));
 
     /// <summary>Enters what the giver was told, where he was told something.</summary>
     public void Tell(string? reply, Work work)

@@ -22,7 +22,7 @@ internal static class DraftRecord
 
     /// <summary>Pure: a refusal when the caller is not one of the two.</summary>
     public static Refusal? NotOfCrew(this Inspection record, Caller caller) =>
-        record.Crew.Exists(member => member.PersonId == caller.PersonId)
+        record.Crew.Exists(member => caller.Is(member.PersonId))
             ? null
             : Refusal.OfCaller("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。");
 

@@ -63,7 +63,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
         thing.Sha256 = RecordText.Digest(thing.SealedText);
         (thing.SealedAt, thing.SealedBy) = (work.Now, work.Caller.PersonId);
         // A head who takes in a record from a phone was not on site.
-        var what = thing.Crew.Any(officer => officer.PersonId == work.Caller.PersonId)
+        var what = thing.Crew.Any(officer => work.Caller.Is(officer.PersonId))
             ? "封存现场检查笔录"
             : $"{string.Join('、', thing.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
         work.Say(what).Fixed(thing.Sha256).Act.Enter("evidence.add", thing.Sha256, Encoding.UTF8.GetByteCount(thing.SealedText));

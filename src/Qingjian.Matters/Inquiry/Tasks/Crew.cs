@@ -19,5 +19,5 @@ internal static class Crew
     public static Expression<Func<FieldTask, bool>> IsOutOn(DateOnly day) =>
         t => t.State == TaskState.OnSite || (t.VisitOn == day && (t.State == TaskState.Dispatched || t.State == TaskState.Accepted));
 
-    private static bool Has(this FieldTask task, Caller caller) => task.LeadPersonId == caller.PersonId || task.SecondPersonId == caller.PersonId;
+    private static bool Has(this FieldTask task, Caller caller) => caller.Is(task.LeadPersonId) || caller.Is(task.SecondPersonId);
 }

@@ -20,7 +20,7 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
     /// <summary>Nothing to decide, or the caller asked for it himself.</summary>
     public static Refusal? WhyNot(FieldTask task, Work work) =>
         !task.WaitsForExtra ? Refusal.Of("extra-not-asked", "没有等待批准的超频次检查申请。")
-        : task.ExtraAskedBy == work.Caller.PersonId ? Refusal.OfCaller("extra-own", "申请由您提出，请由另一人批准。")
+        : work.Caller.Is(task.ExtraAskedBy) ? Refusal.OfCaller("extra-own", "申请由您提出，请由另一人批准。")
         : null;
 }
 

@@ -36,7 +36,7 @@ internal static class DeclareInterest
             return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。").ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, stop) is not { } firm)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。").ToProblem();
-        if (await db.Recusals.AnyAsync(r => r.PersonId == db.Caller.PersonId && r.EnterpriseId == firm.Id && r.EndedAt == null, stop))
+        if (db.Caller.IsAmong((await db.Recused(firm.Id, stop)).Keys))
             return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。").ToProblem();
         var row = new Recusal
         {
@@ -61,7 +61,7 @@ internal static class DeclareInterest
 
     private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, EndRequest request, MattersDb db, CancellationToken stop)
     {
-        if (await db.Recusals.FirstOrDefaultAsync(r => r.Id == id && r.PersonId == db.Caller.PersonId, stop) is not { } row)
+        if (await db.Recusals.FirstOrDefaultAsync(r => r.Id == id, stop) is not { } row || !db.Caller.Is(row.PersonId))
             return Problems.NotFound();
         if (row.EndedAt is not null)
             return Refusal.Of("recusal-ended", "这项回避已经解除。").ToProblem();

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Who has declared an interest in an enterprise and must keep away (回避).</summary>
@@ -9,7 +7,5 @@ internal static class FreeOfInterest
     public static async Task<IReadOnlyDictionary<string, string>> Recused(this MattersDb db, string? enterpriseId, CancellationToken stop) =>
         enterpriseId is null
             ? new Dictionary<string, string>()
-            : (await db.Recusals.IgnoreQueryFilters().Where(r => r.EnterpriseId == enterpriseId && r.EndedAt == null).ToListAsync(stop))
-                .GroupBy(r => r.PersonId)
-                .ToDictionary(g => g.Key, g => g.First().Reason);
+            : (await db.StandingRecusals(enterpriseId, stop)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
 }

@@ -30,7 +30,7 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
             .. from each in free
             let his = open.FindAll(task => task.LeadPersonId == each.PersonId || task.SecondPersonId == each.PersonId)
             let busy = his.Count(task => task.VisitOn == day)
-            orderby inspecting.Contains(each.PersonId) descending, each.PersonId == db.Caller.PersonId, near[each.OrganisationId] descending, busy, his.Count
+            orderby inspecting.Contains(each.PersonId) descending, db.Caller.Is(each.PersonId), near[each.OrganisationId] descending, busy, his.Count
             select (each, busy),
         ];
     }

@@ -42,22 +42,10 @@ internal static class ListRecusals
 
     private static IQueryable<Recusal> Rows(MattersDb db)
     {
-        var (me, all) = (db.Caller.PersonId, db.Caller.May(Duty.DispatchTasks));
-        return db.Recusals.AsNoTracking().Where(r => all || r.PersonId == me);
+        var (me, former, all) = (db.Caller.PersonId, db.Caller.FirstPersonId, db.Caller.May(Duty.DispatchTasks));
+        return db.Recusals.AsNoTracking().Where(r => all || r.PersonId == me || r.PersonId == former);
     }
 
     private static Row View(Recusal r, MattersDb db) =>
-        new(
-            r.Id,
-            r.PersonId,
-            r.PersonName,
-            r.EnterpriseId,
-            r.Target,
-            r.Reason,
-            r.DeclaredAt,
-            r.EndedAt,
-            r.EndReason,
-            r.Version,
-            r.PersonId == db.Caller.PersonId
-        );
+        new(r.Id, r.PersonId, r.PersonName, r.EnterpriseId, r.Target, r.Reason, r.DeclaredAt, r.EndedAt, r.EndReason, r.Version, db.Caller.Is(r.PersonId));
 }

@@ -12,14 +12,14 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 
     public override Task<Refusal?> Not(FieldTask thing, Work work) =>
         Task.FromResult(
-            thing.Companions.Any(each => each.PersonId == work.Caller.PersonId && each.Joining != Joining.Informed)
+            thing.Companions.Any(each => work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed)
                 ? null
                 : Refusal.OfCaller("not-companion", "只有协同检查和采样的人员登记。")
         );
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        thing.Companions = [.. thing.Companions.Select(each => each.PersonId == work.Caller.PersonId ? each with { Note = ask.Note.Trim() } : each)];
+        thing.Companions = [.. thing.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = ask.Note.Trim() } : each)];
         work.Because(ask.Note);
         return Task.FromResult<Refusal?>(null);
     }

@@ -15,8 +15,8 @@ internal static class StepRules
     public static Refusal? NotHisStep(this FieldTask task, Caller caller) =>
         ((ILiving)task).Standing().Turns is [{ Of: { } duty } turn, ..]
         && caller.May(duty)
-        && !turn.Except.Contains(caller.PersonId)
-        && (turn.People.Count == 0 || turn.People.Contains(caller.PersonId))
+        && !caller.IsAmong(turn.Except)
+        && (turn.People.Count == 0 || caller.IsAmong(turn.People))
             ? task.OtherRole(caller)
             : Others(task);
 

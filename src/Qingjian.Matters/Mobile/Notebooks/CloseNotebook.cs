@@ -17,7 +17,7 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Noteboo
             record.EndedAt = noted.Sheet?.EndedAt ?? work.Now;
         work.Say($"现场结束，共 {thing.Count} 条记录").Fixed(thing.Head);
         // Whoever only carries the notebook cannot discard the record: that waits until it is whole, and then for a person.
-        return noted.Abandoned is null || work.Caller.PersonId != thing.PersonId ? null : await Discard(noted, work);
+        return noted.Abandoned is null || !work.Caller.Is(thing.PersonId) ? null : await Discard(noted, work);
     }
 
     /// <summary>Discards the record of a visit that was given up, so that its task waits for the visit again.</summary>

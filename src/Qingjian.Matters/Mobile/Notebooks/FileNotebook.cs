@@ -2,12 +2,14 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Sightings;
 using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>入卷: a notebook that is here whole becomes the sealed record, after the server has checked the steps of the law again.</summary>
-internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook closing, TakeSighting sightings) : ActOn<Notebook, FileNotebook.Whole>
+internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook closing, TakeSighting sightings, IPostHolders holders)
+    : ActOn<Notebook, FileNotebook.Whole>
 {
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
@@ -84,12 +86,12 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
         var second = noted.Book.Sent.Crew.First(member => member.PersonId != noted.Book.PersonId);
         var present = noted.Notes.LastOrDefault(note => note.Colleague is not null)?.Colleague switch
         {
-            { Code: { } code } => await PhoneCode.Holds(db, code, noted.Book.Id, second.PersonId, stop),
+            { Code: { } code } => await PhoneCode.Holds(db, holders, code, noted.Book.Id, second.PersonId, stop),
             { FileId: { } photo } => sheet.Exhibits.Any(each => each.FileId == photo),
             _ => false,
         };
         return !present ? $"没有{second.Name}到场的有效记录（扫码或者亮证照片）。"
-            : sheet.Colleague is { } tally && !await PhoneCode.Holds(db, tally, noted.Book.Id, second.PersonId, stop)
+            : sheet.Colleague is { } tally && !await PhoneCode.Holds(db, holders, tally, noted.Book.Id, second.PersonId, stop)
                 ? $"并入笔录的码不是{second.Name}的手机出具的。"
             : sheet.Content.WithdrawalOfferedAt is null ? "没有记录询问当事人是否申请回避。"
             : null;
@@ -118,7 +120,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
                 return null;
             signature = signature with { PersonId = officer.PersonId, Name = officer.Name };
             if (signed.Code is { } code)
-                return await PhoneCode.Holds(db, code, signed.Sheet, officer.PersonId, stop)
+                return await PhoneCode.Holds(db, holders, code, signed.Sheet, officer.PersonId, stop)
                     ? signature with
                     {
                         Code = code,

@@ -32,7 +32,7 @@ internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arrivin
     internal sealed record Reported(string Id, SightingState State, bool Withdrawn, string? RefusedFor, string? ClueId, string? Clue);
 
     /// <summary>Its own officer sends it; whoever dispatches may bring it in from an export.</summary>
-    public static bool MayCarry(Caller caller, string personId) => caller.PersonId == personId || caller.May(Duty.DispatchTasks);
+    public static bool MayCarry(Caller caller, string personId) => caller.Is(personId) || caller.May(Duty.DispatchTasks);
 
     public async Task<Notebook?> Find(string id, CancellationToken stop) =>
         await db.Set<Notebook>().FirstOrDefaultAsync(book => book.Id == id, stop) is { } found

@@ -11,6 +11,7 @@ using Qingjian.Matters.Mobile.Sightings;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
@@ -39,6 +40,7 @@ internal static class OpenNotebook
         MattersDb db,
         Intake intake,
         HouseKeys keys,
+        IPostHolders holders,
         Desk<Notebook> desk,
         CancellationToken stop
     )
@@ -50,6 +52,7 @@ internal static class OpenNotebook
             return Refusal
                 .Of("phone-unknown", "这份记录不是您登记的手机记的。请用本人的账号登录，或者导出后交给派发任务的负责人。")
                 .ToProblem(StatusCodes.Status404NotFound);
+        var owner = await holders.PresentId(phone.PersonId, stop);
         var house = await keys.Get(stop);
         var wrapped = new byte[cover.Key.Length];
         if (
@@ -57,7 +60,8 @@ internal static class OpenNotebook
             || !phone.Signed($"{id}\n{(cover.Writes ? "writes" : "assists")}\n{cover.OrderSeal}\n{cover.Key}", cover.Signature)
             || !Convert.TryFromBase64String(cover.Key, wrapped, out var length)
             || house.Unwrap(wrapped[..length]) is not { Length: 32 }
-            || await (cover.OrderSeal == $"{Found}{cover.Order}" ? Unsent(id, cover, phone, db, stop) : Sent(cover, phone, house, db, stop)) is not { } sent
+            || await (cover.OrderSeal == $"{Found}{cover.Order}" ? Unsent(id, cover, phone, owner, db, stop) : Sent(cover, owner, house, db, stop))
+                is not { } sent
         )
             return Unfit();
 
@@ -68,7 +72,7 @@ internal static class OpenNotebook
             TaskId = sent.Order.TaskId,
             Target = sent.Target,
             PhoneId = phone.Id,
-            PersonId = phone.PersonId,
+            PersonId = owner,
             PersonName = phone.PersonName,
             Writes = cover.Writes,
             Sent = sent.Order,
@@ -77,29 +81,29 @@ internal static class OpenNotebook
             HeardAt = db.Now,
             Head = id,
         };
-        var line = db.Caller.PersonId == phone.PersonId ? $"{phone.PersonName}的手机开始传来记录" : $"从导出文件收入{phone.PersonName}手机上的记录";
+        var line = db.Caller.Is(phone.PersonId) ? $"{phone.PersonName}的手机开始传来记录" : $"从导出文件收入{phone.PersonName}手机上的记录";
         await desk.Keep(book, desk.Begin(book, "open", line, stop).Keep(cover));
         return TypedResults.Ok(await intake.Of(book, null, stop));
     }
 
     // The house signed that he was sent there, wherever the task has gone since.
-    private static async Task<Purpose?> Sent(Cover cover, Phone phone, HouseKeys.Pair house, MattersDb db, CancellationToken stop) =>
+    private static async Task<Purpose?> Sent(Cover cover, string owner, HouseKeys.Pair house, MattersDb db, CancellationToken stop) =>
         db.Caller.May(Duty.HandleTasks)
         && house.Signed(cover.Order, cover.OrderSeal)
         && cover.Order.StartsWith('{')
         && JsonSerializer.Deserialize<FieldOrder>(cover.Order, SignedSheet.Reading) is { } order
-        && order.Crew.Any(member => member.PersonId == phone.PersonId)
+        && order.Crew.Any(member => member.PersonId == owner)
         && await db.Tasks.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(task => task.Id == order.TaskId, stop) is { } sent
             ? new(order, sent.Division, sent.Target)
             : null;
 
     // The second phone may be the first to find a network. It knows the id of the other's notebook only from that phone's screen.
-    private static async Task<Purpose?> Unsent(string id, Cover cover, Phone phone, MattersDb db, CancellationToken stop)
+    private static async Task<Purpose?> Unsent(string id, Cover cover, Phone phone, string owner, MattersDb db, CancellationToken stop)
     {
         if (!IsId(cover.Order) || cover.Writes != (cover.Order == id))
             return null;
         var known = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == cover.Order, stop);
-        return cover.Writes || (db.Caller.May(Duty.HandleTasks) && (known is null || known.SecondId == phone.PersonId))
+        return cover.Writes || (db.Caller.May(Duty.HandleTasks) && (known is null || known.SecondId == owner))
             ? new(new(Notebook.TaskIdAfter(cover.Order), [], db.Today, null, null), known?.Division ?? phone.Division, known?.Target ?? "现场发现")
             : null;
     }

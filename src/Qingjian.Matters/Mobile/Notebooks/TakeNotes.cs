@@ -97,7 +97,7 @@ internal static class TakeNotes
                     Text = text,
                     Sha256 = digest,
                     ReceivedAt = db.Now,
-                    CarriedBy = db.Caller.PersonId == book.PersonId ? null : db.Caller.Name,
+                    CarriedBy = db.Caller.Is(book.PersonId) ? null : db.Caller.Name,
                 }
             );
             if (FieldNote.Of(text)?.Exhibit is { Parts: > 0 and <= MostParts } file && OpenNotebook.IsId(file.FileId) && files.Add(file.FileId))

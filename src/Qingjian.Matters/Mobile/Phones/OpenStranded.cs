@@ -30,7 +30,7 @@ internal static class OpenStranded
 
     private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, HouseKeys keys, CancellationToken stop)
     {
-        if (await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id && each.PersonId == db.Caller.PersonId, stop) is not { } phone)
+        if (await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } phone || !db.Caller.Is(phone.PersonId))
             return Problems.NotFound();
         if (phone.State == PhoneState.Lost)
             return Refusal.Of("phone-lost", "这部手机已经报失。请负责人登记找回，之后自动再试。").ToProblem();

@@ -64,5 +64,5 @@ internal sealed class Phone : ILiving<PhoneState>
     }
 
     private static Refusal? NotHis(Phone phone, Caller caller) =>
-        phone.PersonId == caller.PersonId || caller.May(Duty.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或者派发任务的负责人报失。");
+        caller.Is(phone.PersonId) || caller.May(Duty.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或者派发任务的负责人报失。");
 }

@@ -32,5 +32,5 @@ internal static class SightingLife
             ? null
             : Refusal.OfCaller("sighting-register", "档案由到场的执法人员、负责人或者管理污染源档案的人员建立。");
 
-    private static bool WasThere(this Sighting sighting, Caller caller) => caller.PersonId == sighting.PersonId || caller.PersonId == sighting.SecondId;
+    private static bool WasThere(this Sighting sighting, Caller caller) => caller.Is(sighting.PersonId) || caller.Is(sighting.SecondId);
 }

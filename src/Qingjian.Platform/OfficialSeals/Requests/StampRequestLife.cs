@@ -68,9 +68,7 @@ internal sealed class DropStamp : ActOn<StampRequest, Reasoned>
 {
     public override Task<Refusal?> Not(StampRequest thing, Work work) =>
         Task.FromResult(
-            thing.AskedById == work.Caller.PersonId || work.Caller.May(Duty.ManageSeals)
-                ? null
-                : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
+            work.Caller.Is(thing.AskedById) || work.Caller.May(Duty.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
         );
 
     public override Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)

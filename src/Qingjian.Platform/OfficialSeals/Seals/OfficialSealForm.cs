@@ -72,7 +72,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
             return await drawing.Draw(seal.AgencyName, Typed.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, stop);
         if (fields.PictureFileId is not { } id)
             return seal.Picture.Length > 0 ? new SealPicture(seal.Picture, fields.Millimetres) : Refusal.Of("required", "请上传印章图样，或者选择由系统绘制。");
-        if (await files.Find([id], stop) is not [{ Size: <= LargestPicture } file] || file.By != db.Caller.PersonId)
+        if (await files.Find([id], stop) is not [{ Size: <= LargestPicture } file] || !db.Caller.Is(file.By))
             return Refusal.Of("no-file", $"请重新上传印章图样，图片不超过 {LargestPicture >> 20} MB。");
         await using var content = files.Open(file);
         var bytes = new byte[file.Size];

@@ -57,7 +57,7 @@ internal sealed class Countersignature : ILiving<CountersignatureState>
     public long Version { get; set; }
 
     public Refusal? NotSigner(Caller caller) =>
-        (SignerId is null ? caller.May(Duty.ApproveFiling) : SignerId == caller.PersonId) ? null : Refusal.OfCaller("not-signer", $"须由{Signer}本人签名。");
+        (SignerId is null ? caller.May(Duty.ApproveFiling) : caller.Is(SignerId)) ? null : Refusal.OfCaller("not-signer", $"须由{Signer}本人签名。");
 
     public Standing Standing() =>
         new(

@@ -53,7 +53,7 @@ internal sealed class DeclineCountersignature(IArchivedPapers archive) : Signers
 internal sealed class DropCountersignature : ActOn<Countersignature, Reasoned>
 {
     public override Task<Refusal?> Not(Countersignature thing, Work work) =>
-        Task.FromResult(thing.AskedById == work.Caller.PersonId || work.Caller.May(Duty.ApproveFiling) ? null : thing.NotSigner(work.Caller));
+        Task.FromResult(work.Caller.Is(thing.AskedById) || work.Caller.May(Duty.ApproveFiling) ? null : thing.NotSigner(work.Caller));
 
     public override Task<Refusal?> Do(Countersignature thing, Reasoned ask, Work work)
     {

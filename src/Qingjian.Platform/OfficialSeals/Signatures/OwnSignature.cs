@@ -29,7 +29,7 @@ internal static class OwnSignature
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Save(Request request, PlatformDb db, FileStore files, CancellationToken stop)
     {
-        if (await files.Find([request.FileId], stop) is not [{ Type: "image/png" or "image/jpeg" } file] || file.By != db.Caller.PersonId)
+        if (await files.Find([request.FileId], stop) is not [{ Type: "image/png" or "image/jpeg" } file] || !db.Caller.Is(file.By))
             return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或者上传 PNG、JPG 格式的签名图片。").ToProblem();
         await using var content = files.Open(file);
         if (!Strokes(content, file.Type).Try(out var picture, out var why))

@@ -18,7 +18,7 @@ public static class SignaturePages
         if (await work.Db.SealOf(paper, work.Stop) is null)
             return;
         foreach (var person in people?.Distinct() ?? new string?[] { null }.AsEnumerable())
-            work.Tell(new SignatureDue(paper.Id, capacity, person, person == work.Caller.PersonId && work.Db.Doer is null));
+            work.Tell(new SignatureDue(paper.Id, capacity, person, work.Caller.Is(person) && work.Db.Doer is null));
     }
 
     /// <summary>签名页 by the id of the paper, with the time of its last change, for those of some papers that somebody was asked to sign.</summary>

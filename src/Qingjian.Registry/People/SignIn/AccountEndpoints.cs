@@ -276,7 +276,7 @@ internal static class AccountEndpoints
     {
         if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
             return Problems.NotFound();
-        if (account.PersonId == db.Caller.PersonId)
+        if (db.Caller.Is(account.PersonId))
             return Vocabulary.Refusal.Of("own-account", "不能停用或启用自己的账号，请由另一位安全管理员办理。").ToProblem();
         await db.Commit(await SetDisabled(account, request.Disabled, db, stop) with { Reason = request.Reason }, stop);
         return TypedResults.NoContent();
@@ -294,7 +294,7 @@ internal static class AccountEndpoints
     {
         if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
             return Problems.NotFound();
-        if (account.PersonId == db.Caller.PersonId)
+        if (db.Caller.Is(account.PersonId))
             return Vocabulary.Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。").ToProblem();
         var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).ToListAsync(stop);
         if (PasswordRules.Faults(await policies.InForce(stop), account, posts, request.Password) is { } why)

@@ -67,7 +67,7 @@ internal static class ReissuePasswords
         var accounts = await AccountEndpoints.Mine(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(stop);
         if (accounts.Count < ids.Count)
             return Problems.NotFound();
-        if (accounts.Exists(account => account.PersonId == db.Caller.PersonId))
+        if (accounts.Exists(account => db.Caller.Is(account.PersonId)))
             return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。").ToProblem();
         if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } used)
             return Refusal

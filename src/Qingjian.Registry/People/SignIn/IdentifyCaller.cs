@@ -59,7 +59,7 @@ internal static class IdentifyCaller
                 .Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。")
                 .ToProblem(StatusCodes.Status401Unauthorized);
         // An enrolled phone names its owner, by the id that he had when he enrolled it.
-        if (http.Request.Headers["X-Person"] is [{ } owner] && owner != caller.PersonId && owner != caller.FormerPersonId)
+        if (http.Request.Headers["X-Person"] is [{ } owner] && !caller.Is(owner))
             return Refusal
                 .Of("other-person", "这个浏览器现在登录的是别人的账号。请在“我”里用您自己的账号重新登录。")
                 .ToProblem(StatusCodes.Status401Unauthorized);

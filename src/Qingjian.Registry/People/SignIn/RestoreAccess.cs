@@ -64,5 +64,5 @@ internal static class RestoreAccess
     }
 
     private static Refusal? Fault(Account account, Request request, SignInDb db) =>
-        account.PersonId == db.Caller.PersonId ? Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。") : AskedFields.Fault(request);
+        db.Caller.Is(account.PersonId) ? Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。") : AskedFields.Fault(request);
 }

@@ -54,7 +54,7 @@ internal sealed class ModelUnitReview : ILiving<ModelUnitState>
 
     /// <summary>Why the caller may not judge it, or null.</summary>
     public Refusal? Partial(Caller caller) =>
-        ReviewedIn.StartsWith(caller.Division, StringComparison.Ordinal) && caller.OrganisationId != OrganisationId && caller.PersonId != ApplicantId
+        ReviewedIn.StartsWith(caller.Division, StringComparison.Ordinal) && caller.OrganisationId != OrganisationId && !caller.Is(ApplicantId)
             ? null
             : Refusal.OfCaller("model-unit-own", "示范单位由上一级机关评审和认定，申报单位的人员不能办理。");
 

@@ -61,9 +61,7 @@ internal sealed class Exemption : ILiving<ExemptionState>
     public long Version { get; set; }
 
     public Refusal? Involved(Caller caller) =>
-        caller.PersonId == PersonId || caller.PersonId == ReviewerId
-            ? Refusal.OfCaller("own-exemption", "申请、核查和认定须由不同的人办理，请交给其他人员。")
-            : null;
+        caller.Is(PersonId) || caller.Is(ReviewerId) ? Refusal.OfCaller("own-exemption", "申请、核查和认定须由不同的人办理，请交给其他人员。") : null;
 
     public Standing Standing() =>
         new(

@@ -13,6 +13,6 @@ internal static class ExemptionLife
         .Act<ReviewExemption, ReviewExemption.Request>("review", "核查", Duty.LegalReview, From(Applied).To(Reviewed))
         .Act<DecideExemption, DecideExemption.Request>("decide", "认定", Duty.DecideCases, From(Reviewed).To(Exempted).Or(Lessened, Denied))
         .Act<Plain>("withdraw", "撤回", Duty.HandleTasks, From(Applied, Reviewed).To(Withdrawn), not: (exemption, caller) =>
-            exemption.PersonId == caller.PersonId ? null : Refusal.OfCaller("not-applicant", "申请只能由申请人撤回。")
+            caller.Is(exemption.PersonId) ? null : Refusal.OfCaller("not-applicant", "申请只能由申请人撤回。")
         );
 }

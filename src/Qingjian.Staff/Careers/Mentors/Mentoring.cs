@@ -42,12 +42,10 @@ internal sealed class Mentoring : ILiving<MentoringState>
     public MentoringState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? NotMentor(Caller caller) => caller.PersonId == MentorId ? null : Refusal.OfCaller("not-mentor", $"带教情况由师傅{Mentor}填写。");
+    public Refusal? NotMentor(Caller caller) => caller.Is(MentorId) ? null : Refusal.OfCaller("not-mentor", $"带教情况由师傅{Mentor}填写。");
 
     public Refusal? OwnPair(Caller caller) =>
-        caller.PersonId == MentorId || caller.PersonId == LearnerId
-            ? Refusal.OfCaller("own-mentoring", "师徒本人不能考核自己的结对，请其他负责人办理。")
-            : null;
+        caller.Is(MentorId) || caller.Is(LearnerId) ? Refusal.OfCaller("own-mentoring", "师徒本人不能考核自己的结对，请其他负责人办理。") : null;
 
     public Standing Standing() =>
         new(

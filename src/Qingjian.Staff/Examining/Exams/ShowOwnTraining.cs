@@ -65,7 +65,7 @@ internal static class ShowOwnTraining
     {
         if (await personnel.Find(id, stop) is null)
             return Problems.NotFound();
-        var shown = id == db.Caller.PersonId || db.Caller.May(Duty.KeepStaffFiles) || db.Caller.May(Duty.RunTraining);
+        var shown = db.Caller.Is(id) || db.Caller.May(Duty.KeepStaffFiles) || db.Caller.May(Duty.RunTraining);
         var sittings = db.Sittings.IgnoreQueryFilters().Where(s => s.PersonId == id).OrderByDescending(s => s.BegunAt);
         return TypedResults.Ok(new Record(shown ? await sittings.Select(AsResult).ToListAsync(stop) : null));
     }

@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 internal sealed class HandInSitting(Grading grading) : ActOn<Sitting, Plain>
 {
     public override Task<Refusal?> Not(Sitting thing, Work work) =>
-        Task.FromResult(thing.PersonId == work.Caller.PersonId ? null : Refusal.OfCaller("sitting-own", "答卷由考生本人交卷。"));
+        Task.FromResult(work.Caller.Is(thing.PersonId) ? null : Refusal.OfCaller("sitting-own", "答卷由考生本人交卷。"));
 
     public override async Task<Refusal?> Do(Sitting thing, Plain ask, Work work)
     {

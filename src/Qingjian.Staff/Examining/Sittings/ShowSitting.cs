@@ -23,7 +23,7 @@ internal static class ShowSitting
     {
         if (await db.Sittings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } sitting)
             return Problems.NotFound();
-        var (own, writing) = (sitting.PersonId == db.Caller.PersonId, sitting.State == SittingState.Writing);
+        var (own, writing) = (db.Caller.Is(sitting.PersonId), sitting.State == SittingState.Writing);
         var withheld = writing || (await candidacy.Courses(stop)).Contains(sitting.CourseId);
         if (!own && (withheld || !Centre.IsOf(sitting.CentreDivision, db.Caller)))
             return Problems.NotFound();

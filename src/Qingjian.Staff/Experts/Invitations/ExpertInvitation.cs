@@ -65,13 +65,13 @@ internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHol
 
     /// <summary>The head of enforcement stands in for an inviter who is away.</summary>
     public Refusal? NotInviter(Caller caller) =>
-        caller.PersonId == InviterId || (caller.May(Duty.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
+        caller.Is(InviterId) || (caller.May(Duty.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? null
             : Refusal.OfCaller("invitation-inviter", "这一步由邀请人或者执法负责人办理。");
 
     public Refusal? NotAnswering(Caller caller) =>
         PersonId is null ? NotInviter(caller)
-        : PersonId == caller.PersonId ? null
+        : caller.Is(PersonId) ? null
         : Refusal.OfCaller("invitation-expert", "由受邀的专家本人答复。");
 
     public Standing Standing()

@@ -41,7 +41,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     {
         var caller = db.Caller;
         var leads = caller.May(Duty.DispatchTasks) || caller.May(Duty.DecideCases) || caller.May(Duty.LegalReview);
-        return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(leads || matter.Handlers.Contains(caller.PersonId))
+        return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(leads || caller.IsAmong(matter.Handlers))
                 ? Refusal.Of("invitation-who", "专家由承办人、法制审核人员或者负责人邀请。")
             : matter.Open ? null
             : Refusal.Of("invitation-ended", "该事项已经办结，不能再邀请专家。");
@@ -88,7 +88,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     private async Task<Refusal?> Barred(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken stop) =>
         expert.PersonId is not { } person ? null
         : colleague is null ? Refusal.OfField("invitation-left", "expertId", $"{expert.Name}已不在本市任职，请另选专家，并请负责人更新专家库。")
-        : person == db.Caller.PersonId || matter.Handlers.Contains(person)
+        : db.Caller.Is(person) || matter.Handlers.Contains(person)
             ? Refusal.OfField("invitation-handler", "expertId", $"{expert.Name}参与办理该事项，不能再以专家身份出意见，请另选专家。")
         : matter.Interested.Contains(person) ? Refusal.OfField("invitation-interest", "expertId", $"{expert.Name}申报过与这家企业有利害关系，请另选专家。")
         : await db.IsSealedFrom(matter.Id, person, stop) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先把{expert.Name}加入专案组。")

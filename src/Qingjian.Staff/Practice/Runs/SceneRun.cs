@@ -50,7 +50,7 @@ internal sealed class SceneRun : ILiving<SceneRunState>
     public SceneRunState State { get; set; }
     public long Version { get; set; }
 
-    public Refusal? NotPlayer(Caller caller) => caller.PersonId == PersonId ? null : Refusal.OfCaller("run-player", "实训由本人完成。");
+    public Refusal? NotPlayer(Caller caller) => caller.Is(PersonId) ? null : Refusal.OfCaller("run-player", "实训由本人完成。");
 
     public Refusal? NotPlaying(Work work) => NotPlayer(work.Caller) ?? (work.Now < EndsAt ? null : Refusal.Of("run-over", "时间已到，请结束实训查看成绩。"));
 

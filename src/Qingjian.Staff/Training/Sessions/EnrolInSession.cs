@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Training.Sessions;
 internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSession, Plain>
 {
     public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
-        thing.TrainerId == work.Caller.PersonId || !Centre.Serves(thing.Division, work.Caller)
+        work.Caller.Is(thing.TrainerId) || !Centre.Serves(thing.Division, work.Caller)
             ? Refusal.OfCaller("training-not-for", "这个班面向本辖区的学员，讲师和辖区以外的人员不报名。")
         : await Enrolment.Own(db, thing.Id, work.Stop) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
         : thing.EndsAt <= work.Now ? Refusal.Of("training-over", "这个班已经结束，请报名下一期。")

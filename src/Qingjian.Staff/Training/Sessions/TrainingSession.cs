@@ -51,7 +51,7 @@ internal sealed class TrainingSession : ILiving<TrainingSessionState>, IShared
     public TrainingSessionState State { get; set; }
     public long Version { get; set; }
 
-    public bool IsLedBy(Caller caller) => TrainerId == caller.PersonId || Centre.IsOf(Division, caller);
+    public bool IsLedBy(Caller caller) => caller.Is(TrainerId) || Centre.IsOf(Division, caller);
 
     public Standing Standing() =>
         new(

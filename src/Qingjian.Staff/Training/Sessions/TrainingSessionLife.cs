@@ -28,7 +28,7 @@ internal static class TrainingSessionLife
         .Act<CancelSession, Reasoned>("cancel", "取消培训班", Duty.RunTraining, Way.From(Proposed, Declined, Enrolling).To(TrainingSessionState.Cancelled));
 
     private static Refusal? NotTrainer(TrainingSession session, Caller caller) =>
-        (session.TrainerId is null ? Centre.IsOf(session.Division, caller) : session.TrainerId == caller.PersonId)
+        (session.TrainerId is null ? Centre.IsOf(session.Division, caller) : caller.Is(session.TrainerId))
             ? null
             : Refusal.OfCaller("training-trainer", "由受邀的讲师本人答复；外请讲师的答复由开班单位登记。");
 }

@@ -13,7 +13,7 @@ internal sealed class TestPhone(HttpClient officer, ECDsa key, JsonElement enrol
     public TimeProvider Clock => clock;
     public JsonElement Enrolled => enrolled;
     public string Id => enrolled.Text("id");
-    public string PersonId => enrolled.Text("personId");
+    public string PersonId { get; private set; } = enrolled.Text("personId");
 
     public static async Task<TestPhone> Enrol(HttpClient officer, TimeProvider clock)
     {
@@ -61,6 +61,7 @@ internal sealed class TestPhone(HttpClient officer, ECDsa key, JsonElement enrol
     public async Task<TestNotebook> Begin(string task, bool writes = true)
     {
         var pack = await officer.GetFromJsonAsync<JsonElement>("/api/field/pack");
+        PersonId = pack.Text("personId");
         var job = pack.GetProperty("tasks").EnumerateArray().Single(each => each.Text("id") == task);
         return new(this, job, pack.GetProperty("forms").Text(job.Text("form")), writes);
     }

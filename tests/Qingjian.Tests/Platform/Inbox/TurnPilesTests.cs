@@ -27,7 +27,7 @@ public sealed class TurnPilesTests
             var (box, area) = (Any(InboxBox.Todo, InboxBox.Urged), Any("6110", "611002"));
             var asked = new TurnQuestion(row => row.Box == box && row.Division.StartsWith(area, StringComparison.Ordinal), Now, random.Next(6))
             {
-                PersonId = Any("a", "b", null),
+                PersonIds = Any("a a", "b", "a b", null)?.Split(' '),
                 EvenLapsed = Any(true, false),
                 OnlyOverdue = Any(true, false),
             };
@@ -43,7 +43,7 @@ public sealed class TurnPilesTests
     private static List<TurnRow> Expected(List<TurnRow> rows, TurnQuestion asked, HashSet<string> hidden) =>
         [
             .. rows.Where(row => asked.Addressed(row) && !hidden.Contains(row.ObjectId))
-                .Where(row => asked.PersonId is null || row.People.Length == 0 || row.People.Contains($"|{asked.PersonId}|", StringComparison.Ordinal))
+                .Where(row => asked.PersonIds is null || row.People.Length == 0 || row.People.Split('|').Intersect(asked.PersonIds).Any())
                 .Where(row => !(row.ShowsFrom > Now) && (asked.EvenLapsed || !(row.ShowsUntil <= Now)))
                 .DistinctBy(row => row.ObjectId)
                 .Where(row => !asked.OnlyOverdue || row.DueAt < Now)

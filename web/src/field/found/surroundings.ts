@@ -5,7 +5,7 @@ import { now } from '../link/clock'
 import { online, signedOut } from '../link/link'
 import { keep, kept } from '../vault/shelf'
 import { store } from '../vault/store'
-import { phone, reportsOnly, stage } from '../vault/vault'
+import { followOwner, phone, reportsOnly, stage } from '../vault/vault'
 import type { Area } from './near'
 
 // A city's whole register is too much to fetch with every task.
@@ -17,7 +17,8 @@ export const area = shallowRef<Area>()
 /** Fetches it anew and keeps it. */
 export async function refreshArea() {
   const fresh = await get('/api/field/surroundings')
-  if (!phone.value || fresh.personId !== phone.value.personId) return
+  if (!phone.value) return
+  await followOwner(fresh.personId)
   await keep('surroundings', fresh)
   area.value = fresh
   if (fresh.reportsOnly !== reportsOnly.value) await store.plain.put(phone.value = { ...phone.value, reportsOnly: fresh.reportsOnly }, 'phone')

@@ -3,10 +3,9 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import type { FormDefinition } from '@/ui/answers'
 import { online, signedOut } from '../link/link'
-import { Hindrance } from '../ui/say'
 import { keep, kept } from '../vault/shelf'
 import { store } from '../vault/store'
-import { phone, reportsOnly, stage } from '../vault/vault'
+import { followOwner, reportsOnly, stage } from '../vault/vault'
 
 export type Pack = Schemas['PreparePackPack']
 export type Job = Schemas['PreparePackJob']
@@ -29,10 +28,7 @@ const bare = (whole: Pack): Pack => ({
 /** Fetches it anew and keeps it. */
 export async function refreshPack() {
   const fresh = await get('/api/field/pack')
-  if (fresh.personId !== phone.value?.personId) {
-    signedOut.value = true
-    throw new Hindrance(`现在登录的不是${phone.value?.personName}，请在“我”里重新登录。`)
-  }
+  await followOwner(fresh.personId)
   await keep('pack', fresh)
   await store.plain.put(bare(fresh), 'pack')
   pack.value = fresh

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto'
 import { expect, it, vi } from 'vitest'
 import { call, get } from '@/api/client'
 import { signedOut } from '../link/link'
-import { changePassword, fieldPost, phone, signIn, stage, wake, type Phone } from './vault'
+import { changePassword, fieldPost, followOwner, phone, signIn, stage, wake, type Phone } from './vault'
 
 let named: string | null = null
 const namedPost = () => get('/api/field/now').then(() => named)
@@ -50,5 +50,20 @@ it('neither acts nor signs in as a namesake of the person who enrolled the phone
   await expect(call('POST', '/api/backups')).rejects.toThrow('别人的账号')
   await expect(signIn('tt2', 'own')).rejects.toThrow('这部手机是田甜登记的')
   expect([signedOut.value, done]).toEqual([true, ['POST /api/session', 'DELETE /api/session']])
+  phone.value = undefined
+})
+
+it('follows its account to the person to whom that is joined, and still names the id of the enrolment after a restart', async () => {
+  phone.value = { personId: 'loose', personName: '田甜' } as Phone
+  await followOwner('wrong')
+  await followOwner('tian')
+  const owners: (string | null)[] = []
+  vi.stubGlobal('isSecureContext', true)
+  vi.stubGlobal('fetch', (request: Request) => {
+    owners.push(request.headers.get('X-Person'))
+    return Promise.resolve(Response.json({ duties: ['inspect'] }))
+  })
+  await wake()
+  expect([phone.value.personId, owners]).toEqual(['tian', ['loose']])
   phone.value = undefined
 })

@@ -15,7 +15,7 @@ export type Stage = 'waking' | 'unfit' | 'sign-in' | 'set-up' | 'locked' | 'open
 export const stage = ref<Stage>('waking')
 
 /** The phone as the house knows it. Its key says which phone speaks and opens nothing; a lost phone is reported. */
-export type Phone = Schemas['EnrolPhoneEnrolled'] & { signer: CryptoKey, reportsOnly?: boolean }
+export type Phone = Schemas['EnrolPhoneEnrolled'] & { signer: CryptoKey, reportsOnly?: boolean, enrolledAs?: string }
 export const phone = shallowRef<Phone>()
 /** It is a grid worker's, who reports and has no tasks. */
 export const reportsOnly = computed(() => !!phone.value?.reportsOnly)
@@ -27,7 +27,16 @@ export const session = shallowRef<Answer<'/api/session'>>()
 // An enrolled phone names its owner and no post: it starts without the server, and what waits on it is sent in any post of its officer.
 const shownPost = () => stage.value === 'leading' ? session.value?.post : undefined
 watch([stage, session], () => showPost(shownPost()?.id), { flush: 'sync' })
-watch(phone, () => nameOwner(phone.value?.personId), { flush: 'sync' })
+watch(phone, () => nameOwner(phone.value?.enrolledAs ?? phone.value?.personId), { flush: 'sync' })
+
+/**
+ * Takes the id that the server now gives the owner, who is the only one whom it answers. The id changes when his account is joined to a person.
+ * Requests go on naming the id of the enrolment, so that the phone stays with the account if the joining is taken back.
+ */
+export async function followOwner(personId: string) {
+  const was = phone.value
+  if (was && was.personId !== personId) await store.plain.put(phone.value = { ...was, personId, enrolledAs: was.enrolledAs ?? was.personId }, 'phone')
+}
 
 interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for the house; earlier editions made none. */ forHouse?: string }
 export const vault = shallowRef<Vault>()

@@ -25,7 +25,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
         if (await area.NotCovered(thing, work.Stop) is { } beyond)
             return beyond;
-        if (thing.DraftedBy == work.Caller.PersonId)
+        if (work.Caller.Is(thing.DraftedBy))
             return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或者局领导核对后施行。");
         if (thing.Uploaded)
             return law.Book.Rules.Any(rule => rule.Path == thing.Path)

@@ -88,7 +88,7 @@ internal static class ListDrafts
                 View(draft),
                 draft.Text,
                 [.. trials.Select(trial => View(trial, running.GetValueOrDefault(trial.Id)))],
-                draft.DraftedBy == db.Caller.PersonId,
+                db.Caller.Is(draft.DraftedBy),
                 await db.Steps.AsNoTracking().Of([id]).ToListAsync(stop),
                 await desk.Next(draft, stop)
             )

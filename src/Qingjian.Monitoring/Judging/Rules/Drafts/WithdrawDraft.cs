@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 internal sealed class WithdrawDraft(RuleArea area) : ActOn<RuleDraft, Reasoned>
 {
     public override async Task<Refusal?> Not(RuleDraft thing, Work work) =>
-        thing.DraftedBy == work.Caller.PersonId ? null
+        work.Caller.Is(thing.DraftedBy) ? null
         : RuleDraft.MayEnact(work.Caller) ? await area.NotCovered(thing, work.Stop)
         : Refusal.OfCaller("no-duty", "草案由起草人、法制审核人员或者局领导撤回。");
 

@@ -60,7 +60,7 @@ internal static class BindIdentity
     {
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
             return Problems.NotFound();
-        if (account.PersonId == db.Caller.PersonId)
+        if (db.Caller.Is(account.PersonId))
             return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。").ToProblem();
         if (options.Value.Service is not { } service)
             return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。").ToProblem();

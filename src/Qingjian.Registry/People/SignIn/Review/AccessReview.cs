@@ -83,7 +83,7 @@ internal static class AccessReview
                     ? null
                     : Refusal.Of("changed-by-other", "密钥刚被他人改动，请刷新后核对。");
             var account = await db.Accounts.SingleAsync(each => each.Id == row.AccountId, stop);
-            if (account.PersonId == db.Caller.PersonId && row.Remedy != AccessRemedy.EndToken)
+            if (db.Caller.Is(account.PersonId) && row.Remedy != AccessRemedy.EndToken)
                 return Refusal.Of("own-account", "自己的账号和岗位请由另一位安全管理员办理。");
             bool Ends(Post post) => row.Remedy == AccessRemedy.Disable ? post.PersonId == account.PersonId : post.Id == row.Id;
             if (LastAdministrator.Refuse(lasting, Ends) is { } last)
