@@ -159,9 +159,10 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
     /// <summary>The day the decision on filing (or dismissal) was taken; stops the clock.</summary>
     public DateOnly? FilingDone { get; set; }
 
-    /// <summary>What an informant, a model or a tracing says is no finding, and may name others: it stays out of the record that the party signs.</summary>
+    /// <summary>What an informant, a grid worker, a model or a tracing says is no finding, and may name others: it stays out of the record that the party
+    /// signs.</summary>
     public static readonly Expression<Func<Clue, bool>> IsHearsay = clue =>
-        clue.SourceCode == "public_complaint" || clue.SourceSubcode == "model" || clue.Origin != null;
+        clue.SourceCode == "public_complaint" || clue.SourceSubcode == "model" || clue.SourceSubcode == "grid" || clue.Origin != null;
 
     /// <summary>Enters what the initial review came to.</summary>
     public void Review(string opinion, Work work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);

@@ -387,6 +387,21 @@ public abstract partial class NotebookTests
     }
 
     [Fact]
+    public async Task The_words_of_a_grid_worker_are_not_filled_into_the_record()
+    {
+        var it = await Passing();
+        using var worker = await host.As(Role.GridWorker, "611002");
+        using var dispatcher = await it.Scene.Lead();
+        var clue = ClueOf(await Yard(await TestPhone.Enrol(worker, host.Clock)).Send())[^32..];
+        await it.Scene.Accepted(dispatcher, it.Wang.Officer, await it.Scene.TaskFor(dispatcher, clue));
+
+        var job = (await it.Wang.Officer.Read("/api/field/pack")).GetProperty("tasks")[0];
+
+        job.Text("facts").ShouldContain("14桶");
+        job.GetProperty("known").Text("violation").ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task A_grid_worker_reports_in_his_own_county_and_neither_inspects_nor_reads_more()
     {
         var it = await Passing();

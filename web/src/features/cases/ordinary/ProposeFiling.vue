@@ -159,7 +159,7 @@ async function save() {
               <div>
                 <FormField v-slot="{ id }" class="bare" field="facts" label="案情">
                   <el-input :id="id" v-model="model.facts" type="textarea" :autosize="{ minRows: 2, maxRows: 10 }"
-                    placeholder="笔录中没有认定事实。请写明已经核实的时间、地点和行为，不要照抄举报内容。" />
+                    placeholder="必填。请写明已经核实的时间、地点和行为，不要照抄举报或者网格员上报的内容。" />
                 </FormField>
                 <div class="line">
                   <FormField v-slot="{ id }" field="actTo" label="违法行为起止">
