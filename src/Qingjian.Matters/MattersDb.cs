@@ -45,10 +45,11 @@ internal sealed class MattersDb(
     public async Task<List<(string PersonId, Recusal Row)>> StandingRecusals(string? enterpriseId, CancellationToken stop)
     {
         var all = Recusals.IgnoreQueryFilters().AsNoTracking().Where(row => row.EndedAt == null);
-        List<(string, Recusal)> standing = [];
-        foreach (var row in await (enterpriseId is null ? all : all.Where(row => row.EnterpriseId == enterpriseId)).ToListAsync(stop))
-            standing.Add((await holders.PresentId(row.PersonId, stop), row));
-        return standing;
+        var rows = await (enterpriseId is null ? all : all.Where(row => row.EnterpriseId == enterpriseId)).ToListAsync(stop);
+        if (rows.Count == 0)
+            return [];
+        var joined = await holders.Joined(stop);
+        return rows.ConvertAll(row => (joined.TryGetValue(row.PersonId, out var now) ? now.PersonId : row.PersonId, row));
     }
 
     protected override LambdaExpression? Known(Type entity)

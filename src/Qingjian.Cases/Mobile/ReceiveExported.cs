@@ -44,7 +44,8 @@ internal sealed class ReceiveExported(
             return Refusal.Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。").ToProblem(StatusCodes.Status404NotFound);
         if (phone.State == PhoneState.Lost)
             return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。").ToProblem();
-        var officer = new Doer(await holders.PresentId(phone.PersonId, stop), phone.PersonName, "执法人员");
+        var (owner, name) = await phone.Owner(holders, stop);
+        var officer = new Doer(owner, name, "执法人员");
         IResult answer = Open(request, phone, await keys.Get(stop)) switch
         {
             { Order: { } order } => (await db.DoneBy(officer, () => orders.Handle(order, officer.PersonId, stop))).Result,

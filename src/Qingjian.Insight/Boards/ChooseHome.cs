@@ -20,8 +20,11 @@ internal static class ChooseHome
         home.MapPut("/", Choose).Requires(Duty.ReadReports);
     }
 
-    private static async Task<Ok<Choice>> Read(InsightDb db, CancellationToken stop) =>
-        TypedResults.Ok(new Choice((await db.FindAsync<HomeBoard>([db.Caller.PersonId], stop))?.BoardId ?? ""));
+    private static async Task<Ok<Choice>> Read(InsightDb db, CancellationToken stop)
+    {
+        var home = await db.FindAsync<HomeBoard>([db.Caller.PersonId], stop) ?? await db.FindAsync<HomeBoard>([db.Caller.FormerPersonId], stop);
+        return TypedResults.Ok(new Choice(home?.BoardId ?? ""));
+    }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Choose(Choice choice, InsightDb db, CancellationToken stop)
     {

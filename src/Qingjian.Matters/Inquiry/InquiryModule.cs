@@ -21,6 +21,7 @@ using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Files;
+using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Schedule;
@@ -63,6 +64,7 @@ internal static class InquiryModule
             .AddScoped<MakeTask>()
             .AddScoped<VisitBudget>()
             .AddScoped<CrewFitness>()
+            .AddScoped<IInboxSource, RecusalInbox>()
             .AddScoped<FreestOfficers>()
             .AddScoped<ClueRegister>();
         services.Hears<ExceedanceUpheld, RaiseClueFromExceedance>().Hears<OrderUnanswered, RaiseClueFromUnanswered>();

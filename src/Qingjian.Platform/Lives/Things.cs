@@ -83,6 +83,16 @@ public static class Things
         ];
     }
 
+    /// <summary>Whether anything on which a person has acted, in any area, waits for a step from which he is barred.</summary>
+    public static Task<bool> AwaitsAnotherThan(this ModuleDb db, string personId, CancellationToken stop)
+    {
+        ArgumentNullException.ThrowIfNull(db);
+        var (mark, steps) = (NameList.Of([personId]), db.Set<Step>().Where(step => step.PersonId == personId));
+        return db.Set<TurnRow>()
+            .IgnoreQueryFilters()
+            .AnyAsync(row => row.Box == InboxBox.Todo && row.NotPeople.Contains(mark) && steps.Any(step => step.ObjectId == row.ObjectId), stop);
+    }
+
     /// <summary>The things that the caller has acted on, or that wait for him by name.</summary>
     public static IQueryable<ThingLine> OwnThings(this ModuleDb db)
     {

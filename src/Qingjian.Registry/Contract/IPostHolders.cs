@@ -17,8 +17,8 @@ public interface IPostHolders
     /// <summary>Ids of the organisations in which somebody holds a duty. A turn given to any other lies before nobody.</summary>
     Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken stop);
 
-    /// <summary>The id under which an account acts now, given one under which it acted. The two differ once it has been joined to a person.</summary>
-    Task<string> PresentId(string personId, CancellationToken stop);
+    /// <summary>The person to whom each joined account belongs now, by the id under which it acted before.</summary>
+    Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken stop);
 
     /// <summary>The caller that the holder of a post is, for work done in his name; null when he can no longer work in it.</summary>
     Task<Caller?> Of(string postId, CancellationToken stop);

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Live;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Vocabulary;
@@ -27,7 +28,7 @@ internal static class JoinAccount
     {
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
             return Problems.NotFound();
-        var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, stop) : await Part(account, accounts, stop);
+        var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, stop) : await Part(account, registry, accounts, stop);
         if (!done.Try(out var act, out var why))
             return why.ToProblem();
         await db.Commit(act, stop);
@@ -47,16 +48,23 @@ internal static class JoinAccount
             return Refusal.Of("join-outside", "企业和其他机关的账号不连本单位的人员档案。");
         var title = $"账号 {account.UserName}（{account.DisplayName}）关联人员{person.Name}";
         await accounts.Move(account, personId, stop);
-        account.DisplayName = person.Name;
+        (account.FormerName, account.DisplayName) = (account.DisplayName, person.Name);
         return new Act("account.join", "account", account.Id, title);
     }
 
-    private static async Task<Outcome<Act>> Part(Account account, Accounts accounts, CancellationToken stop)
+    private static async Task<Outcome<Act>> Part(Account account, RegistryDb registry, Accounts accounts, CancellationToken stop)
     {
         if (account.FormerPersonId is not { } former)
             return Refusal.Of("join-none", "这个账号不是后来关联的，没有可以撤销的关联。");
+        // What it submitted stays written under the person's id, so it could approve that itself afterwards.
+        if (registry.Strict && await registry.AwaitsAnotherThan(account.PersonId, stop))
+            return Refusal.Of(
+                "join-submitted",
+                $"这个账号以{account.DisplayName}的名义办的事还在等别人审批。请使用人先取回，或者等审批完再撤销关联；其间可以停用账号。"
+            );
+        var title = $"撤销账号 {account.UserName} 与人员{account.DisplayName}的关联";
         await accounts.Move(account, former, stop);
-        account.FormerPersonId = null;
-        return new Act("account.part", "account", account.Id, $"撤销账号 {account.UserName} 与人员{account.DisplayName}的关联");
+        (account.FormerPersonId, account.FormerName, account.DisplayName) = (null, null, account.FormerName ?? account.DisplayName);
+        return new Act("account.part", "account", account.Id, title);
     }
 }

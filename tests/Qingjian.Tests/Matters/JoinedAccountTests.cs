@@ -39,15 +39,12 @@ public abstract class JoinedAccountTests(HostFixture host)
     {
         var (scene, loose) = (await MattersScene.Set(host), NewId.Make());
         using var author = await host.As(Role.EnforcementLead, personId: loose);
-        var draft = (await author.PostAsJsonAsync("/api/checklists/drafts", new { copyOf = "CK-CEM", revises = false }).Done()).Id();
+        var draft = await Draft(author);
 
         await host.Join(loose, scene.Uncertified);
 
         (await author.Box("todo")).ShouldContain(draft);
-        var form = JsonNode.Parse(await author.GetStringAsync($"/api/checklists/{draft}/questions"))!["form"]!;
-        form["version"] = "1";
-        await author.Take($"/api/checklists/{draft}", "edit", new { form }).Done();
-        await author.Take($"/api/checklists/{draft}", "submit").Done();
+        await Submit(author, draft);
         await host.InScope(services =>
             services
                 .GetRequiredService<SignInDb>()
@@ -55,6 +52,33 @@ public abstract class JoinedAccountTests(HostFixture host)
                 .ExecuteUpdateAsync(set => set.SetProperty(post => post.Role, Role.BureauLeader))
         );
         (await author.Take($"/api/checklists/{draft}", "enact", new { firstDay = "2026-12-25" }).Code()).ShouldBe("checklist-own");
+    }
+
+    [Fact]
+    public async Task A_wrong_joining_is_taken_back_with_its_name_once_nothing_waits_for_approval()
+    {
+        var (scene, loose) = (await MattersScene.Set(host), NewId.Make());
+        using var author = await host.As(Role.EnforcementLead, personId: loose, name: "小华");
+        await host.Join(loose, scene.Uncertified);
+        var draft = await Draft(author);
+        await Submit(author, draft);
+
+        (await host.Part(scene.Uncertified).Code()).ShouldBe("join-submitted");
+        await author.Take($"/api/checklists/{draft}", "reopen").Done();
+        await host.Part(scene.Uncertified).Done();
+
+        (await author.Read("/api/session")).Text("name").ShouldBe("小华");
+    }
+
+    private static async Task<string> Draft(HttpClient author) =>
+        (await author.PostAsJsonAsync("/api/checklists/drafts", new { copyOf = "CK-CEM", revises = false }).Done()).Id();
+
+    private static async Task Submit(HttpClient author, string draft)
+    {
+        var form = JsonNode.Parse(await author.GetStringAsync($"/api/checklists/{draft}/questions"))!["form"]!;
+        form["version"] = "1";
+        await author.Take($"/api/checklists/{draft}", "edit", new { form }).Done();
+        await author.Take($"/api/checklists/{draft}", "submit").Done();
     }
 }
 

@@ -8,4 +8,8 @@ internal static class FreeOfInterest
         enterpriseId is null
             ? new Dictionary<string, string>()
             : (await db.StandingRecusals(enterpriseId, stop)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
+
+    /// <summary>The recusal that keeps one of a task's officers away; null for none.</summary>
+    public static Recusal? Against(this List<(string PersonId, Recusal Row)> standing, FieldTask task) =>
+        standing.Find(each => each.Row.EnterpriseId == task.EnterpriseId && task.Crew.Exists(member => member.PersonId == each.PersonId)).Row;
 }

@@ -36,10 +36,14 @@ internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arrivin
 
     public async Task<Notebook?> Find(string id, CancellationToken stop) =>
         await db.Set<Notebook>().FirstOrDefaultAsync(book => book.Id == id, stop) is { } found
-        && MayCarry(db.Caller, found.PersonId)
+        && (MayCarry(db.Caller, found.PersonId) || await IsOwnPhone(found.PhoneId, stop))
         && (found.IsSighting() || db.Caller.May(Duty.HandleTasks))
             ? found
             : null;
+
+    // A notebook that began to arrive while his account was joined to the wrong person names that person.
+    private async Task<bool> IsOwnPhone(string id, CancellationToken stop) =>
+        db.Caller.Is(await db.Set<Phone>().Where(phone => phone.Id == id).Select(phone => phone.PersonId).FirstOrDefaultAsync(stop));
 
     public async Task<AesGcm> KeyOf(Notebook book, CancellationToken stop) =>
         new((await keys.Get(stop)).Unwrap(Convert.FromBase64String(book.WrappedKey))!, PhoneSeal.Tag);

@@ -52,7 +52,7 @@ internal static class OpenNotebook
             return Refusal
                 .Of("phone-unknown", "这份记录不是您登记的手机记的。请用本人的账号登录，或者导出后交给派发任务的负责人。")
                 .ToProblem(StatusCodes.Status404NotFound);
-        var owner = await holders.PresentId(phone.PersonId, stop);
+        var (owner, name) = await phone.Owner(holders, stop);
         var house = await keys.Get(stop);
         var wrapped = new byte[cover.Key.Length];
         if (
@@ -73,7 +73,7 @@ internal static class OpenNotebook
             Target = sent.Target,
             PhoneId = phone.Id,
             PersonId = owner,
-            PersonName = phone.PersonName,
+            PersonName = name,
             Writes = cover.Writes,
             Sent = sent.Order,
             WrappedKey = cover.Key,
@@ -81,7 +81,7 @@ internal static class OpenNotebook
             HeardAt = db.Now,
             Head = id,
         };
-        var line = db.Caller.Is(phone.PersonId) ? $"{phone.PersonName}的手机开始传来记录" : $"从导出文件收入{phone.PersonName}手机上的记录";
+        var line = db.Caller.Is(phone.PersonId) ? $"{name}的手机开始传来记录" : $"从导出文件收入{name}手机上的记录";
         await desk.Keep(book, desk.Begin(book, "open", line, stop).Keep(cover));
         return TypedResults.Ok(await intake.Of(book, null, stop));
     }

@@ -25,6 +25,6 @@ internal sealed record PhoneCode(string About, string PersonId, string NotebookI
         // He may belong to another office than whoever brings the notebook.
         var phone = await db.Set<Phone>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == code.PhoneId, stop);
         var cut = text.LastIndexOf(':');
-        return phone?.Signed(text[..cut], text[(cut + 1)..]) == true && await holders.PresentId(phone.PersonId, stop) == personId;
+        return phone?.Signed(text[..cut], text[(cut + 1)..]) == true && (await phone.Owner(holders, stop)).PersonId == personId;
     }
 }

@@ -67,6 +67,7 @@ internal sealed class PreparePack(
     /// <param name="Look">Null for tasks far down the list.</param>
     /// <param name="Cause">Null for a task without a clue.</param>
     /// <param name="Outer">Channel and last day of the hotline's order that waits for it, in words.</param>
+    /// <param name="Recused">Name of an officer who has declared an interest since he was sent; null for none.</param>
     internal sealed record Job(
         string Id,
         string Number,
@@ -93,7 +94,8 @@ internal sealed class PreparePack(
         LookHere.Sights? Look,
         IReadOnlyList<SiteData.Outfall> Outlets,
         Cause? Cause,
-        string? Outer
+        string? Outer,
+        string? Recused
     );
 
     /// <summary>Why officers are sent, whatever the plant's own data say.</summary>
@@ -121,6 +123,7 @@ internal sealed class PreparePack(
         var responses = (await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && ids.Contains(clue.TaskId!)).ToListAsync(stop)).ToLookup(clue =>
             clue.TaskId
         );
+        var recusals = await db.StandingRecusals(enterpriseId: null, stop);
         var drafts = await db
             .Inspections.Where(record => ids.Contains(record.TaskId) && record.State == InspectionState.Draft)
             .ToDictionaryAsync(record => record.Id, record => record.Number, stop);
@@ -164,7 +167,8 @@ internal sealed class PreparePack(
                     near && firm is not null ? await look.At(firm, stop) : null,
                     near && firm is not null ? await data.Of(firm.Id, db.Now, stop) : [],
                     task.ClueId is null ? null : await CauseOf(responses[task.Id].FirstOrDefault(), stop),
-                    OuterLimit.Words(task.OuterChannel, task.OuterDueAt)
+                    OuterLimit.Words(task.OuterChannel, task.OuterDueAt),
+                    recusals.Against(task)?.PersonName
                 )
             );
         }

@@ -3,6 +3,7 @@ using System.Text;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry.Contract;
 using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Phones;
@@ -37,6 +38,10 @@ internal sealed class Phone : ILiving<PhoneState>
     public DateTimeOffset EnrolledAt { get; init; }
     public PhoneState State { get; set; }
     public long Version { get; set; }
+
+    /// <summary>Who enrolled it, or the person to whom his account has since been joined.</summary>
+    public async Task<(string PersonId, string Name)> Owner(IPostHolders holders, CancellationToken stop) =>
+        (await holders.Joined(stop)).GetValueOrDefault(PersonId, (PersonId, PersonName));
 
     public Standing Standing() => new("phone", "执法手机", $"{PersonName}的{Name}", PersonName, State.InChinese(), $"/phones/{Id}");
 

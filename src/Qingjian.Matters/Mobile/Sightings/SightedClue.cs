@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 
@@ -41,7 +42,8 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
     /// <summary>Adds the files that have arrived since, in a commit of its own. The clue does not wait for a long film.</summary>
     public async Task Attach(Sighting sighting, Noted noted, CancellationToken stop)
     {
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, stop) is not { } clue)
+        // A grid worker cannot read a clue that was registered while his account was joined to the wrong person.
+        if (await db.Clues.EvenWithheld().FirstOrDefaultAsync(each => each.Id == sighting.ClueId, stop) is not { } clue)
             return;
         var more = noted
             .Exhibits.Where(note => noted.CaptionOf(note.Exhibit!.FileId)?.Left != true)

@@ -10,6 +10,9 @@ internal sealed class Account : IdentityUser<string>
 
     /// <summary>The id under which it acted before it was joined to its person; null for one that always had him, or has nobody.</summary>
     public string? FormerPersonId { get; set; }
+
+    /// <summary>The name that it bore then, where that was kept.</summary>
+    public string? FormerName { get; set; }
     public required string DisplayName { get; set; }
     public bool Disabled { get; set; }
 

@@ -22,8 +22,11 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
     public async Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken stop) =>
         (await Posts(duty, stop)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
 
-    public async Task<string> PresentId(string personId, CancellationToken stop) =>
-        await db.Accounts.Where(each => each.FormerPersonId == personId).Select(each => each.PersonId).FirstOrDefaultAsync(stop) ?? personId;
+    public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken stop) =>
+        await db
+            .Accounts.AsNoTracking()
+            .Where(each => each.FormerPersonId != null)
+            .ToDictionaryAsync(each => each.FormerPersonId!, each => (each.PersonId, each.DisplayName), stop);
 
     public async Task<Caller?> Of(string postId, CancellationToken stop) =>
         await db.HeldOn(db.Today).FirstOrDefaultAsync(each => each.Id == postId, stop) is { } post

@@ -53,4 +53,22 @@ public abstract partial class NotebookTests
         string[] reported = [ClueOf(sent)[^32..], ClueOf(await waiting.Send())[^32..]];
         (await worker.Read("/api/clues")).Each("items", "id").ShouldBe(reported, ignoreOrder: true);
     }
+
+    [Fact]
+    public async Task A_notebook_that_began_to_arrive_under_a_wrong_joining_is_sent_to_its_end()
+    {
+        var it = await Passing();
+        using var worker = await host.As(Role.GridWorker, "611002");
+        var phone = await TestPhone.Enrol(worker, host.Clock);
+        await host.Join(phone.PersonId, it.Scene.Expired);
+        var book = Yard(phone);
+        await book.SendNotes();
+
+        await host.Part(it.Scene.Expired).Done();
+
+        var sent = await book.Send();
+        sent.Text("state").ShouldBe("reported");
+        using var lead = await it.Scene.Lead();
+        (await lead.Read(ClueOf(sent))).GetProperty("files").GetArrayLength().ShouldBe(1);
+    }
 }

@@ -67,6 +67,18 @@ public abstract partial class NotebookTests(HostFixture host)
     }
 
     [Fact]
+    public async Task A_recusal_after_the_dispatch_is_told_to_the_dispatcher_and_on_the_phone()
+    {
+        var outing = await Sent();
+        (await outing.Lead.Box("todo")).ShouldNotContain(outing.TaskId);
+
+        await outing.Li.Officer.PostAsJsonAsync("/api/recusals", new { enterpriseId = outing.Scene.EnterpriseId, reason = "近亲属任职" }).Done();
+
+        (await outing.Lead.Read("/api/inbox?box=todo&kind=回避")).Each("items", "step").ShouldContain("改派（李执法已申报回避）");
+        (await outing.Wang.Officer.Read("/api/field/pack")).Each("tasks", "recused").ShouldBe(["李执法"]);
+    }
+
+    [Fact]
     public async Task A_visit_on_two_phones_becomes_the_sealed_record_with_the_words_that_were_signed()
     {
         var outing = await Sent();

@@ -54,16 +54,16 @@ it('neither acts nor signs in as a namesake of the person who enrolled the phone
 })
 
 it('follows its account to the person to whom that is joined, and still names the id of the enrolment after a restart', async () => {
-  phone.value = { personId: 'loose', personName: '田甜' } as Phone
-  await followOwner('wrong')
-  await followOwner('tian')
+  phone.value = { personId: 'loose', personName: '小田' } as Phone
   const owners: (string | null)[] = []
   vi.stubGlobal('isSecureContext', true)
   vi.stubGlobal('fetch', (request: Request) => {
     owners.push(request.headers.get('X-Person'))
-    return Promise.resolve(Response.json({ duties: ['inspect'] }))
+    return Promise.resolve(Response.json({ name: '田甜', duties: ['inspect'] }))
   })
+  await followOwner('wrong')
+  await followOwner('tian')
   await wake()
-  expect([phone.value.personId, owners]).toEqual(['tian', ['loose']])
+  expect([phone.value.personId, phone.value.personName, new Set(owners)]).toEqual(['tian', '田甜', new Set(['loose'])])
   phone.value = undefined
 })

@@ -35,7 +35,9 @@ watch(phone, () => nameOwner(phone.value?.enrolledAs ?? phone.value?.personId), 
  */
 export async function followOwner(personId: string) {
   const was = phone.value
-  if (was && was.personId !== personId) await store.plain.put(phone.value = { ...was, personId, enrolledAs: was.enrolledAs ?? was.personId }, 'phone')
+  if (!was || was.personId === personId) return
+  const { name } = await get('/api/session')
+  await store.plain.put(phone.value = { ...was, personId, personName: name, enrolledAs: was.enrolledAs ?? was.personId }, 'phone')
 }
 
 interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for the house; earlier editions made none. */ forHouse?: string }

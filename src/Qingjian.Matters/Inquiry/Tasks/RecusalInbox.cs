@@ -1,0 +1,46 @@
+using Microsoft.EntityFrameworkCore;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+
+namespace Qingjian.Matters.Inquiry.Tasks;
+
+/// <summary>Tells the dispatchers of a visit that cannot begin, because one of its officers has declared an interest since he was sent. The page of a draw
+/// names those of its own tasks.</summary>
+internal sealed class RecusalInbox(MattersDb db) : IInboxSource
+{
+    private const string Kind = "回避";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, stop) is not { Count: > 0 } standing)
+            return InboxSlice.Empty;
+        var firms = standing.ConvertAll(each => each.Row.EnterpriseId);
+        var tasks = await db
+            .Tasks.AsNoTracking()
+            .Where(task => firms.Contains(task.EnterpriseId!) && task.DrawId == null)
+            .Where(task => task.State == TaskState.Dispatched || task.State == TaskState.Accepted)
+            .ToListAsync(stop);
+        List<InboxItem> lines =
+        [
+            .. from task in tasks
+            let recusal = standing.Against(task)
+            where recusal is not null
+            orderby task.VisitOn, task.Number
+            select new InboxItem(
+                Kind,
+                task.Id,
+                $"{task.Number} {task.Target}",
+                $"改派（{recusal.PersonName}已申报回避）",
+                recusal.PersonName,
+                recusal.DeclaredAt,
+                task.StepDue,
+                "待改派",
+                $"/tasks/{task.Id}"
+            ),
+        ];
+        return new([.. lines.Take(most)], lines.Count);
+    }
+}
