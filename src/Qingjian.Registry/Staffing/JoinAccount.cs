@@ -60,7 +60,7 @@ internal static class JoinAccount
         if (registry.Strict && await registry.AwaitsAnotherThan(account.PersonId, stop))
             return Refusal.Of(
                 "join-submitted",
-                $"这个账号以{account.DisplayName}的名义办的事还在等别人审批。请使用人先取回，或者等审批完再撤销关联；其间可以停用账号。"
+                $"这个账号以{account.DisplayName}的名义办的事还在等别人审批。请使用人在“已办”里找到并取回，或者等审批完再撤销关联；其间可以停用账号。"
             );
         var title = $"撤销账号 {account.UserName} 与人员{account.DisplayName}的关联";
         await accounts.Move(account, former, stop);

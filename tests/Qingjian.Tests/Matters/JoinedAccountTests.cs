@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
@@ -32,6 +33,23 @@ public abstract class JoinedAccountTests(HostFixture host)
         var own = (await li.Read("/api/recusals")).GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
         await li.PostAsJsonAsync($"/api/recusals/{own.Id()}/end", new { version = own.GetProperty("version"), reason = "亲属已离职" }).Done();
         (await lead.Read(offered)).Each("officers", "personId").ShouldContain(scene.Li);
+    }
+
+    [Fact]
+    public async Task A_task_that_was_given_to_his_person_is_not_accepted_against_his_recusal()
+    {
+        var (scene, loose) = (await MattersScene.Set(host), NewId.Make());
+        using var lead = await scene.Lead();
+        using var li = await scene.Officer(loose, "小李");
+        await li.PostAsJsonAsync("/api/recusals", new { enterpriseId = scene.EnterpriseId, reason = "近亲属任职" }).Done();
+        var task = $"/api/tasks/{await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id())}";
+        await lead.Take(task, "triage", new { priority = "normal", alert = false }).Done();
+        await lead.Take(task, "dispatch", new { lead = scene.Wang, second = scene.Li }).Done();
+
+        await host.Join(loose, scene.Li);
+
+        li.DefaultRequestHeaders.Add(Strictness.Header, "1");
+        (await li.Take(task, "accept").Refused()).Problem.Text("title").ShouldBe("李执法已申报对这家企业回避，请派发人改派。");
     }
 
     [Fact]

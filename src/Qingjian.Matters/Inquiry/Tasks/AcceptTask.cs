@@ -4,9 +4,16 @@ using Qingjian.Vocabulary;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>接受 by one of the two officers.</summary>
-internal sealed class AcceptTask : ActOn<FieldTask, Plain>
+internal sealed class AcceptTask(MattersDb db) : ActOn<FieldTask, Plain>
 {
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.NotOfCrew(work.Caller) ?? thing.StepFault(work.Caller));
+    public override async Task<Refusal?> Not(FieldTask thing, Work work)
+    {
+        if ((thing.NotOfCrew(work.Caller) ?? thing.StepFault(work.Caller)) is { } why)
+            return why;
+        return work.Strict && (await db.StandingRecusals(thing.EnterpriseId, work.Stop)).Against(thing) is { } recusal
+            ? Refusal.Of("officer-recused", $"{recusal.Name}已申报对这家企业回避，请派发人改派。")
+            : null;
+    }
 
     public override Task<Refusal?> Do(FieldTask thing, Plain ask, Work work)
     {

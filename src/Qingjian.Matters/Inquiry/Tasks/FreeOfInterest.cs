@@ -9,7 +9,12 @@ internal static class FreeOfInterest
             ? new Dictionary<string, string>()
             : (await db.StandingRecusals(enterpriseId, stop)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
 
-    /// <summary>The recusal that keeps one of a task's officers away; null for none.</summary>
-    public static Recusal? Against(this List<(string PersonId, Recusal Row)> standing, FieldTask task) =>
-        standing.Find(each => each.Row.EnterpriseId == task.EnterpriseId && task.Crew.Exists(member => member.PersonId == each.PersonId)).Row;
+    /// <summary>The name of a task's officer who has to keep away, and when he declared it; null for none.</summary>
+    public static (string Name, DateTimeOffset DeclaredAt)? Against(this List<(string PersonId, Recusal Row)> standing, FieldTask task)
+    {
+        foreach (var (person, row) in standing)
+            if (row.EnterpriseId == task.EnterpriseId && task.Crew.Find(member => member.PersonId == person) is { } officer)
+                return (officer.Name, row.DeclaredAt);
+        return null;
+    }
 }

@@ -33,12 +33,12 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
                 Kind,
                 task.Id,
                 $"{task.Number} {task.Target}",
-                $"改派（{recusal.PersonName}已申报回避）",
-                recusal.PersonName,
-                recusal.DeclaredAt,
+                $"改派（{recusal.Value.Name}已申报回避）",
+                recusal.Value.Name,
+                recusal.Value.DeclaredAt,
                 task.StepDue,
                 "待改派",
-                $"/tasks/{task.Id}"
+                $"/tasks/{task.Id}?act=reassign"
             ),
         ];
         return new([.. lines.Take(most)], lines.Count);

@@ -168,7 +168,7 @@ internal sealed class PreparePack(
                     near && firm is not null ? await data.Of(firm.Id, db.Now, stop) : [],
                     task.ClueId is null ? null : await CauseOf(responses[task.Id].FirstOrDefault(), stop),
                     OuterLimit.Words(task.OuterChannel, task.OuterDueAt),
-                    recusals.Against(task)?.PersonName
+                    recusals.Against(task)?.Name
                 )
             );
         }

@@ -101,7 +101,7 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
         </li>
         <li class="row">
           <span class="grow hint">{{ job.number }}，{{ job.crew.map(one => one.name).join('、') }}<br>{{ job.known.partyAddress }} {{ job.known.permits }}</span>
-          <button v-if="online && job.state === 'dispatched'" type="button" class="plain" :disabled="busy" @click="accept">接受任务</button>
+          <button v-if="online && job.state === 'dispatched' && !job.recused" type="button" class="plain" :disabled="busy" @click="accept">接受任务</button>
         </li>
       </ol>
     </template>

@@ -35,9 +35,9 @@ const isDone = (job: Job) => notebooks.value.some(row => row.taskId === job.id &
   && (!row.receipt || toMillis(row.receipt.at) > toMillis(pack.value!.madeAt)))
 const jobs = computed(() => (pack.value?.tasks ?? []).filter(job => !isDone(job) && !notebooks.value.some(row => row.taskId === job.id && !isEnded(row))))
 const away = ({ longitude, latitude }: Job) => here.value && longitude !== null && latitude !== null ? metres(here.value, { longitude, latitude }) : undefined
-const due = computed(() => jobs.value.filter(job => job.visitOn <= today))
+const due = computed(() => jobs.value.filter(job => job.visitOn <= today && !job.recused))
 const first = computed(() => begun.value.length > 0 ? undefined
-  : [...due.value].sort((one, other) => (away(one) ?? 1e9) - (away(other) ?? 1e9))[0] ?? jobs.value[0])
+  : [...due.value].sort((one, other) => (away(one) ?? 1e9) - (away(other) ?? 1e9))[0] ?? jobs.value.find(job => !job.recused))
 const series = computed(() => first.value && seriesOf(first.value)[0])
 const rest = computed(() => {
   const moment = now()
@@ -45,6 +45,7 @@ const rest = computed(() => {
 })
 const tones: Record<string, string> = { 'in-time': 'good', near: 'near', overdue: 'bad' }
 const about = (job: Job) => [
+  job.recused && `${job.recused}回避，待改派`,
   job.visitOn > today ? `${dayText(job.visitOn)}去` : '', job.outer, away(job) === undefined ? job.number : distanceText(away(job)!),
 ]
   .filter(Boolean).join('，')

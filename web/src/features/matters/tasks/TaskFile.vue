@@ -51,10 +51,11 @@ const acts = computed(() => buttons(load.data.value?.next, {
   remote: { confirm: '不到现场，改为看监测数据、信用和企业提交的材料？' },
   dismiss: { danger: true },
 }))
-// Whoever has just planned a check goes on to name the officers.
+// Whoever has just planned a check, or was told of a recusal, goes on to name the officers.
 watch(load.data, task => {
-  if (page.route.query.act === 'dispatch' && task?.next.some(one => one.act === 'dispatch' && !one.blocked)) {
-    acting.value = 'dispatch'
+  const wanted = ['dispatch', 'reassign'].find(name => name === page.route.query.act)
+  if (wanted && task?.next.some(one => one.act === wanted && !one.blocked)) {
+    acting.value = wanted
     void router.replace({ path: page.route.path })
   }
 }, { flush: 'post' })

@@ -36,10 +36,9 @@ const join = () => call('POST', `/api/accounts/${props.account.id}/person`, { pe
 
 async function part() {
   const name = plainText(props.account.name)
-  const stays = `关联期间办的事、上报的线索和申报的回避仍记在 ${name} 名下，请提醒使用人核对，并重新申报回避。`
+  const stays = `关联期间办的事、上报的线索和申报的回避仍记在 ${name} 名下，其间起草的草稿不能再改。请提醒使用人核对，并重新申报回避。`
   if (!await confirmAct(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可以关联另一人。${stays}`, '撤销关联')) return
-  await act(() => call('POST', `/api/accounts/${props.account.id}/person`, { personId: null }), '已撤销关联')
-  emit('changed')
+  await act(() => call('POST', `/api/accounts/${props.account.id}/person`, { personId: null }).then(() => emit('changed')), '已撤销关联')
 }
 
 function given() {
