@@ -1,5 +1,5 @@
 // 现场发现: from a yard that no register knows, without a network, to a signed order to rectify; then approval, source and the form of the case.
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
@@ -89,6 +89,8 @@ inOrder([
     await photograph(first)
     await photograph(first)
 
+    // Chromium writes its cookies only every 30 seconds, and a phone that is killed sooner has to sign in again.
+    await until('the cookie on disk', async () => readFileSync(join(folder, 'zhifa1', 'Default', 'Cookies')).includes('qj_session'), 60)
     await first.kill()
     await first.start()
     await first.unlock()
