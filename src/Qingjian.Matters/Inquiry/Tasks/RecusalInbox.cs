@@ -17,10 +17,11 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, stop) is not { Count: > 0 } standing)
             return InboxSlice.Empty;
-        var firms = standing.ConvertAll(each => each.Row.EnterpriseId);
+        var (firms, people) = (standing.ConvertAll(each => each.Row.EnterpriseId), standing.ConvertAll(each => each.PersonId));
         var tasks = await db
             .Tasks.AsNoTracking()
             .Where(task => firms.Contains(task.EnterpriseId!) && task.DrawId == null)
+            .Where(task => people.Contains(task.LeadPersonId!) || people.Contains(task.SecondPersonId!))
             .Where(task => task.State == TaskState.Dispatched || task.State == TaskState.Accepted)
             .ToListAsync(stop);
         List<InboxItem> lines =

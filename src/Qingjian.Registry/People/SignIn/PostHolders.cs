@@ -24,8 +24,13 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
 
     public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken stop) =>
         await db
-            .Accounts.AsNoTracking()
-            .Where(each => each.FormerPersonId != null)
+            .Accounts.Where(each => each.FormerPersonId != null)
+            .Select(each => new
+            {
+                each.FormerPersonId,
+                each.PersonId,
+                each.DisplayName,
+            })
             .ToDictionaryAsync(each => each.FormerPersonId!, each => (each.PersonId, each.DisplayName), stop);
 
     public async Task<Caller?> Of(string postId, CancellationToken stop) =>
