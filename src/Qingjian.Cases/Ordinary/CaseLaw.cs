@@ -147,14 +147,20 @@ internal sealed class CaseLaw(Rulebook book)
         return newer.Count == 0 ? basis : basis with { Candidates = [.. basis.Candidates, .. newer] };
     }
 
-    /// <summary>The duty that was broken, by the chosen basis; before one is chosen, by the cause, where it names a single one. Null otherwise.</summary>
+    /// <summary>The duty that was broken, by the chosen basis; before one is chosen, by the presumed rows. Null where they name no single one.</summary>
     public string? Violated(Violation one)
     {
         if (Basis(one) is { Chosen.ViolatedLaw.Length: > 0 } basis)
             return basis.Broken().ViolatedLaw;
-        var rows = book.Causes(one.ActTo).Of(one.CauseCode).Where(c => c.HoldsOn(one.ActTo)).GroupBy(c => c.Rank).MinBy(same => same.Key);
-        var duties = (rows?.ToList() ?? []).Select(c => c.LawArticle).Distinct().ToList();
-        return one.Law is null && duties is [{ Length: > 0 } only] ? only : null;
+        return one.Law is null && Presumed(one).Select(c => c.LawArticle).Distinct().ToList() is [{ Length: > 0 } only] ? only : null;
+    }
+
+    /// <summary>The rows that stand for the basis until one is chosen: the one picked at the filing, else the general one, which has no item. Without
+    /// either, all of the highest rank.</summary>
+    public IReadOnlyList<Cause> Presumed(Violation one)
+    {
+        var rows = book.Causes(one.ActTo).Of(one.CauseCode).Where(c => c.HoldsOn(one.ActTo)).OrderBy(c => c.Rank).ToList();
+        return (rows.Find(c => c.Key == one.CauseKey) ?? rows.Find(c => c.Item is null)) is { } row ? [row] : rows.FindAll(c => c.Rank == rows[0].Rank);
     }
 
     /// <summary>Why one of the violations of a case may no longer be punished, or null.</summary>

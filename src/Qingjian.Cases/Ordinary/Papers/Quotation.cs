@@ -51,16 +51,9 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
         return FullTitles.Into(paper, Titles([duty, penalty]));
     }
 
-    /// <summary>The chosen basis; before one is chosen, the ordinary tier of the item picked at filing, or of the only article that punishes the breach of the
-    /// duty. Null otherwise.</summary>
-    public LawCandidate? Basis(Violation one)
-    {
-        if (law.Basis(one) is { } basis)
-            return basis.Chosen;
-        var duty = law.Violated(one);
-        var rows = law.Candidates(one.CauseCode, one.ActTo, one.ActTo).Where(each => each.ViolatedLaw == duty && each.Tier?.Id is null).ToList();
-        return rows is [var only] ? only : rows.Find(each => each.Key == one.CauseKey);
-    }
+    /// <summary>The chosen basis; before one is chosen, the ordinary tier of the one row that stands for it and names the duty. Null otherwise.</summary>
+    public LawCandidate? Basis(Violation one) =>
+        law.Basis(one)?.Chosen ?? (law.Presumed(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
 
     /// <summary>The paper with the full title of each law that is cited or loaded, and of each emission standard that held during the acts.</summary>
     public IReadOnlyList<Block> Titled(IReadOnlyList<Block> blocks, Case file) =>
