@@ -70,4 +70,5 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ReleasedDataMoved(MovedHost host) : Format1Tests(host), IClassFixture<MovedHost>;

@@ -71,12 +71,8 @@ public abstract class Format1Tests(ReleasedHost host) : ReleasedDataTests(host)
     }
 }
 
-public abstract class Format2Tests(ReleasedHost host) : ReleasedDataTests(host)
+public abstract class LaterFormatTests(ReleasedHost host) : ReleasedDataTests(host)
 {
-    [Fact]
-    public void No_later_migration_changes_a_table_without_rows() =>
-        Fixture.Untried.ShouldBeEmpty("Add rows that the released program wrote, as tests/released/README.md says under \"More rows\".");
-
     [Fact]
     public async Task Each_stored_file_opens_through_what_holds_it_and_for_no_administrator()
     {
@@ -91,22 +87,37 @@ public abstract class Format2Tests(ReleasedHost host) : ReleasedDataTests(host)
         }
     }
 
-    // The short run asks each question once, of one of those who got most rows; the long one asks it of everybody.
+    // The short form asks each question once, of one of those who got most rows; the long one asks it of everybody.
+    // PostgreSQL answers the queries of SQLite too, so the short form asks only a third of the questions there.
     private protected override IEnumerable<Asked> Chosen(IEnumerable<Asked> all) =>
-        all.GroupBy(each => each.Question)
+        all.Where(each => Fixture.Kind == StorageKind.Embedded || Host.Abuse.Campaign.Asks(each.Question))
+            .GroupBy(each => each.Question)
             .SelectMany(same => same.OrderByDescending(each => each.Answer.Total ?? each.Answer.Ids?.Count).Take(Campaign.Size(1, int.MaxValue)))
             // The total of the audit trail counts the questions themselves, which were asked after the data were copied.
             .Select(each => each.Question == "/api/audit" ? each with { Answer = each.Answer with { Total = null } } : each);
 }
 
+public abstract class NewestFormatTests(ReleasedHost host) : LaterFormatTests(host)
+{
+    [Fact]
+    public void No_later_migration_changes_a_table_without_rows() =>
+        Fixture.Untried.ShouldBeEmpty("Add rows that the released program wrote, as tests/released/README.md says under \"More rows\".");
+}
+
+[Trait("run", "full")]
 public sealed class ReleasedDataOnSqlite(ReleasedSqliteHost host) : Format1Tests(host), IClassFixture<ReleasedSqliteHost>;
 
+[Trait("run", "full")]
 public sealed class ReleasedDataOnPostgres(ReleasedPostgresHost host) : Format1Tests(host), IClassFixture<ReleasedPostgresHost>;
 
-public sealed class Format2OnSqlite(Format2SqliteHost host) : Format2Tests(host), IClassFixture<Format2SqliteHost>;
+[Trait("run", "full")]
+public sealed class Format2OnSqlite(Format2SqliteHost host) : LaterFormatTests(host), IClassFixture<Format2SqliteHost>;
 
-public sealed class Format2OnPostgres(Format2PostgresHost host) : Format2Tests(host), IClassFixture<Format2PostgresHost>
-{
-    // The short run asks all questions on SQLite, where PostgreSQL answers their queries too, and a third of them here.
-    private protected override IEnumerable<Asked> Chosen(IEnumerable<Asked> all) => base.Chosen(all).Where(each => Host.Abuse.Campaign.Asks(each.Question));
-}
+[Trait("run", "full")]
+public sealed class Format2OnPostgres(Format2PostgresHost host) : LaterFormatTests(host), IClassFixture<Format2PostgresHost>;
+
+[Trait("run", "quick")]
+public sealed class Format3OnSqlite(Format3SqliteHost host) : NewestFormatTests(host), IClassFixture<Format3SqliteHost>;
+
+[Trait("run", "full")]
+public sealed class Format3OnPostgres(Format3PostgresHost host) : NewestFormatTests(host), IClassFixture<Format3PostgresHost>;

@@ -10,15 +10,16 @@ namespace Qingjian.Tests.Released;
 /// any more.</summary>
 public abstract class ReleasedHost : HostFixture
 {
-    private readonly StorageKind kind;
     private readonly ReleasedFormat format;
 
     protected ReleasedHost(StorageKind kind, int format = 1)
         : base(kind)
     {
-        (this.kind, this.format) = (kind, new(format));
+        (Kind, this.format) = (kind, new(format));
         Clock.Set(DateTimeOffset.Parse(File.ReadAllText(PathOf("clock")), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal));
     }
+
+    public StorageKind Kind { get; }
 
     /// <summary>What the migrations of this program took from the released rows, one line a table; empty when nothing.</summary>
     public IReadOnlyList<string> Lost { get; protected set; } = [];
@@ -27,7 +28,7 @@ public abstract class ReleasedHost : HostFixture
     public IReadOnlyList<string> Untried { get; private set; } = [];
 
     /// <summary>What people got from the released program on these data.</summary>
-    public virtual string Answers => PathOf(kind == StorageKind.Embedded ? "answers-sqlite.json.gz" : "answers-postgres.json.gz");
+    public virtual string Answers => PathOf(Kind == StorageKind.Embedded ? "answers-sqlite.json.gz" : "answers-postgres.json.gz");
 
     /// <summary>A file of the released format.</summary>
     protected string PathOf(string file) => format.PathOf(file);
@@ -36,15 +37,15 @@ public abstract class ReleasedHost : HostFixture
 
     protected override async Task<string?> Furnish()
     {
-        var archive = PathOf(kind == StorageKind.Embedded ? "sqlite.tar.gz" : "postgres-folder.tar.gz");
+        var archive = PathOf(Kind == StorageKind.Embedded ? "sqlite.tar.gz" : "postgres-folder.tar.gz");
         await using (var packed = new GZipStream(File.OpenRead(archive), CompressionMode.Decompress))
             await TarFile.ExtractToDirectoryAsync(packed, Folder, overwriteFiles: false);
-        var database = kind == StorageKind.Postgres ? PostgresServer.Restore(PathOf("postgres.dump")) : null;
-        foreach (var file in SqlFiles.In(PathOf("more-rows"), kind))
+        var database = Kind == StorageKind.Postgres ? PostgresServer.Restore(PathOf("postgres.dump")) : null;
+        foreach (var file in SqlFiles.In(PathOf("more-rows"), Kind))
             await StoredRows.Add(Folder, database, await File.ReadAllTextAsync(file));
         var released = await StoredRows.Read(Folder, database);
-        Untried = format == ReleasedFormat.All[^1] ? LaterMigrations.OnEmptyTables(released, kind) : [];
-        await PreparedHouse.Migrate(kind, Folder, database);
+        Untried = format == ReleasedFormat.All[^1] ? LaterMigrations.OnEmptyTables(released, Kind) : [];
+        await PreparedHouse.Migrate(Kind, Folder, database);
         Lost = await released.LostIn(Folder, database);
         return database;
     }
@@ -57,3 +58,7 @@ public sealed class ReleasedPostgresHost() : ReleasedHost(StorageKind.Postgres);
 public sealed class Format2SqliteHost() : ReleasedHost(StorageKind.Embedded, format: 2);
 
 public sealed class Format2PostgresHost() : ReleasedHost(StorageKind.Postgres, format: 2);
+
+public sealed class Format3SqliteHost() : ReleasedHost(StorageKind.Embedded, format: 3);
+
+public sealed class Format3PostgresHost() : ReleasedHost(StorageKind.Postgres, format: 3);
