@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # PostgreSQL servers of a benchmark's own, on free ports of this machine.
-bin=/usr/lib/postgresql/15/bin
+bin=$(. scripts/setup.sh; postgres_bin) || { echo "The benchmarks need PostgreSQL 15 or later: apt-get install postgresql" >&2; exit 2; }
 as=()
 [ "$(id -u)" -ne 0 ] || as=(setpriv --reuid=postgres --regid=postgres --clear-groups env -C / HOME=/tmp)
 

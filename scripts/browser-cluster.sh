@@ -1,6 +1,6 @@
 # Part of browser-test.sh: PostgreSQL, two workers and two web programs, each with a folder of its own, behind an nginx that takes them in turn.
 # Uses $data, $port, $gateway, serve and free; adds to $started.
-postgres=/usr/lib/postgresql/15/bin database=$(free) one=$(free) two=$(free)
+postgres=$(postgres_bin) database=$(free) one=$(free) two=$(free)
 owner=()
 mkdir "$data/postgres"
 if [ "$(id -u)" = 0 ]; then

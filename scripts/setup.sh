@@ -18,10 +18,20 @@ need_node() {
   local version
   version=$(node --version 2>/dev/null || true)
   case "$version" in
-    v2[0-9].*|v[3-9][0-9].*) ;;
+    v20.19.*|v20.[2-9][0-9].*|v2[1-9].*|v[3-9][0-9].*) ;;
     "") echo "需要 Node.js 20，没有找到 node。请安装后再试。 (Node.js 20 is needed; node was not found.)" >&2; exit 2 ;;
-    *) echo "需要 Node.js 20 以上，现在是 $version。请更新。 (Node.js 20 or newer is needed; this is $version.)" >&2; exit 2 ;;
+    *) echo "需要 Node.js 20.19 以上，现在是 $version。请更新。 (Node.js 20.19 or newer is needed; this is $version.)" >&2; exit 2 ;;
   esac
+  command -v npm >/dev/null || { echo "没有找到 npm。请执行 apt-get install npm。 (npm is needed; Debian packs it apart from Node.js.)" >&2; exit 2; }
+}
+
+# The folder of PostgreSQL's programs: the one on the PATH, else the system's oldest from version 15 on. Fails where there is none.
+postgres_bin() {
+  local found
+  for found in $(command -v initdb) /usr/lib/postgresql/{15..99}/bin/initdb; do
+    [ ! -x "$found" ] || { dirname "$(realpath "$found")"; return; }
+  done
+  return 1
 }
 
 patroni_packages=(patroni python3-etcd etcd-server etcd-client pgbackrest jq)
@@ -30,13 +40,16 @@ has_patroni() { type patroni etcd etcdctl pgbackrest jq >/dev/null 2>&1; }
 # What the unit of systemd sets for the program.
 as_the_service() { export $(sed -n 's/^Environment=//p' scripts/debian/qingjian.service); }
 
+# Compiler and build live for minutes and make gigabytes of short-lived objects. These settings take a fifth off their time.
+for_compiler() {
+  DOTNET_TieredPGO=0 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=0x10000000 DOTNET_EnableWriteXorExecute=0 "$@"
+}
+
+# build_server [SOLUTION]: the program and the simulator, or all projects of a solution. Each is shown when it is compiled.
 build_server() {
+  local solution=${1:-scripts/program.slnf}
   step "Building the server"
-  local options=(-c Release -v q)
-  # The analyzers take minutes, and CI has run them on the code of a fresh clone.
-  [ -d src/Qingjian.Host/bin ] || options+=(-p:RunAnalyzers=false)
-  quietly dotnet build src/Qingjian.Host "${options[@]}" -p:OpenApiGenerateDocumentsOnBuild=true
-  quietly dotnet build tools/Qingjian.Simulator "${options[@]}"
+  for_compiler dotnet build "$solution" -c Release -v m -tl:off 2>&1 | node scripts/build-progress.mjs "$solution" $((SECONDS - started))
 }
 
 fetch_pages() {
@@ -47,8 +60,12 @@ fetch_pages() {
   fi
 }
 
+# Writes web/src/api/openapi.json from the built server. The pages take their types, forms and lists from it.
+describe_interface() { quietly for_compiler dotnet msbuild src/Qingjian.Host -t:GenerateOpenApiDocuments -p:Configuration=Release; }
+
 build_pages() {
   fetch_pages
+  describe_interface
   if [ ! -f web/dist/index.html ] || [ -n "$(find web -newer web/dist/index.html -type f -not -path 'web/node_modules/*' -not -path 'web/dist/*' -not -path 'web/tests/*' -print -quit)" ] ||
     # The manual is part of the pages; its folder shows a page that was removed.
     [ -n "$(find docs/zh docs/images -newer web/dist/index.html -print -quit)" ]; then
@@ -56,6 +73,16 @@ build_pages() {
     (cd web && quietly npm run build)
   fi
 }
+
+# beside COMMAND...: starts it in the background as a group of its own, which stop_beside ends with all its children.
+besides=()
+beside() {
+  set -m
+  "$@" </dev/null &
+  set +m
+  besides+=("-$!")
+}
+stop_beside() { [ ${#besides[@]} -eq 0 ] || kill -- "${besides[@]}" 2>/dev/null || true; }
 
 # Runs a step without its chatter; when it fails, all of it is shown.
 quietly() {

@@ -57,7 +57,7 @@ internal static class IngestBench
             var report = new StringBuilder();
             report.AppendLine(
                 CultureInfo.InvariantCulture,
-                $"ingest {(source is null ? "SQLite synchronous=FULL" : "PostgreSQL 15")}: {result.Answers / result.Seconds:N0} packets/s answered over "
+                $"ingest {(source is null ? "SQLite synchronous=FULL" : "PostgreSQL")}: {result.Answers / result.Seconds:N0} packets/s answered over "
                     + $"{connections} connections, one packet in flight each"
             );
             report.AppendLine(

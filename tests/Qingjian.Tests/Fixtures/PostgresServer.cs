@@ -4,7 +4,7 @@ using Npgsql;
 namespace Qingjian.Tests.Fixtures;
 
 /// <summary>
-/// One PostgreSQL 15 of our own for the whole run, on a free loopback port, with the durability settings the product asks for.
+/// One PostgreSQL of our own for the whole run, on a free loopback port, with the durability settings the product asks for.
 /// <c>QINGJIAN_TEST_POSTGRES</c> may name a running one instead. Each test class takes a database of its own.
 /// </summary>
 public static class PostgresServer
@@ -13,14 +13,20 @@ public static class PostgresServer
     private static readonly Lazy<string> Ordinary = new(() => Start(checksums: false));
     private static int databases;
 
+    // The same choice as that of postgres_bin in scripts/setup.sh.
     private static string Bin =>
-        Directory.Exists("/usr/lib/postgresql/15/bin")
-            ? "/usr/lib/postgresql/15/bin"
-            : throw new InvalidOperationException("PostgreSQL 15 is not installed; ./test installs it.");
+        (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(':')
+            .Concat(Enumerable.Range(15, 85).Select(version => $"/usr/lib/postgresql/{version}/bin"))
+            .Select(folder => new FileInfo(Path.Combine(folder, "initdb")))
+            .Where(program => program.Exists)
+            .Select(program => Path.GetDirectoryName((program.ResolveLinkTarget(returnFinalTarget: true) ?? program).FullName))
+            .FirstOrDefault()
+        ?? throw new InvalidOperationException("PostgreSQL 15 or later is not installed; ./test installs it.");
 
     /// <summary>Connection string of a fresh database: an empty one, or a copy of another that nobody is connected to.</summary>
     /// <param name="copyOf">Name of the database to copy.</param>
-    /// <param name="checksums">False for a server of its own as <c>initdb</c> makes it when told nothing.</param>
+    /// <param name="checksums">False for a server of its own without them, as <c>initdb</c> makes it before version 18.</param>
     public static string NewDatabase(string? copyOf = null, bool checksums = true)
     {
         var server = (checksums ? Server : Ordinary).Value;
@@ -75,20 +81,10 @@ public static class PostgresServer
         Execute(
             asRoot,
             $"{Bin}/initdb",
-            [
-                "-D",
-                $"{folder}/data",
-                "-U",
-                "qingjian",
-                "-A",
-                "trust",
-                "-E",
-                "UTF8",
-                "--locale=C.UTF-8",
-                "--no-sync",
-                .. checksums ? (string[])["--data-checksums"] : [],
-            ]
+            ["-D", $"{folder}/data", "-U", "qingjian", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8", "--no-sync", "--data-checksums"]
         );
+        if (!checksums)
+            Execute(asRoot, $"{Bin}/pg_checksums", "--disable", "--no-sync", "-D", $"{folder}/data");
         Execute(
             asRoot,
             $"{Bin}/pg_ctl",
