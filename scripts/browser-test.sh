@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts a private demo city on free ports and walks it in real Chromium. With QINGJIAN_CLUSTER=1 a cluster serves it.
-# It walks the main journeys, or the walks that are named; with QINGJIAN_LONG=1 and no name all.
+# It walks those whose file or title has one of the words that are given, and all without a word. QINGJIAN_LONG=1 gives them their full size.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/setup.sh
@@ -23,11 +23,15 @@ await() {
   exit 1
 }
 trap 'kill "${started[@]}" 2>/dev/null; wait 2>/dev/null; rm -rf "$data"' EXIT
-if [ -n "${QINGJIAN_CLUSTER:-}" ]; then . scripts/browser-cluster.sh; else serve server "$port" --Gateway:Address=127.0.0.1 --Gateway:Port="$gateway"; fi
-await "$port/api/demo/accounts"
-dotnet "$simulator" city --file demo/city.json --host 127.0.0.1 --port "$gateway" --history-days 2 >"$data/simulator.log" 2>&1 &
-started+=($!)
+# These start an installation of their own.
+own='(cameras|clean-visit|demo|field-campaign|found|on-the-spot|opening|video-call)(\.walk\.mjs)?'
+if ! [[ "$* " =~ ^($own\ )+$ ]]; then
+  if [ -n "${QINGJIAN_CLUSTER:-}" ]; then . scripts/browser-cluster.sh; else serve server "$port" --Gateway:Address=127.0.0.1 --Gateway:Port="$gateway"; fi
+  await "$port/api/demo/accounts"
+  dotnet "$simulator" city --file demo/city.json --host 127.0.0.1 --port "$gateway" --history-days 2 >"$data/simulator.log" 2>&1 &
+  started+=($!)
+fi
 cd web && QINGJIAN_URL="http://127.0.0.1:$port" QINGJIAN_GATEWAY="127.0.0.1:$gateway" QINGJIAN_WALKS=$(IFS='|'; echo "$*") npm run --silent browser-test
 code=$?
-[ $code -eq 0 ] || grep -E -A4 '^(warn|fail|crit):' "$data"/*.log | cut -c1-300 | tail -20
+[ $code -eq 0 ] || grep -sE -A4 '^(warn|fail|crit):' "$data"/*.log | cut -c1-300 | tail -20
 exit $code

@@ -4,7 +4,7 @@
 suite() {
   local name=$1 log=.run/tests/$1.log begin=$SECONDS TIMEFORMAT='%0U + %0S' code p=0 f=0
   shift
-  { time "$@" >"$log" 2>&1; } 2>".run/tests/$name.time"
+  { time ("$@") >"$log" 2>&1; } 2>".run/tests/$name.time"
   code=$?
   # dotnet test: "Passed!  - Failed: 0, Passed: 12, …"; our own walks: "12 passed, 0 failed".
   while read -r a b; do p=$((p + a)); f=$((f + b)); done < <(
@@ -19,22 +19,26 @@ suite() {
   if [ "$f" -gt 0 ]; then grep -vE '^\s+at |^(info|warn|dbug):|^ +(✓|-) +[0-9]+ ' "$log" | tail -60; fi
 }
 
-# tests PROJECT [OPTION...]: the .NET tests of a project.
+# tests NAME PROJECT [OPTION...]: the .NET tests of a project.
 tests() {
-  local project=$1 results=.run/tests/$1.trx run=(dotnet test "tests/$1" -c Release --no-build --nologo) again
-  shift
-  suite "$project" "${run[@]}" --results-directory .run/tests --logger "trx;LogFileName=$project.trx" "$@"
+  local name=$1 results=.run/tests/$1.trx run=(dotnet test "tests/$2" -c Release --no-build --nologo) again
+  # Each collection has to look through the models and queries of all hosts, so fewer collections save more than the memory costs.
+  [ "$2" != Qingjian.Tests ] || run=(env DOTNET_GCgen0size=0x20000000 "${run[@]}")
+  shift 2
+  suite "$name" "${run[@]}" --results-directory .run/tests --logger "trx;LogFileName=$name.trx" "$@"
   [ -f "$results" ] || return
-  node scripts/results.mjs skipped "$results" >>".run/tests/$project.log"
-  again=$(node scripts/results.mjs again ".run/tests/$project.log" "$results")
-  [ -z "$again" ] || second_try "$project" "$again" "${run[@]}" --filter "FullyQualifiedName=${again// /|FullyQualifiedName=}"
+  node scripts/results.mjs skipped "$results" >>".run/tests/$name.log"
+  again=$(node scripts/results.mjs again ".run/tests/$name.log" "$results")
+  [ -z "$again" ] || second_try "$name" "$again" "${run[@]}" --filter "FullyQualifiedName=${again// /|FullyQualifiedName=}"
 }
 
-# The second try of walks, on a demo city of their own, once the lanes are through.
-walks_alone() {
-  local again
-  again=$(node scripts/results.mjs again .run/tests/browser.log)
-  [ -z "$again" ] || second_try browser "$again" scripts/browser-test.sh $again
+# walks NAME WORD...: the browser tests whose file or title has one of the words.
+walks() {
+  local name=$1 again
+  shift
+  QINGJIAN_PART=$name suite "$name" scripts/browser-test.sh "$@"
+  again=$(node scripts/results.mjs again ".run/tests/$name.log")
+  [ -z "$again" ] || second_try "$name" "$again" scripts/browser-test.sh $again
 }
 
 # second_try SUITE NAMES COMMAND...: the failures of a suite, which all stand in tests/may-pass-alone.txt, count as passed if the command passes them.
@@ -50,17 +54,48 @@ second_try() {
   echo "PASSED ONLY ALONE, as tests/may-pass-alone.txt allows: $again" >>".run/tests/$name.log"
 }
 
+failures() { cat .run/tests/*.count 2>/dev/null | awk '{ failed += $2 } END { print failed + 0 }'; }
+
+parts() { node scripts/parts.mjs "$@"; }
+
+# part part|long NAME: runs a part of scripts/part-table.mjs, as CI does or at full size. A pass at full size is recorded.
+part() {
+  local before=$(failures) begin=$SECONDS state=$(parts state)
+  step "Part $2"
+  eval "$(parts command "$1" "$2")"
+  [ "$1" != long ] || parts record "$2" "$state" $((SECONDS - begin)) $(($(failures) - before))
+}
+
+# ci_parts SECONDS: the parts that CI always runs, and then each further one that is expected to end within that time from the start.
+ci_parts() {
+  local name usual always begin=$SECONDS expected=0 left=()
+  while read -r name usual always <&3; do
+    # The usual times are stretched by what this machine has needed for the parts so far.
+    if [ -z "$always" ] && [ $((SECONDS - started + usual * (SECONDS - begin + 1) / (expected + 1))) -gt "$1" ]; then
+      left+=("$name")
+      continue
+    fi
+    part part "$name"
+    expected=$((expected + usual))
+  done 3< <(parts for-ci)
+  {
+    [ ${#left[@]} -eq 0 ] || echo "NOT RUN for lack of time: ./test --part ${left[*]}"
+    echo "NOT RUN by CI: the full sizes, and ./test --long $(parts long-only)"
+  } >.run/tests/not-run.log
+}
+
 # What was left out, what failed, and the last line; the exit code says whether anything failed.
 conclude() {
   local passed=0 failed=0
   while read -r a b; do passed=$((passed + a)); failed=$((failed + b)); done < <(cat .run/tests/*.count)
   echo
-  sed -nE 's/^(SKIPPED|NOT CHECKED|PASSED ONLY ALONE)/  &/p' .run/tests/*.log
+  sed -snE 's/^(SKIPPED|NOT CHECKED|PASSED ONLY ALONE)/  &/p' .run/tests/*.log 2>/dev/null
   for count in $(grep -L ' 0$' .run/tests/*.count); do
     echo "  failed in $(basename "$count" .count):"
-    grep -E -A2 '^(FAIL|  Failed) ' "${count%.count}.log" | grep -vE '^--' | cut -c1-300 | head -30
+    grep -sE -A2 '^(FAIL|  Failed) ' "${count%.count}.log" | grep -vE '^--' | cut -c1-300 | head -30
   done
   echo "  all suites: $((SECONDS - started)) s; logs in .run/tests"
+  sed -snE 's/^(LEFT|NOT RUN) /  &/p' .run/tests/*.log 2>/dev/null
   echo "$passed passed, $failed failed"
   [ "$failed" -eq 0 ]
 }

@@ -1,12 +1,12 @@
 // The last line of ./test is true: node --test scripts/suites.test.mjs. Scripts stand in for dotnet and the browser.
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { chosen, journeys } from '../web/tests/browser/chosen.mjs'
+import { chosen } from '../web/tests/browser/chosen.mjs'
 import { readList } from './may-pass-alone.mjs'
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
@@ -48,13 +48,13 @@ const conclude = (steps, files) => within(files, () => {
 
 /** Ten tests, of which `failed` fail; `alone` is what a second try does. */
 const dotnet = ({ listed = [], failed = [], skipped = [], first = summary(failed.length, 10 - failed.length), alone = summary(0, failed.length) }) =>
-  conclude('tests Demo.Tests', {
+  conclude('tests Demo.Tests Demo.Tests', {
     'tests/may-pass-alone.txt': listed.map(name => `${name}  waits for a slow disk\n`).join(''),
     '.run/tests/Demo.Tests.trx': [...failed.map(name => result(name, 'Failed')), ...skipped.map(name => result(name, 'NotExecuted', 'no data'))].join(''),
     'bin/dotnet': `#!/bin/bash\ncase "$*" in *"--filter FullyQualifiedName=${slow}"*) ${alone} ;; *) ${first} ;; esac`,
   })
 
-const walks = list => conclude('suite browser scripts/browser-test.sh; walks_alone', {
+const walks = list => conclude('walks browser', {
   'tests/may-pass-alone.txt': list,
   '.run/tests/keep': '',
   'scripts/browser-test.sh': `#!/bin/bash\n[ -z "$1" ] || { echo '2 passed, 0 failed'; exit; }
@@ -104,9 +104,23 @@ for (const [line, fault] of [
 
 test('the committed list has no forbidden line', () => assert.deepEqual(readList().faults, []))
 
-test('journeys always run, other walks when they are named or the run is long', () => {
-  const runs = (file, words, long = false) => chosen({ words, long }).test(`${file} by keyboard`)
-  assert.ok(runs('opening.walk.mjs', []) && !runs('frame.walk.mjs', []) && runs('frame.walk.mjs', [], true))
-  assert.ok(runs('frame.walk.mjs', ['frame']) && runs('frame.walk.mjs', ['keyboard']) && !runs('opening.walk.mjs', ['frame']))
-  assert.deepEqual(journeys.filter(file => !existsSync(`web/tests/browser/${file}`)), [])
+test('a walk runs when its file or its title is named, or none is', () => {
+  const runs = (file, words) => chosen(words).test(`${file} by keyboard`)
+  assert.ok(runs('frame.walk.mjs', []) && runs('frame.walk.mjs', ['frame']) && runs('frame.walk.mjs', ['keyboard']) && !runs('opening.walk.mjs', ['frame']))
 })
+
+/** CI with 100 s, on parts that each take `takes` seconds and pass one test unless they are called "bad". */
+const ci = (table, takes) => conclude(`mkdir -p .run/tests; step() { :; }
+  parts() { case $1 in for-ci) printf '${table}' ;; command) echo "SECONDS=\\$((SECONDS + ${takes})); suite $3 test $3 != bad" ;; long-only) echo soak ;; esac; }
+  ci_parts 100`, {})
+
+test('CI runs what fits, goes on to smaller parts, and names the others above its one total', () => {
+  const { said, end } = ci('checks 30 always\\nlarge 80\\nsmall 30\\nnext 30\\nlast 30\\n', 30)
+  assert.deepEqual(end, ['3 passed, 0 failed', 0])
+  assert.match(said, /NOT RUN for lack of time: \.\/test --part large last\n.*--long soak\n3 passed/)
+})
+
+test('on a slow machine CI runs fewer parts, but never fewer than those that it always runs', () =>
+  assert.deepEqual(ci('checks 30 always\\nsweeps 30 always\\nsmall 1\\n', 60).end, ['2 passed, 0 failed', 0]))
+
+test('a failed part fails CI, and the next one still runs', () => assert.deepEqual(ci('bad 10\\nsmall 10\\n', 10).end, ['1 passed, 1 failed', 1]))

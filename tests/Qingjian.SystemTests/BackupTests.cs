@@ -15,6 +15,7 @@ namespace Qingjian.SystemTests;
 
 /// <summary>R23: a house is backed up while loggers send, by the command and, encrypted, by its schedule; then its disk and the first backup disk are
 /// wiped. Restored, it has all that was answered before each backup began, and lives.</summary>
+[Trait("run", "full")]
 public sealed class BackupTests(ITestOutputHelper output) : IDisposable
 {
     private const int Loggers = 4,

@@ -10,6 +10,7 @@ namespace Qingjian.SystemTests;
 /// <summary>P17, R13 with <c>qingjian-db</c>: the primary and a gateway die at once. What was answered is stored, once, as it was sent.
 /// The long form does it ten times under 2,000 packets a second, with a worker and a web program of their own, and in a run apart
 /// twice with a primary that falls silent and wakes again.</summary>
+[Trait("run", "full")]
 public sealed class FailOverTests(ITestOutputHelper output)
 {
     [Fact]

@@ -9,6 +9,7 @@ using Xunit.Abstractions;
 namespace Qingjian.SystemTests;
 
 /// <summary>R1, R11: kill -9 and SIGTERM in the middle of ingest. What was answered is stored, once, as it was sent.</summary>
+[Trait("run", "full")]
 public sealed class KillDuringIngestTests(ITestOutputHelper output)
 {
     private const int Loggers = 8;

@@ -12,6 +12,7 @@ namespace Qingjian.SystemTests;
 
 /// <summary>The whole house from outside: a packet over TCP becomes a verdict, an order, an answer and a clue, and a released program
 /// takes another clue to the decision, all over HTTP alone. The two concern different enterprises, and share one start of the program.</summary>
+[Trait("run", "quick")]
 public sealed class MainLineTests(DemoCity city) : IClassFixture<DemoCity>
 {
     // The kiln of the enterprise whose account is qiye3.

@@ -8,6 +8,7 @@ namespace Qingjian.SystemTests;
 
 /// <summary><c>./run</c> says before it does anything when dotnet or node is missing or too old, or when its options do not go together.</summary>
 [UnsupportedOSPlatform("windows")]
+[Trait("run", "full")]
 public sealed class OldToolsTests : IDisposable
 {
     private readonly string tools = Directory.CreateTempSubdirectory("qingjian-tools-").FullName;

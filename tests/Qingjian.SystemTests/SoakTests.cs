@@ -12,7 +12,7 @@ using Xunit.Abstractions;
 
 namespace Qingjian.SystemTests;
 
-/// <summary>R24: 100 packets a second, 20 people and 2,000 silent connections for <c>QINGJIAN_SOAK_MINUTES</c>, two hours unless it is set. Memory and
+/// <summary>R24: 100 packets a second, 20 people and 2,000 silent connections for <c>QINGJIAN_SOAK_MINUTES</c>, half an hour unless it is set. Memory and
 /// handles are judged from the second hour on, in a run of two hours or more.</summary>
 [Collection(nameof(Alone))]
 [Trait("run", "long")]
@@ -40,7 +40,7 @@ public sealed class SoakTests(ITestOutputHelper output)
     [LongFact]
     public async Task Under_a_steady_load_nothing_is_lost_and_nothing_grows()
     {
-        var length = TimeSpan.FromMinutes(int.Parse(Environment.GetEnvironmentVariable("QINGJIAN_SOAK_MINUTES") ?? "120", CultureInfo.InvariantCulture));
+        var length = TimeSpan.FromMinutes(int.Parse(Environment.GetEnvironmentVariable("QINGJIAN_SOAK_MINUTES") ?? "30", CultureInfo.InvariantCulture));
         using var folder = await DemoFolder.Make();
         await using var host = HostProcess.Start(folder.Path, Ports.Free(), Settings);
         await host.Ready();

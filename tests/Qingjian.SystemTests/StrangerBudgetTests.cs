@@ -10,6 +10,7 @@ using Xunit.Abstractions;
 namespace Qingjian.SystemTests;
 
 /// <summary>P13: strangers exhaust neither memory nor disk, and on a full disk people still sign in and are told.</summary>
+[Trait("run", "full")]
 public sealed class StrangerBudgetTests(ITestOutputHelper output)
 {
     private const string Complaints = "/api/public/complaints";

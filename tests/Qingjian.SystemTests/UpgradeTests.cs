@@ -16,6 +16,7 @@ using Xunit.Abstractions;
 namespace Qingjian.SystemTests;
 
 /// <summary>R25: the released house is opened by this program, which is killed in the middle of its migrations, or of the move to PostgreSQL.</summary>
+[Trait("run", "full")]
 public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
 {
     private readonly DirectoryInfo folders = Directory.CreateTempSubdirectory("qingjian-upgrade-");

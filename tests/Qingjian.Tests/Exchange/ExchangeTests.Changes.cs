@@ -21,6 +21,7 @@ public abstract partial class ExchangeTests
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task The_feeds_tell_each_reader_once_what_came_was_revised_and_moved()
     {
         var kiln = await SupervisionScene.Kiln(Host);

@@ -30,6 +30,7 @@ public abstract partial class ExchangeTests
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_slice_of_any_table_comes_as_a_data_package_that_describes_it()
     {
         var kiln = await SupervisionScene.Kiln(Host);

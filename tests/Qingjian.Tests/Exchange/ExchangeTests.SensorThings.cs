@@ -21,6 +21,7 @@ namespace Qingjian.Tests.Exchange;
 public abstract partial class ExchangeTests
 {
     [Fact]
+    [Trait("run", "quick")]
     public async Task The_examples_of_the_standard_are_answered_as_it_writes_them()
     {
         var site = await Site("611021", "Sensor Things", 110, "a34004", (At(1), 1), (At(2), 32.4m), (At(3), 3.5m), (At(4), 1200), (At(5), 20));

@@ -72,6 +72,8 @@ public abstract partial class ExchangeTests(HostFixture host)
     private static string Each(JsonNode? list, string field) => string.Join(' ', list!.AsArray().Select(item => item![field]));
 }
 
+[Trait("run", "full")]
 public sealed class ExchangeOnSqlite(SqliteHost host) : ExchangeTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed partial class ExchangeOnPostgres(PostgresHost host) : ExchangeTests(host), IClassFixture<PostgresHost>;

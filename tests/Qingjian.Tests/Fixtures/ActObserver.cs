@@ -31,9 +31,6 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
     /// <summary>Changing calls that moved something from state to state outside a table of acts, as "METHOD pattern: thing".</summary>
     public static ConcurrentDictionary<string, bool> Undeclared { get; } = new();
 
-    /// <summary>Fixtures that started a host so far, one for each class of tests.</summary>
-    public static ConcurrentBag<Type> Hosts { get; } = [];
-
     public ActObserver() { }
 
     public static ActObserver Start()

@@ -46,7 +46,6 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
     public async Task InitializeAsync()
     {
         Directory.CreateDirectory(folder);
-        ActObserver.Hosts.Add(GetType());
         database = await Furnish();
         await Start();
     }

@@ -18,6 +18,7 @@ namespace Qingjian.Tests.Host;
 
 /// <summary>Every endpoint of the running program against every role, and other areas' objects against every list. Read from the program, so a new
 /// endpoint is in the matrix by itself.</summary>
+[Trait("run", "sweep")]
 public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private sealed record Call(string Method, string Pattern, Duty? Duty, bool Upload)

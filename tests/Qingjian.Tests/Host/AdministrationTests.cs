@@ -178,6 +178,7 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
     }
 }
 
+[Trait("run", "quick")]
 public sealed class AdministrationOnSqlite(SqliteHost host) : AdministrationTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -10,6 +10,7 @@ using Xunit;
 namespace Qingjian.Tests.Host;
 
 /// <summary>A list is declared once, by a <c>Register</c>. The few that are written by hand are named, so that their number only falls.</summary>
+[Trait("run", "quick")]
 public sealed class DeclaredListTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string ByHand = "tests/Qingjian.Tests/Host/lists-by-hand.txt";

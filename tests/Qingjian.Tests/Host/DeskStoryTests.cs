@@ -32,6 +32,7 @@ namespace Qingjian.Tests.Host;
     typeof(TransferTask),
     typeof(UrgeTask)
 )]
+[Trait("run", "quick")]
 public sealed class DeskStoryTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

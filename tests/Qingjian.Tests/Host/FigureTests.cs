@@ -111,6 +111,7 @@ public abstract class FigureTests(ReleasedHost host)
         };
 }
 
+[Trait("run", "full")]
 public sealed class FiguresOnSqlite(ReleasedSqliteHost host) : FigureTests(host), IClassFixture<ReleasedSqliteHost>;
 
 [Retold]

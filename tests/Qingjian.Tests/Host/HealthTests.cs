@@ -34,6 +34,8 @@ public abstract class HealthTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class HealthOnSqlite(SqliteHost host) : HealthTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class HealthOnPostgres(PostgresHost host) : HealthTests(host), IClassFixture<PostgresHost>;

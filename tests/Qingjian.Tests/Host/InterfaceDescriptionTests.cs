@@ -18,6 +18,7 @@ using Xunit;
 namespace Qingjian.Tests.Host;
 
 /// <summary>The documented interface says what the program takes: names and words as they stand in the document work in a call.</summary>
+[Trait("run", "quick")]
 public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Table = "src/Qingjian.Host/Interface/summaries.txt";

@@ -81,6 +81,7 @@ public abstract class ListSweepTests(HostFixture host)
         };
 }
 
+[Trait("run", "full")]
 public sealed class ListSweepOnSqlite(SqliteHost host) : ListSweepTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -12,8 +12,9 @@ namespace Qingjian.Tests.Host;
 [CollectionDefinition(nameof(LastOfAll), DisableParallelization = true)]
 public sealed class LastOfAll;
 
-/// <summary>One audit record per changing act. Every changing endpoint of the running program was driven with success by some test of this run,
+/// <summary>One audit record per changing act. Every changing endpoint of the running program was driven with success by some test on this build,
 /// and each success left exactly one record for each thing that moved.</summary>
+[Trait("run", "quick")]
 [Collection(nameof(LastOfAll))]
 public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
@@ -196,11 +197,19 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
     [Fact]
     public void Every_changing_endpoint_was_driven()
     {
-        // With a filter only some classes run; then there is nothing to say about the whole.
-        var classes = typeof(OneRecordPerActTests)
-            .Assembly.GetTypes()
-            .Count(type => type.GetInterfaces().Contains(typeof(IClassFixture<SqliteHost>)) && (Campaign.IsLong || !IsLong(type)));
-        if (ActObserver.Hosts.Count(type => type == typeof(SqliteHost)) < classes)
+        // Only the last of the parts that run on a build can judge the whole. Until then the runner shows this line.
+        var done = RunsOfThisBuildAttribute.Gather();
+        var left = DeclaredTest.All.Count(test =>
+            test.Class.GetCustomAttribute<CollectionAttribute>() is null
+            && test.Method.GetCustomAttribute<FactAttribute>()!.Skip is null
+            && !test.Runs.Any(run => run is "retold" or "long")
+            && !done.Contains(test.Name)
+        );
+        File.WriteAllText(
+            Path.Combine(Directory.CreateDirectory(Path.Combine(HostFixture.Repository, ".run", "tests")).FullName, "endpoints.log"),
+            left == 0 ? "" : $"NOT CHECKED: that some test drives each changing endpoint, because {left} test methods have not run on this build\n"
+        );
+        if (left > 0)
             return;
         var all = host
             .Services.GetRequiredService<EndpointDataSource>()
@@ -211,10 +220,6 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
             .SelectMany(e => (e.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []).Where(m => m != "GET").Select(m => ActObserver.NameOf(m, e)))
             .ToList();
         all.Count.ShouldBeGreaterThan(80);
-        all.Except(ActObserver.Seen.Keys).Order().ShouldBeEmpty();
-
-        static bool IsLong(Type? type) =>
-            type is not null
-            && (type.CustomAttributes.Any(trait => trait.ConstructorArguments is [{ Value: "run" }, { Value: "long" }]) || IsLong(type.BaseType));
+        all.Except(done).Order().ShouldBeEmpty();
     }
 }

@@ -11,6 +11,7 @@ using Xunit.Abstractions;
 namespace Qingjian.Tests.Host;
 
 /// <summary>Whatever the stories of this run asked of SQLite, PostgreSQL answered alike on the same rows.</summary>
+[Trait("run", "quick")]
 [Collection(nameof(LastOfAll))]
 public sealed class SameAnswerTests(SqliteHost host, ITestOutputHelper output) : IClassFixture<SqliteHost>
 {

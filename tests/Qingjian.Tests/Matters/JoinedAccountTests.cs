@@ -100,6 +100,7 @@ public abstract class JoinedAccountTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class JoinedAccountOnSqlite(SqliteHost host) : JoinedAccountTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -133,6 +133,8 @@ public abstract class MainLineTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class MainLineOnSqlite(SqliteHost host) : MainLineTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "quick")]
 public sealed class MainLineOnPostgres(PostgresHost host) : MainLineTests(host), IClassFixture<PostgresHost>;

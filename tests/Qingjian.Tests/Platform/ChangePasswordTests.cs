@@ -156,6 +156,7 @@ public abstract class ChangePasswordTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class ChangePasswordOnSqlite(SqliteHost host) : ChangePasswordTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -8,6 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform;
 
+[Trait("run", "full")]
 [Drives(typeof(FirstAdministrator))]
 public sealed class FirstAdministratorTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

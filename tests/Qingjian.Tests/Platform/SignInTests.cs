@@ -295,6 +295,7 @@ public abstract class SignInTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class SignInOnSqlite(SqliteHost host) : SignInTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -28,6 +28,7 @@ public abstract class ConformanceTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ConformanceOnSqlite(SqliteHost host) : ConformanceTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

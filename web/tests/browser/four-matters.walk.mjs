@@ -3,13 +3,9 @@ import complaintToReward from './matters/complaint-to-reward.mjs'
 import drawToPolice from './matters/draw-to-police.mjs'
 import exceedanceToInstalments from './matters/exceedance-to-instalments.mjs'
 import riverToDamages from './matters/river-to-damages.mjs'
-import { words } from './chosen.mjs'
 import { inOrder } from './stations.mjs'
 
 // A draw waits for a value that nobody knows when its lists are sealed. That minute passes during the other matters.
 const [sealing, ...drawing] = drawToPolice
 
-// The short run takes the complaint alone: the opening goes from an exceedance to its publication, and server tests tell the rest.
-const all = process.env.QINGJIAN_LONG || words.length > 0
-
-inOrder(all ? [sealing, ...exceedanceToInstalments, ...complaintToReward, ...drawing, ...riverToDamages] : complaintToReward)
+inOrder([sealing, ...exceedanceToInstalments, ...complaintToReward, ...drawing, ...riverToDamages])

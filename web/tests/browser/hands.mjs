@@ -6,12 +6,8 @@ import { patience, settled, visit } from './house.mjs'
 const pictures = fileURLToPath(new URL('./out/', import.meta.url))
 mkdirSync(pictures, { recursive: true })
 
-export const keepPicture = (page, name) => page.screenshot({ path: `${pictures}${name}.png` })
-
-/** A picture of the station, for the eye: taken when walks are named, and in the long campaign. */
-export async function picture(page, name) {
-  if (process.env.QINGJIAN_WALKS || process.env.QINGJIAN_LONG) await keepPicture(page, name)
-}
+/** A picture of the station, for the eye. */
+export const picture = (page, name) => page.screenshot({ path: `${pictures}${name}.png` })
 
 const holders = ['.el-message-box:visible', '.el-drawer.open:visible', '.el-dialog:visible']
 

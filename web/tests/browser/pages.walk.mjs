@@ -1,9 +1,9 @@
 // The pages of the menu, in the sizes of an office: 1440x900 and 200 % zoom; in the long campaign 1366x768 too.
 import { menuOf, openWindow, settled, signIn, sizes, visit } from './house.mjs'
 import { faint, leftovers, nameless, overlaps, rawText } from './looks.mjs'
+import { people } from './people.mjs'
 import { walk } from './stations.mjs'
 
-const people = ['jianguan', 'zhifa1', 'jiankong', 'zhidui', 'fagui', 'juzhang', 'anshen', 'qiye1', 'yunwei', 'wangge', 'gongan', 'anquan', 'shenji', 'xitong']
 const walked = new Set()
 const long = Boolean(process.env.QINGJIAN_LONG)
 

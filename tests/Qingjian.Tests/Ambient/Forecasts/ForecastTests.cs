@@ -405,6 +405,8 @@ public abstract partial class ForecastTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class ForecastOnSqlite(SqliteHost host) : ForecastTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class ForecastOnPostgres(PostgresHost host) : ForecastTests(host), IClassFixture<PostgresHost>;

@@ -322,6 +322,7 @@ public abstract partial class LaboratoryTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class LaboratoryOnSqlite(SqliteHost host) : LaboratoryTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

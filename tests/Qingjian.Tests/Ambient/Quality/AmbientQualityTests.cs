@@ -385,6 +385,7 @@ public abstract class AmbientQualityTests(HostFixture host)
     private static decimal? Number(JsonElement row, string field) => row.GetProperty(field).Deserialize<decimal?>();
 }
 
+[Trait("run", "quick")]
 public sealed class AmbientQualityOnSqlite(SqliteHost host) : AmbientQualityTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

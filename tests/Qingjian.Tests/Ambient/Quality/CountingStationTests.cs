@@ -254,6 +254,7 @@ public abstract class CountingStationTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class CountingStationOnSqlite(SqliteHost host) : CountingStationTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -82,6 +82,7 @@ public abstract class DataReleaseTests(HostFixture host)
     private static decimal Number(JsonElement answer, params string[] path) => path.Aggregate(answer, (part, name) => part.GetProperty(name)).GetDecimal();
 }
 
+[Trait("run", "quick")]
 public sealed class DataReleaseOnSqlite(SqliteHost host) : DataReleaseTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -386,6 +386,7 @@ public abstract class SiteTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class SiteOnSqlite(SqliteHost host) : SiteTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -246,6 +246,7 @@ public abstract class SurveyTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class SurveyOnSqlite(SqliteHost host) : SurveyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

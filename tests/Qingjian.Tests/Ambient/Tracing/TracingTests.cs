@@ -143,6 +143,7 @@ public abstract class TracingTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_river_is_followed_upstream_by_the_time_its_water_takes()
     {
         var scene = new TracingScene(host, new(2026, 9, 18), new(110.124, 33.5352), "611024");
@@ -245,6 +246,7 @@ public abstract class TracingTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class TracingOnSqlite(SqliteHost host) : TracingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

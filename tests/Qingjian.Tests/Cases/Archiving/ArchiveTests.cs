@@ -175,6 +175,7 @@ public abstract class ArchiveTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Penalties_on_the_spot_are_archived_together_and_one_receipt_covers_those_that_did_not_come_back()
     {
         var (story, first) = await ClosedOnSpot();
@@ -371,6 +372,7 @@ public abstract class ArchiveTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ArchiveOnSqlite(SqliteHost host) : ArchiveTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

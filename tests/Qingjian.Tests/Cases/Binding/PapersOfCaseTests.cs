@@ -209,6 +209,7 @@ public abstract class PapersOfCaseTests(HostFixture host)
 [Retold]
 public sealed class PapersOfCaseOnPostgres(PostgresHost host) : PapersOfCaseTests(host), IClassFixture<PostgresHost>;
 
+[Trait("run", "full")]
 public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(host), IClassFixture<SqliteHost>
 {
     private const string Inner = "内部意见甲乙丙";
@@ -294,6 +295,7 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Complete_cases_that_end_without_a_penalty_have_papers_that_state_every_field()
     {
         var spared = await CaseStory.Begin(Host);

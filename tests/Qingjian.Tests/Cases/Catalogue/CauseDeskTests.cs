@@ -141,6 +141,7 @@ public abstract class CauseDeskTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_shipped_cause_learns_a_word_is_corrected_against_the_text_only_knowingly_and_goes_back()
     {
         var story = await CaseStory.Begin(host);
@@ -212,6 +213,7 @@ public abstract class CauseDeskTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class CauseDeskOnSqlite(SqliteHost host) : CauseDeskTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -26,6 +26,7 @@ namespace Qingjian.Tests.Cases.Collection;
     typeof(RecordRuling),
     typeof(ArchiveCase)
 )]
+[Trait("run", "full")]
 public sealed class CollectionTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static async Task<object> Application(CaseStory story, HttpClient? by = null) =>
@@ -208,6 +209,7 @@ public sealed class CollectionTests(SqliteHost host) : IClassFixture<SqliteHost>
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_deferral_beyond_the_time_to_sue_moves_the_time_to_ask_the_court_which_then_lapses()
     {
         var story = await MoneyStory.Served(host);

@@ -82,6 +82,7 @@ public abstract class FineTotalsTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class FineTotalsOnSqlite(SqliteHost host) : FineTotalsTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

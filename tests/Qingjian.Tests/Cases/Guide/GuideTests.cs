@@ -129,6 +129,7 @@ public abstract class GuideTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class GuideOnSqlite(SqliteHost host) : GuideTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

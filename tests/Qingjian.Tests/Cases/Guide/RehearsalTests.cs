@@ -111,6 +111,7 @@ public abstract class RehearsalTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class RehearsalOnSqlite(SqliteHost host) : RehearsalTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -175,6 +175,7 @@ public sealed partial class MeasureTests
     [InlineData("03-03 03-20 Continuing|03-20 04-10 Continuing", "03-10", "6 0", "第二十条")]
     [InlineData("03-03 03-20 Continuing", "03-21", "17", "第十七条")]
     [InlineData("03-03 03-20 Continuing", "02-10", "17", "第十七条")]
+    [Trait("run", "quick")]
     public void Each_round_counts_from_the_day_after_service_to_the_finding(string rounds, string? halt, string days, string article)
     {
         var counted = DailyDays.Count(

@@ -14,6 +14,7 @@ namespace Qingjian.Tests.Cases.Measures;
 public sealed partial class MeasureTests
 {
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_seizure_is_refused_without_each_step_with_the_article_named()
     {
         var story = await Investigating(host);

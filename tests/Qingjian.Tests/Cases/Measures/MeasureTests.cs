@@ -42,6 +42,7 @@ namespace Qingjian.Tests.Cases.Measures;
     typeof(ProposeDailyFine),
     typeof(RecountDailyFine)
 )]
+[Trait("run", "full")]
 public sealed partial class MeasureTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static readonly object Why = new { reason = "情况属实" };

@@ -8,6 +8,7 @@ using static Qingjian.Tests.Cases.Measures.MeasureSteps;
 namespace Qingjian.Tests.Cases.Measures;
 
 /// <summary>Each table and query of measures once on the other store.</summary>
+[Trait("run", "full")]
 public sealed class MeasuresOnPostgres(PostgresHost host) : IClassFixture<PostgresHost>
 {
     [Fact]

@@ -108,6 +108,7 @@ public abstract class CaseBundleTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class CaseBundleOnSqlite(SqliteHost host) : CaseBundleTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

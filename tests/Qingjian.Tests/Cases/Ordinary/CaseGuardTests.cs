@@ -288,6 +288,8 @@ public abstract class CaseGuardTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class CaseGuardsOnSqlite(SqliteHost host) : CaseGuardTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class CaseGuardsOnPostgres(PostgresHost host) : CaseGuardTests(host), IClassFixture<PostgresHost>;

@@ -205,6 +205,7 @@ public abstract class CaseInboxTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class CaseInboxOnSqlite(SqliteHost host) : CaseInboxTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

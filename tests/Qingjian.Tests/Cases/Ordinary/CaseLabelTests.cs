@@ -125,6 +125,7 @@ public abstract class CaseLabelTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class CaseLabelsOnSqlite(SqliteHost host) : CaseLabelTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

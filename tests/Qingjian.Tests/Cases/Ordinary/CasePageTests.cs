@@ -176,6 +176,7 @@ public abstract class CasePageTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class CasePageOnSqlite(SqliteHost host) : CasePageTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

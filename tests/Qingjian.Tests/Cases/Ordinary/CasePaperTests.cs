@@ -232,6 +232,7 @@ public abstract class CasePaperTests(HostFixture host)
     private static async Task<JsonNode> Text(CaseStory story, string paper) => (await story.Leader.GetFromJsonAsync<JsonNode>($"/api/papers/{paper}"))!;
 }
 
+[Trait("run", "full")]
 public sealed class CasePapersOnSqlite(SqliteHost host) : CasePaperTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -69,6 +69,7 @@ public abstract class ClockListTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ClockListOnSqlite(SqliteHost host) : ClockListTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

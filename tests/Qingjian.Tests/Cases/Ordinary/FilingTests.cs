@@ -16,6 +16,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Ordinary;
 
 /// <summary>提请立案: finding the cause, the tier, a typed basis, and the head of the unit.</summary>
+[Trait("run", "full")]
 [Drives(typeof(FindCauses), typeof(MissedSearches), typeof(PreviewFiling), typeof(EndorseFiling), typeof(ReturnFiling), typeof(ResubmitFiling))]
 public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
 {

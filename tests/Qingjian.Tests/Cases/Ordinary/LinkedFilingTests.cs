@@ -12,6 +12,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 
+[Trait("run", "full")]
 public sealed class LinkedFilingTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static readonly string[] Names = ["丁大山", "马小川"];

@@ -324,11 +324,13 @@ public abstract class PaperHeadingTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class PaperHeadingOnSqlite(SqliteHost host) : PaperHeadingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]
 public sealed class PaperHeadingOnPostgres(PostgresHost host) : PaperHeadingTests(host), IClassFixture<PostgresHost>;
 
+[Trait("run", "full")]
 public sealed class BindingAllTests(BindingAllTests.BoundHost host) : IClassFixture<BindingAllTests.BoundHost>
 {
     public sealed class BoundHost() : HostFixture(StorageKind.Embedded)

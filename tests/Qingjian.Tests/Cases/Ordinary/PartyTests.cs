@@ -289,6 +289,7 @@ public abstract class PartyTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class PartyOnSqlite(SqliteHost host) : PartyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -296,6 +296,7 @@ public abstract class PartyWindowTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class PartyWindowOnSqlite(SqliteHost host) : PartyWindowTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

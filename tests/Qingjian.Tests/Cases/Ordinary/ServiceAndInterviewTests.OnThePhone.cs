@@ -27,6 +27,7 @@ public abstract partial class ServiceAndInterviewTests
     private static readonly string[] Servers = ["秦雪峰", "陶雨桐"];
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_order_from_the_phone_keeps_its_day_and_is_known_to_the_later_case_and_its_decision()
     {
         var story = await CaseStory.Begin(host);

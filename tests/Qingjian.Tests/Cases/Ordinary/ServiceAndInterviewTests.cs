@@ -207,6 +207,7 @@ public abstract partial class ServiceAndInterviewTests(HostFixture host)
         await who.PutAsJsonAsync($"{talk}/draft", new { version = (await who.GetFromJsonAsync<JsonNode>(talk))!["version"]!.GetValue<long>(), text });
 }
 
+[Trait("run", "full")]
 public sealed class ServiceAndInterviewOnSqlite(SqliteHost host) : ServiceAndInterviewTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

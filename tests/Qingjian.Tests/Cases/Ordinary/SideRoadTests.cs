@@ -271,4 +271,5 @@ public abstract class SideRoadTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SideRoadsOnSqlite(SqliteHost host) : SideRoadTests(host), IClassFixture<SqliteHost>;

@@ -19,6 +19,7 @@ using Scored = Qingjian.Tests.Cases.Quality.QualityStory;
 namespace Qingjian.Tests.Cases.Ordinary;
 
 /// <summary>A case under one tier of its article: its range, its further penalties, and the other law where the law has changed.</summary>
+[Trait("run", "full")]
 [Drives(typeof(ForgoPenalty))]
 public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

@@ -10,6 +10,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Ordinary;
 
 /// <summary>What a paper tells the party about its time is what the clock beside it counts: both come from the table of deadlines of the paper's day.</summary>
+[Trait("run", "full")]
 public sealed class TimesOnPapersTests(TimesOnPapersTests.OtherTimesHost host) : IClassFixture<TimesOnPapersTests.OtherTimesHost>
 {
     /// <summary>A house whose law gives other times from 13 October 2026 on.</summary>

@@ -25,6 +25,7 @@ namespace Qingjian.Tests.Cases.Ordinary;
     typeof(ReviewMonitor),
     typeof(ExcludeEvidence)
 )]
+[Trait("run", "full")]
 public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private async Task<CaseStory> Investigating()

@@ -249,6 +249,7 @@ public abstract class WorkedChainTests(HostFixture host)
     private static async Task<string?> PublishedOn(CaseStory story) => (await story.Read(story.Leader))["case"]!["publishedOn"]?.GetValue<string>();
 }
 
+[Trait("run", "quick")]
 public sealed class WorkedChainOnSqlite(SqliteHost host) : WorkedChainTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

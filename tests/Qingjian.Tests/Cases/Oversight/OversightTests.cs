@@ -261,6 +261,7 @@ public abstract class OversightTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class OversightOnSqlite(SqliteHost host) : OversightTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -299,6 +299,7 @@ public abstract partial class PastTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class PastOnSqlite(SqliteHost host) : PastTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

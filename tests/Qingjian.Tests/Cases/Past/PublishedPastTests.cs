@@ -10,6 +10,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Past;
 
 /// <summary>Decisions and complaints as bureaux have published them, and the step of the opening guide. The files lie beside the repository.</summary>
+[Trait("run", "full")]
 public sealed class PublishedPastTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static string Folder => Path.Combine(HostFixture.Repository, "..", "shared", "reference-data");

@@ -139,6 +139,7 @@ public abstract class QualityTests(HostFixture host)
 [Retold]
 public sealed class QualityOnPostgres(PostgresHost host) : QualityTests(host), IClassFixture<PostgresHost>;
 
+[Trait("run", "full")]
 public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClassFixture<SqliteHost>
 {
     [Fact]
@@ -281,6 +282,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Each_rule_finds_its_fatal_defect_and_no_other()
     {
         var story = await CaseStory.Begin(Host);

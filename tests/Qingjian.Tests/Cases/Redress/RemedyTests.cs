@@ -28,6 +28,7 @@ namespace Qingjian.Tests.Cases.Redress;
     typeof(Reinvestigate),
     typeof(RecordRefund)
 )]
+[Trait("run", "full")]
 public sealed class RemedyTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Court = "演示市商州区人民法院";
@@ -78,6 +79,7 @@ public sealed class RemedyTests(SqliteHost host) : IClassFixture<SqliteHost>
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Complete_case_whose_decision_is_cancelled_by_review_and_decided_anew()
     {
         var story = await MoneyStory.Served(host);

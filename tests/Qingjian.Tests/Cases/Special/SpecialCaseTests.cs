@@ -27,6 +27,7 @@ namespace Qingjian.Tests.Cases.Special;
     typeof(SealCase),
     typeof(UnsealCase)
 )]
+[Trait("run", "full")]
 public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static readonly object Why = new { reason = "办案需要" };
@@ -164,6 +165,7 @@ public sealed class SpecialCaseTests(SqliteHost host) : IClassFixture<SqliteHost
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Complete_case_of_a_team_from_its_plan_to_its_result_in_which_the_party_keeps_what_was_served()
     {
         var story = await CaseStory.Begin(host);

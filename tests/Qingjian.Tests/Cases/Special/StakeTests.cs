@@ -207,6 +207,7 @@ public abstract class StakeTests(HostFixture host)
         };
 }
 
+[Trait("run", "full")]
 public sealed class StakeOnSqlite(SqliteHost host) : StakeTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -38,6 +38,7 @@ namespace Qingjian.Tests.Cases.Summary;
     typeof(ServeSpotPaper),
     typeof(ServeSpotChange)
 )]
+[Trait("run", "full")]
 public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     /// <summary>A fine of 2,000 yuan on the enterprise with every step taken, but for what is given.</summary>

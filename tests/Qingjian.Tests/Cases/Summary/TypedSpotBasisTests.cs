@@ -6,6 +6,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Summary;
 
 /// <summary>Has a host of its own, because it completes the bureau's details, which change the words of papers.</summary>
+[Trait("run", "quick")]
 public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

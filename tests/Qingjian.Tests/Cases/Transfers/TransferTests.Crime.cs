@@ -68,6 +68,7 @@ public sealed partial class TransferTests
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Complete_case_police_file_it_closes_as_transferred_and_the_judgment_comes_afterwards()
     {
         var story = await Investigating();

@@ -77,6 +77,7 @@ namespace Qingjian.Tests.Cases.Transfers;
     typeof(UpholdDenial),
     typeof(WithdrawDemand)
 )]
+[Trait("run", "full")]
 public sealed partial class TransferTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Link = "衔接工作办法》",

@@ -8,6 +8,7 @@ using static Qingjian.Tests.Cases.Transfers.TransferStory;
 namespace Qingjian.Tests.Cases.Transfers;
 
 /// <summary>Each table of transfers and special cases, and both filters, once on the other store.</summary>
+[Trait("run", "full")]
 public sealed class TransfersOnPostgres(PostgresHost host) : IClassFixture<PostgresHost>
 {
     [Fact]

@@ -19,6 +19,7 @@ using static Qingjian.Tests.Cases.Weighing.WeighingStory;
 namespace Qingjian.Tests.Cases.Weighing;
 
 /// <summary>A province's table and list come in as they are printed. The sheets written here are invented.</summary>
+[Trait("run", "full")]
 [Drives(typeof(ImportSheets), typeof(AmendTable))]
 public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output) : IClassFixture<SqliteHost>
 {

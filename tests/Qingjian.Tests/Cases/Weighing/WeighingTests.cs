@@ -26,6 +26,7 @@ using Case = Qingjian.Cases.Ordinary.Case;
 namespace Qingjian.Tests.Cases.Weighing;
 
 /// <summary>How the amount of a fine comes about, and how a case ends without one.</summary>
+[Trait("run", "full")]
 [Drives(typeof(ApproveDeviation), typeof(RefuseDeviation), typeof(ClaimGround), typeof(DropGround), typeof(AddViolation), typeof(DropViolation))]
 public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
@@ -114,6 +115,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Complete_case_of_an_act_before_the_code_that_is_decided_after_it()
     {
         var story = await Investigating(host);
@@ -335,6 +337,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
     public Task A_bureau_loads_its_own_table_and_its_old_decisions() => OwnData.Load(host);
 }
 
+[Trait("run", "full")]
 [Drives(typeof(ImportTable), typeof(ConfirmTable), typeof(ListOldDecisions))]
 public sealed class WeighingOnPostgres(PostgresHost host) : IClassFixture<PostgresHost>
 {

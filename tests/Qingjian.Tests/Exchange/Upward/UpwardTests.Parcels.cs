@@ -21,6 +21,7 @@ public abstract partial class UpwardTests
     private sealed class UpperHouse() : HostFixture(StorageKind.Embedded);
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Parcels_pass_between_two_houses_whole_once_and_in_order_and_the_receipt_comes_back()
     {
         var upper = new UpperHouse();

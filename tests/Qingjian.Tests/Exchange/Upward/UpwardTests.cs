@@ -84,6 +84,7 @@ public abstract partial class UpwardTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_refused_row_lies_at_its_matter_and_before_whoever_can_mend_it_until_it_has_left_again()
     {
         const string form = "商南污染源";
@@ -140,6 +141,7 @@ public abstract partial class UpwardTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_bureau_makes_its_form_of_a_shipped_one_and_a_wrong_sheet_says_where()
     {
         using var clerk = await host.Engineer("611024");
@@ -184,6 +186,7 @@ public abstract partial class UpwardTests(HostFixture host)
         who.PostAsJsonAsync($"/api/upward-rows/{row.Id()}/supply", new { heading, text });
 }
 
+[Trait("run", "full")]
 public sealed class UpwardOnSqlite(SqliteHost host) : UpwardTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -12,6 +12,7 @@ using Xunit.Abstractions;
 namespace Qingjian.Tests.Host.Abuse;
 
 /// <summary>Every changing endpoint that needs no thing, or one that the released city has, with bodies made from its own request type.</summary>
+[Trait("run", "full")]
 public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper output) : IClassFixture<ReleasedSqliteHost>, IDisposable
 {
     /// <summary>Tables that change without an act, with the reason.</summary>

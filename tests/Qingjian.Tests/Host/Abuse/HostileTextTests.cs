@@ -32,6 +32,7 @@ public sealed class PagesHost() : HostFixture(StorageKind.Embedded)
 }
 
 /// <summary>What keeps text text and other sites out. That markup stays text in a real browser is walked by <c>hostile-text.walk.mjs</c>.</summary>
+[Trait("run", "full")]
 public sealed class HostileTextTests(PagesHost host, ITestOutputHelper output) : IClassFixture<PagesHost>
 {
     // The hosts of a run share their endpoints, and with them the first one's folder of pages, which may be missing.
@@ -148,6 +149,7 @@ public sealed class HostileTextTests(PagesHost host, ITestOutputHelper output) :
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Markup_in_a_name_is_the_same_text_in_answers_tables_and_papers()
     {
         using var engineer = await host.Engineer();

@@ -44,6 +44,7 @@ public sealed class UploadHost() : HostFixture(StorageKind.Embedded)
 }
 
 /// <summary>Hostile files at every endpoint that takes a form with a file, and at those that read a table out of a stored one.</summary>
+[Trait("run", "full")]
 public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output) : IClassFixture<UploadHost>, IDisposable
 {
     private const string City = "611000";

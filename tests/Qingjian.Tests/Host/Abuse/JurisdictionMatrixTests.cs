@@ -43,6 +43,7 @@ public sealed class CountiesHost() : ReleasedHost(StorageKind.Embedded)
 
 /// <summary>Things of one county, asked for by its own people, the city above, the county beside, a township within, another enterprise and nobody. The
 /// endpoints are read from the running program, and what lies where from its tables.</summary>
+[Trait("run", "sweep")]
 public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutputHelper output) : IClassFixture<CountiesHost>, IDisposable
 {
     private const string Parent = "611000",

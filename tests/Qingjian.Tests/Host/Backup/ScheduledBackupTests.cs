@@ -160,6 +160,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
     }
 }
 
+[Trait("run", "quick")]
 public sealed class ScheduledBackupsOnSqlite(SqliteHost host) : ScheduledBackupTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -88,6 +88,7 @@ public abstract class ClockJumpTests(HostFixture host)
         ];
 }
 
+[Trait("run", "full")]
 public sealed class ClockJumpsOnSqlite(SqliteHost host) : ClockJumpTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -78,6 +78,8 @@ public abstract partial class DamagedBlockTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class DamagedBlockOnSqlite(SqliteHost host) : DamagedBlockTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class DamagedBlockOnPostgres(PostgresHost host) : DamagedBlockTests(host), IClassFixture<PostgresHost>;

@@ -19,6 +19,7 @@ using Xunit.Abstractions;
 namespace Qingjian.Tests.Host.Faults;
 
 /// <summary>P6: PostgreSQL cannot be reached. Loggers hear nothing, people a sentence, the program lives, and all goes on when the line is back.</summary>
+[Trait("run", "full")]
 public sealed class DatabaseCutTests(DatabaseCutTests.BehindRelay host, ITestOutputHelper output) : IClassFixture<DatabaseCutTests.BehindRelay>
 {
     private const string Exceeded = "a34013-Avg=90,a34013-ZsAvg=90,a34013-Flag=N;a19001-Avg=10,a19001-Flag=N";

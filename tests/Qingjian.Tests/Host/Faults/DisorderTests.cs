@@ -125,8 +125,10 @@ public abstract class DisorderTests(HostFixture host, ITestOutputHelper output, 
     }
 }
 
+[Trait("run", "full")]
 public sealed class DisorderOnSqlite(SqliteHost host, ITestOutputHelper output) : DisorderTests(host, output, Campaign.Size(5, 30)), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class DisorderOnPostgres(PostgresHost host, ITestOutputHelper output)
     : DisorderTests(host, output, Campaign.Size(5, 30)),
         IClassFixture<PostgresHost>;

@@ -25,6 +25,7 @@ public sealed class PhoneHost() : HostFixture(StorageKind.Embedded)
 }
 
 /// <summary>The way of a phone, all of it on 127.0.0.1: no name is looked up.</summary>
+[Trait("run", "quick")]
 public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
 {
     [Fact]

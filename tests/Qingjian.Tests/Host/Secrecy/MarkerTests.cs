@@ -11,6 +11,7 @@ namespace Qingjian.Tests.Host.Secrecy;
 
 /// <summary>Marker words stand in an informant, in planned visits and in a sealed case. Every GET route and export is read, and only those find them who
 /// should. Routes whose duty a role lacks are left to <see cref="AccessMatrixTests"/>.</summary>
+[Trait("run", "sweep")]
 public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Name = "欧阳密报",

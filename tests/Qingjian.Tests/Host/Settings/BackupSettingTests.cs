@@ -17,6 +17,7 @@ using Xunit;
 namespace Qingjian.Tests.Host.Settings;
 
 /// <summary>The step 服务器和备份 from an empty installation, and the commands with what was set on the page.</summary>
+[Trait("run", "quick")]
 [Drives(typeof(BackupSettings), typeof(CheckpointSettings))]
 public sealed class BackupSettingTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
 {

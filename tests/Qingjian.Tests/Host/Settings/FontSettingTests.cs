@@ -8,6 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Settings;
 
+[Trait("run", "full")]
 [Drives(typeof(FontSettings))]
 public sealed class FontSettingTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

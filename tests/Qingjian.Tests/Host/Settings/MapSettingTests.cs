@@ -14,6 +14,7 @@ using Xunit;
 namespace Qingjian.Tests.Host.Settings;
 
 /// <summary>Against a mock that answers as 天地图 is reported to; the real service is never called.</summary>
+[Trait("run", "full")]
 [Drives(typeof(MapSettings))]
 public sealed class MapSettingTests(MapSettingTests.WithTiles host) : IClassFixture<MapSettingTests.WithTiles>
 {

@@ -54,11 +54,13 @@ public abstract class StoredSettingTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class StoredSettingOnSqlite(SqliteHost host) : StoredSettingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]
 public sealed class StoredSettingOnPostgres(PostgresHost host) : StoredSettingTests(host), IClassFixture<PostgresHost>;
 
+[Trait("run", "full")]
 public sealed class FixedSettingTests(FixedSettingTests.Started host) : IClassFixture<FixedSettingTests.Started>
 {
     public sealed class Started() : HostFixture(StorageKind.Embedded)

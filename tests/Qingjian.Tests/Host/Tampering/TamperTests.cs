@@ -90,6 +90,7 @@ public abstract class TamperTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Changed_bits_in_20_files_of_store_and_log_are_found_at_their_files()
     {
         await Whole();
@@ -283,6 +284,7 @@ public abstract class TamperTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class TamperOnSqlite(SqliteHost host) : TamperTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

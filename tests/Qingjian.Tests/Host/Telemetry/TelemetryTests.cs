@@ -39,6 +39,7 @@ public sealed class WatchedHost() : HostFixture(StorageKind.Embedded), IDisposab
     public void Dispose() => Collector.Dispose();
 }
 
+[Trait("run", "quick")]
 public sealed class TelemetryTests(WatchedHost host) : IClassFixture<WatchedHost>
 {
     private const string Marker = "marker-7f3a91";

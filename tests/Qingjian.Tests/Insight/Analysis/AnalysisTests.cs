@@ -363,6 +363,8 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class AnalysisOnSqlite(SqliteHost host) : AnalysisTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class AnalysisOnPostgres(PostgresHost host) : AnalysisTests(host), IClassFixture<PostgresHost>;

@@ -39,6 +39,7 @@ public abstract class CountingTests(ReleasedHost host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Each_indicator_is_what_the_rows_of_a_small_city_come_to_by_hand()
     {
         await SmallCity.Build(host);
@@ -161,6 +162,7 @@ public abstract class CountingTests(ReleasedHost host)
     private static IEnumerable<string> Keys(JsonElement dataset, string part) => dataset.GetProperty(part).EnumerateArray().Select(each => each.Text("key"));
 }
 
+[Trait("run", "full")]
 public sealed class CountingOnSqlite(ReleasedSqliteHost host) : CountingTests(host), IClassFixture<ReleasedSqliteHost>;
 
 [Retold]

@@ -337,6 +337,7 @@ public abstract partial class EvaluationTests(HostFixture host)
             .Lines.Select(line => $"{line.Name} {string.Join(' ', columns.Select(at => Gauge.Number(line.Cells[at].Value)))}");
 }
 
+[Trait("run", "quick")]
 public sealed class EvaluationOnSqlite(SqliteHost host) : EvaluationTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -89,6 +89,7 @@ public abstract partial class FollowTests(HostFixture host) : MessageScenes(host
     private static partial Regex Code();
 }
 
+[Trait("run", "quick")]
 public sealed class FollowOnSqlite(SqliteHost host) : FollowTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -387,6 +387,7 @@ public abstract class FeedbackTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class FeedbackOnSqlite(SqliteHost host) : FeedbackTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

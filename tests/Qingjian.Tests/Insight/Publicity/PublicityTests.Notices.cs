@@ -11,6 +11,7 @@ namespace Qingjian.Tests.Insight.Publicity;
 public sealed partial class PublicityOnSqlite
 {
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_hearing_is_announced_unless_it_is_secret_by_art_64_and_the_notice_goes_with_its_day()
     {
         var story = await CaseStory.Begin(Host);

@@ -13,6 +13,7 @@ namespace Qingjian.Tests.Insight.Publicity;
 public sealed partial class PublicityOnSqlite
 {
     [Fact]
+    [Trait("run", "quick")]
     public async Task The_file_for_the_credit_platform_has_the_national_columns_and_identity_numbers_only_for_who_may()
     {
         const string identity = "610102198503152219";
@@ -73,6 +74,7 @@ public sealed partial class PublicityOnSqlite
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_letter_of_joint_punishment_says_what_is_public_and_waits_for_its_reply()
     {
         var story = await CaseStory.Begin(Host);
@@ -95,6 +97,7 @@ public sealed partial class PublicityOnSqlite
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_typical_case_names_nobody_and_is_approved_by_somebody_who_did_not_write_it()
     {
         var story = await CaseStory.Begin(Host);

@@ -220,6 +220,7 @@ public abstract class PublicityTests(HostFixture host)
     typeof(PostAnnouncement),
     typeof(EndAnnouncement)
 )]
+[Trait("run", "full")]
 public sealed partial class PublicityOnSqlite(SqliteHost host) : PublicityTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -106,6 +106,7 @@ public abstract class ReportTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task What_has_ended_is_drafted_once_by_itself_and_follows_late_data_until_a_person_edits_it()
     {
         var scene = await SupervisionScene.Kiln(host);
@@ -220,6 +221,7 @@ public abstract class ReportTests(HostFixture host)
         await client.PostAsJsonAsync($"/api/reports/{id}/{act}", new { version = await Version(client, id), reason });
 }
 
+[Trait("run", "full")]
 public sealed class ReportsOnSqlite(SqliteHost host) : ReportTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

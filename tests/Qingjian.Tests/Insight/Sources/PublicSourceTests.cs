@@ -150,6 +150,7 @@ public abstract class PublicSourceTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class PublicSourceOnSqlite(SqliteHost host) : PublicSourceTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

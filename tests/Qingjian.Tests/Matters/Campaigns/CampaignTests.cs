@@ -266,6 +266,7 @@ public abstract class CampaignTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class CampaignOnSqlite(SqliteHost host) : CampaignTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -34,6 +34,7 @@ public abstract class CommandTests(HostFixture host)
     private const string Sessions = "/api/joint-sessions";
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_alarm_is_one_matter_until_a_free_pair_is_on_site()
     {
         var scene = await MattersScene.Set(host);
@@ -336,6 +337,7 @@ public abstract class CommandTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class CommandOnSqlite(SqliteHost host) : CommandTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

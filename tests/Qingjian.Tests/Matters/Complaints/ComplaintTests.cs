@@ -261,6 +261,7 @@ public abstract class ComplaintTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_further_complaint_reaches_those_who_go_and_joins_no_clue_that_ended_before_it()
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
@@ -389,6 +390,7 @@ public abstract class ComplaintTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ComplaintOnSqlite(SqliteHost host) : ComplaintTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -8,6 +8,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Complaints;
 
 /// <summary>Orders of 12345 as their platform exports them.</summary>
+[Trait("run", "full")]
 public sealed class HotlineTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

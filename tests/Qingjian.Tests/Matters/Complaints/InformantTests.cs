@@ -217,6 +217,7 @@ public abstract class InformantTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Uploads_stop_at_the_budget_and_those_of_declined_complaints_go_after_the_term()
     {
         host.Clock.Advance(TimeSpan.FromDays(1));
@@ -397,6 +398,7 @@ public abstract class InformantTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class InformantOnSqlite(SqliteHost host) : InformantTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -9,6 +9,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Complaints;
 
 /// <summary>An order of 12345 from its entry to its reply, with its last day in clue and task, and the monthly table.</summary>
+[Trait("run", "full")]
 [Drives(typeof(DispatchComplaint), typeof(ExtendOuterDue), typeof(ReadOrderText))]
 public sealed class OnePageTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

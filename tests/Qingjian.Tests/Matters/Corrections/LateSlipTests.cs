@@ -10,6 +10,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Corrections;
 
 /// <summary>What is put right late reaches all that was counted or sent from it, and nobody is late for what he could not see.</summary>
+[Trait("run", "full")]
 [Drives(typeof(ResumeComplaint))]
 public sealed class LateSlipTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

@@ -195,6 +195,7 @@ public abstract class SlipTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_request_is_refused_taken_back_or_found_stale_and_strangers_get_nothing()
     {
         using var it = await SlipScene.Set(host);
@@ -304,6 +305,7 @@ public abstract class SlipTests(HostFixture host)
         InScope(async db => string.Join('\n', await db.Set<EvidenceRow>().Where(row => row.ObjectId == id).Select(row => row.Content).ToListAsync()));
 }
 
+[Trait("run", "full")]
 public sealed class SlipOnSqlite(SqliteHost host) : SlipTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

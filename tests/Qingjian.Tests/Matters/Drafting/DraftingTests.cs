@@ -17,6 +17,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Drafting;
 
 /// <summary>Drafts of a mock that lies, from the question to the take-over.</summary>
+[Trait("run", "quick")]
 [Drives(typeof(AskOfLaw), typeof(DraftReply), typeof(DraftForCase), typeof(TakeDraft))]
 public sealed class DraftingTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

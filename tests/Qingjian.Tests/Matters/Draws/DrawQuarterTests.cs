@@ -26,6 +26,7 @@ namespace Qingjian.Tests.Matters.Draws;
     typeof(CallOffDrawnTask),
     typeof(RecallDrawnTask)
 )]
+[Trait("run", "full")]
 public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

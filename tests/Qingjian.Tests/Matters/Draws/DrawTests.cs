@@ -190,8 +190,10 @@ public abstract class DrawTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class DrawOnSqlite(SqliteHost host) : DrawTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class DrawOnPostgres(PostgresHost host) : DrawTests(host), IClassFixture<PostgresHost>;
 
 public sealed class DrawRatioTests

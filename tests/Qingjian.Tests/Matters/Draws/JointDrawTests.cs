@@ -15,6 +15,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Draws;
 
 /// <summary>A draw with another department and with service bodies, whose lists change after they were sealed.</summary>
+[Trait("run", "quick")]
 [Drives(typeof(PublishDraw))]
 public sealed class JointDrawTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

@@ -173,6 +173,7 @@ public abstract class DutyTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class DutyOnSqlite(SqliteHost host) : DutyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -230,6 +230,7 @@ public abstract class EmergencyTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class EmergencyOnSqlite(SqliteHost host) : EmergencyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -148,6 +148,7 @@ public abstract class OwnChecklistTests(HostFixture host)
         $"/api/checklists/{(await who.PostAsJsonAsync("/api/checklists/drafts", new { copyOf, revises }).Done()).Id()}";
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_draft_begins_empty_or_as_a_copy_and_only_its_author_changes_it()
     {
         host.Clock.SetBeijing(2026, 12, 25, 10);
@@ -268,6 +269,7 @@ public abstract class OwnChecklistTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class OwnChecklistOnSqlite(SqliteHost host) : OwnChecklistTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

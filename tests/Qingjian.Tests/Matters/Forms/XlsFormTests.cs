@@ -12,6 +12,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Forms;
 
+[Trait("run", "full")]
 public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static readonly DateOnly Day = new(2026, 12, 31);

@@ -11,6 +11,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Handbook;
 
+[Trait("run", "full")]
 public sealed class HandbookTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

@@ -106,6 +106,7 @@ public abstract class LoadingStatutesTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class LoadingStatutesOnSqlite(SqliteHost host) : LoadingStatutesTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -126,6 +126,7 @@ public abstract class HelpTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class HelpOnSqlite(SqliteHost host) : HelpTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -61,6 +61,7 @@ public abstract class LessonTests(HostFixture host)
         );
 }
 
+[Trait("run", "full")]
 public sealed class LessonOnSqlite(SqliteHost host) : LessonTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -284,6 +284,7 @@ public abstract class AroundVisitsTests(HostFixture host)
         $"/api/tasks/{(await lead.PostAsJsonAsync("/api/tasks", new { enterpriseId = scene.EnterpriseId, element = "air", matter = "排气筒" }).Done()).Id()}";
 }
 
+[Trait("run", "full")]
 public sealed class AroundVisitsOnSqlite(SqliteHost host) : AroundVisitsTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

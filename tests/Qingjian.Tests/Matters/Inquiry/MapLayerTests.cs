@@ -99,6 +99,7 @@ public abstract class MapLayerTests(HostFixture host)
         [.. (await client.GetFromJsonAsync<JsonElement>("/api/sources/map/layers/clues")).GetProperty("marks").EnumerateArray()];
 }
 
+[Trait("run", "full")]
 public sealed class MapLayerOnSqlite(SqliteHost host) : MapLayerTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -6,6 +6,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Measures;
 
+[Trait("run", "quick")]
 [Drives(typeof(AskForMeasure), typeof(EnforceMeasure))]
 public sealed class MeasureTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

@@ -268,6 +268,7 @@ public abstract class ChosenUnitTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_clue_goes_out_and_comes_in_by_letter()
     {
         var (scene, city) = await Begin(strict: true);
@@ -413,6 +414,7 @@ public abstract class ChosenUnitTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ChosenUnitOnSqlite(SqliteHost host) : ChosenUnitTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -350,6 +350,7 @@ public abstract class ProblemTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class ProblemOnSqlite(SqliteHost host) : ProblemTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

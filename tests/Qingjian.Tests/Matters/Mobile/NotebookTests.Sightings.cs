@@ -75,6 +75,7 @@ public abstract partial class NotebookTests
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_yard_is_inspected_at_once_approved_afterwards_registered_and_filed()
     {
         var it = await Passing();

@@ -195,6 +195,7 @@ public abstract partial class NotebookTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task There_is_no_receipt_before_every_file_is_here_with_its_hash()
     {
         var outing = await Sent();
@@ -352,6 +353,7 @@ public abstract partial class NotebookTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class NotebookOnSqlite(SqliteHost host) : NotebookTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

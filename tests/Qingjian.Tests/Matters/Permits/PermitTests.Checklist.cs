@@ -15,6 +15,7 @@ namespace Qingjian.Tests.Matters.Permits;
 public abstract partial class PermitTests
 {
     [Fact]
+    [Trait("run", "quick")]
     public async Task The_checklist_of_the_permit_reaches_phone_and_record_and_stays_as_it_was_on_arrival()
     {
         host.Clock.SetBeijing(2026, 11, 18, 9);

@@ -45,6 +45,7 @@ public abstract partial class PermitTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class PermitsOnSqlite(SqliteHost host) : PermitTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -8,6 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Plans;
 
+[Trait("run", "quick")]
 [Drives(typeof(DraftPlan), typeof(ChangeLine), typeof(ReviseLine))]
 public sealed class PlanTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

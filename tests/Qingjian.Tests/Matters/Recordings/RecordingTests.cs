@@ -198,6 +198,7 @@ public abstract class RecordingTests(HostFixture host)
         [.. view.GetProperty("coverage").GetProperty("mismatches").EnumerateArray().Select(each => Words(each, "kind"))];
 }
 
+[Trait("run", "quick")]
 public sealed class RecordingsOnSqlite(SqliteHost host) : RecordingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -25,6 +25,7 @@ public abstract class FieldSampleTests(HostFixture host)
     private DateTimeOffset Now => host.Clock.GetUtcNow();
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_bottle_goes_to_the_laboratory_its_result_waits_until_it_is_told_and_all_of_it_is_in_the_bundle()
     {
         var (wang, record) = await Sealed(bottle);
@@ -217,6 +218,7 @@ public abstract class FieldSampleTests(HostFixture host)
         (await CodeOf(await client.PostAsJsonAsync($"/api{path}/{act}", await WithVersion(client, path, ask)))).ShouldBe(code);
 }
 
+[Trait("run", "full")]
 public sealed class FieldSampleOnSqlite(SqliteHost host) : FieldSampleTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

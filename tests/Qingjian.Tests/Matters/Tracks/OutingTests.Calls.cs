@@ -40,6 +40,7 @@ public abstract partial class OutingTests
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Only_the_officer_starts_a_call_and_only_who_answers_it_sees_him()
     {
         await using var media = await MediaStandIn.Start(host);

@@ -111,6 +111,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_track_is_for_its_officer_and_those_who_lead_there_and_each_look_is_logged()
     {
         await Post(wang, $"{At}/track", Stretch(Now, (-30, 0), (0, 20)));
@@ -335,6 +336,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
         });
 }
 
+[Trait("run", "full")]
 public sealed class OutingOnSqlite(SqliteHost host) : OutingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

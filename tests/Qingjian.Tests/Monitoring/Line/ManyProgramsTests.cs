@@ -28,6 +28,7 @@ using Xunit;
 namespace Qingjian.Tests.Monitoring.Line;
 
 /// <summary>Two programs that are gateway and worker, and one that serves the pages, on one database.</summary>
+[Trait("run", "full")]
 public sealed class ManyProgramsTests : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("qingjian-many-").FullName;

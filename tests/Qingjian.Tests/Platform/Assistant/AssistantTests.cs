@@ -62,6 +62,7 @@ public abstract partial class AssistantTests(HostFixture host)
     [InlineData("家住", "商州区幸福路12号3单元501室", "。")]
     [InlineData("城关镇", "工业路8号", "厂房冒烟。")]
     [InlineData("写着", "[姓名7]", "。")]
+    [Trait("run", "quick")]
     public async Task Personal_data_leave_as_a_placeholder_and_come_back(string before, string personal, string after)
     {
         await using var mock = await host.UseModel();
@@ -179,6 +180,7 @@ public abstract partial class AssistantTests(HostFixture host)
     private static List<string> Contents(string message) => [.. JsonDocument.Parse(message).RootElement.EnumerateArray().Select(each => each.Text("内容"))];
 }
 
+[Trait("run", "full")]
 public sealed class AssistantOnSqlite(SqliteHost host) : AssistantTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

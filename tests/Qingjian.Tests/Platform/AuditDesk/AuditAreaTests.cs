@@ -7,6 +7,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.AuditDesk;
 
+[Trait("run", "quick")]
 public sealed class AuditAreaTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static readonly string[] Lists = ["/api/audit", "/api/audit/export?format=csv"];

@@ -14,6 +14,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Corrections;
 
 /// <summary>Every state machine of the running program says how a slip in it is put right, and what it declares works.</summary>
+[Trait("run", "quick")]
 public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
 {
     /// <summary>Their rules need what a bare thing lacks: its handlers, author, case or paper. Their declarations are checked all the same.</summary>

@@ -263,6 +263,8 @@ public abstract class ListFiltersTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class ListFiltersOnSqlite(SqliteHost host) : ListFiltersTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class ListFiltersOnPostgres(PostgresHost host) : ListFiltersTests(host), IClassFixture<PostgresHost>;

@@ -17,6 +17,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Edge;
 
 /// <summary>A house behind a proxy that ends TLS. The test stands for the proxy: it speaks from the machine itself.</summary>
+[Trait("run", "quick")]
 public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

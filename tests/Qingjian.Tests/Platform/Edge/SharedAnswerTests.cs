@@ -209,4 +209,5 @@ public abstract class SharedAnswerTests(HostFixture host)
 [Retold]
 public sealed class SharedAnswersOnPostgres(PostgresHost host) : SharedAnswerTests(host), IClassFixture<PostgresHost>;
 
+[Trait("run", "full")]
 public sealed class SharedAnswersOnSqlite(SqliteHost host) : SharedAnswerTests(host), IClassFixture<SqliteHost>;

@@ -240,6 +240,8 @@ public abstract class EvidenceHttpTests(HostFixture host)
         ];
 }
 
+[Trait("run", "quick")]
 public sealed class EvidenceHttpOnSqlite(SqliteHost host) : EvidenceHttpTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class EvidenceHttpOnPostgres(PostgresHost host) : EvidenceHttpTests(host), IClassFixture<PostgresHost>;

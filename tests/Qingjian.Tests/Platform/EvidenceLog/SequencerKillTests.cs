@@ -75,6 +75,7 @@ public abstract class SequencerKillTests(StorageKind kind) : IDisposable
     }
 }
 
+[Trait("run", "full")]
 public sealed class SequencerKillOnSqlite() : SequencerKillTests(StorageKind.Embedded);
 
 [Retold]

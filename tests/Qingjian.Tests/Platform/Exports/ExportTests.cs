@@ -210,6 +210,7 @@ public abstract partial class ExportTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class ExportsOnSqlite(SqliteHost host) : ExportTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

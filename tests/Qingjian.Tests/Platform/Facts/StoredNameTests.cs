@@ -8,6 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Facts;
 
+[Trait("run", "quick")]
 public sealed class StoredNameTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Kept = "tests/Qingjian.Tests/Platform/Facts/stored-names.txt";

@@ -94,6 +94,8 @@ public abstract class WaitingFactTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class WaitingFactsOnSqlite(SqliteHost host) : WaitingFactTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class WaitingFactsOnPostgres(PostgresHost host) : WaitingFactTests(host), IClassFixture<PostgresHost>;

@@ -123,6 +123,7 @@ public abstract class AttachmentTests(HostFixture host)
         });
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task What_the_city_attaches_opens_for_whoever_reads_the_thing_and_for_nobody_else()
     {
         var (scene, neighbour) = (await SupervisionScene.Kiln(host), await SupervisionScene.Kiln(host));
@@ -197,6 +198,7 @@ public abstract class AttachmentTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class AttachmentsOnSqlite(SqliteHost host) : AttachmentTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

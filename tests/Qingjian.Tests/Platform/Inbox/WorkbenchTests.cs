@@ -13,6 +13,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Inbox;
 
+[Trait("run", "quick")]
 public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private sealed class Renewals(params InboxItem[] items) : IInboxSource

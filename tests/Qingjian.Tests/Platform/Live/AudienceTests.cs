@@ -16,6 +16,7 @@ using MattersDb = Qingjian.Matters.MattersDb;
 namespace Qingjian.Tests.Platform.Live;
 
 /// <summary>Who hears of a change, and what he then finds in his inbox while answers are shared.</summary>
+[Trait("run", "full")]
 public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<AudienceTests.Crowded>
 {
     private const string Own = "611002",

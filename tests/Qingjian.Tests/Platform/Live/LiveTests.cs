@@ -10,6 +10,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Live;
 
+[Trait("run", "quick")]
 public sealed class LiveTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

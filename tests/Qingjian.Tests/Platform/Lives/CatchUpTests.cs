@@ -113,6 +113,8 @@ public abstract class CatchUpTests(HostFixture host)
         host.InScope(services => services.GetRequiredService<PlatformDb>().Set<Step>().Where(row => row.Id == step).Select(row => row.EntryId).SingleAsync());
 }
 
+[Trait("run", "full")]
 public sealed class CatchUpOnSqlite(SqliteHost host) : CatchUpTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class CatchUpOnPostgres(PostgresHost host) : CatchUpTests(host), IClassFixture<PostgresHost>;

@@ -30,6 +30,7 @@ namespace Qingjian.Tests.Platform.Lives;
 
 /// <summary>The same situation gets the same refusal, whatever the thing and the act: one thing of each kind in each of its states, and every declared act
 /// asked of it over its route. Read from the running program, so a new life is among them by itself.</summary>
+[Trait("run", "full")]
 public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
 {
     private const string Place = BareThings.Place;
@@ -253,6 +254,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
 
     [Theory]
     [MemberData(nameof(Things))]
+    [Trait("run", "quick")]
     public void What_waits_for_an_act_lies_before_somebody(string thing)
     {
         var life = host.Services.GetServices<ILife>().Single(life => life.Type == thing);

@@ -27,6 +27,7 @@ namespace Qingjian.Tests.Platform.Many;
 public abstract class ManyTests(HostFixture host)
 {
     [Fact]
+    [Trait("run", "quick")]
     public async Task Visits_without_findings_are_reviewed_and_closed_in_one_act_and_the_others_stay_with_their_reason()
     {
         host.Clock.SetBeijing(2026, 11, 18);
@@ -220,6 +221,7 @@ public abstract class ManyTests(HostFixture host)
     private static List<string> Ids(JsonElement answer, string list) => [.. answer.GetProperty(list).EnumerateArray().Select(id => id.GetString()!)];
 }
 
+[Trait("run", "full")]
 public sealed class ManyOnSqlite(SqliteHost host) : ManyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

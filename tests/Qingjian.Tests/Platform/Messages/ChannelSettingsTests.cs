@@ -173,6 +173,7 @@ public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(hos
     }
 }
 
+[Trait("run", "full")]
 public sealed class ChannelSettingsOnSqlite(SqliteHost host) : ChannelSettingsTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -154,6 +154,7 @@ public abstract class ReceiptTests(HostFixture host) : MessageScenes(host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ReceiptsOnSqlite(SqliteHost host) : ReceiptTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

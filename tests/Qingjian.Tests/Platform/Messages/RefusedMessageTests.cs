@@ -163,6 +163,7 @@ public abstract class RefusedMessageTests(HostFixture host) : MessageScenes(host
     }
 }
 
+[Trait("run", "full")]
 public sealed class RefusedMessageOnSqlite(SqliteHost host) : RefusedMessageTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

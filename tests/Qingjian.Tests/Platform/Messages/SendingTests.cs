@@ -197,6 +197,8 @@ public abstract class SendingTests(HostFixture host) : MessageScenes(host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SendingOnSqlite(SqliteHost host) : SendingTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class SendingOnPostgres(PostgresHost host) : SendingTests(host), IClassFixture<PostgresHost>;

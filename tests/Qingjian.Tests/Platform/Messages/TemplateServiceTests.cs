@@ -246,6 +246,7 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
     }
 }
 
+[Trait("run", "quick")]
 public sealed class TemplateServiceOnSqlite(SqliteHost host) : TemplateServiceTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

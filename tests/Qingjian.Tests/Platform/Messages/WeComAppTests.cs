@@ -105,6 +105,7 @@ public abstract class WeComAppTests(HostFixture host) : MessageScenes(host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class WeComAppOnSqlite(SqliteHost host) : WeComAppTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -50,6 +50,7 @@ public abstract class OfficialSealTests(HostFixture host)
     private static readonly object Why = new { reason = "核对有误" };
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_case_is_signed_stamped_and_served_with_nothing_printed()
     {
         var story = await CaseStory.Begin(host);
@@ -389,6 +390,7 @@ public sealed class SqliteSealHost() : SealHost(StorageKind.Embedded);
 
 public sealed class PostgresSealHost() : SealHost(StorageKind.Postgres);
 
+[Trait("run", "full")]
 public sealed class OfficialSealOnSqlite(SqliteSealHost host) : OfficialSealTests(host), IClassFixture<SqliteSealHost>;
 
 [Retold]

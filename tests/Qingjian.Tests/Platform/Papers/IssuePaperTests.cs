@@ -19,6 +19,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Papers;
 
 /// <summary>An act of any room issues a paper with one call, once the law has a row for it.</summary>
+[Trait("run", "quick")]
 public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFixture<IssuePaperTests.LendingHost>
 {
     /// <summary>A house whose own rules know one more paper: the slip for a lent instrument.</summary>

@@ -42,6 +42,7 @@ public sealed class PaperFacesTests
 }
 
 /// <summary>What LibreOffice makes of the table.</summary>
+[Trait("run", "full")]
 public sealed partial class PrintedFacesTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

@@ -194,6 +194,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class SystemAlarmOnSqlite(SqliteHost host) : SystemAlarmTests(host), IClassFixture<SqliteHost>;
 
 /// <summary>All that is left of a cluster: nobody tells facts, and no worker sends messages.</summary>
@@ -210,6 +211,7 @@ public sealed class LoneWebHost() : HostFixture(StorageKind.Postgres)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SystemAlarmOnPostgres(LoneWebHost host) : SystemAlarmTests(host), IClassFixture<LoneWebHost>
 {
     [Fact]

@@ -116,7 +116,9 @@ public abstract partial class QueuedJobTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class QueuedJobOnSqlite(SqliteHost host) : QueuedJobTests(host), IClassFixture<SqliteHost>;
 
 // Each engine has triggers of its own.
+[Trait("run", "full")]
 public sealed class QueuedJobOnPostgres(PostgresHost host) : QueuedJobTests(host), IClassFixture<PostgresHost>;

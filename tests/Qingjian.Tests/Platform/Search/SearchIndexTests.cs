@@ -17,6 +17,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Search;
 
 /// <summary>A search whose index does not fit it still answers rightly, and is very slow in a large installation.</summary>
+[Trait("run", "quick")]
 public sealed class SearchIndexTests(PostgresHost host) : IClassFixture<PostgresHost>
 {
     // In an empty table any index that has the ordinal looks as good. The transaction is never committed.

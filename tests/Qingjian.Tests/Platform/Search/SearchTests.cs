@@ -19,6 +19,7 @@ public abstract class SearchTests(HostFixture host)
     private static readonly string[] WithoutList = ["sample", "cause-draft"];
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_order_is_found_by_the_end_of_its_number_with_what_came_of_it_and_only_by_those_who_may_read_it()
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
@@ -159,6 +160,7 @@ public abstract class SearchTests(HostFixture host)
             .Done();
 }
 
+[Trait("run", "full")]
 public sealed class SearchOnSqlite(SqliteHost host) : SearchTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

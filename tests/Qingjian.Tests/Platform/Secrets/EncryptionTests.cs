@@ -26,6 +26,7 @@ public abstract class EncryptionTests(HostFixture host)
     private const string Keys = "/api/data-keys";
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task R21_No_marker_lies_in_a_table_of_the_house_or_in_a_refusal()
     {
         var planted = await Planted.In(host);
@@ -221,6 +222,8 @@ public abstract class EncryptionTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class EncryptionOnSqlite(SqliteHost host) : EncryptionTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class EncryptionOnPostgres(PostgresHost host) : EncryptionTests(host), IClassFixture<PostgresHost>;

@@ -16,6 +16,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Secrets;
 
 /// <summary>A start without the folder of the keys, and one after they were put back.</summary>
+[Trait("run", "full")]
 public sealed class LostKeyTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

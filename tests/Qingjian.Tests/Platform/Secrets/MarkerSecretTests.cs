@@ -15,6 +15,7 @@ namespace Qingjian.Tests.Platform.Secrets;
 
 /// <summary>Looks for planted secrets wherever the house lets something out. Exports and public pages are read from the program, so a new one is
 /// searched by itself.</summary>
+[Trait("run", "sweep")]
 public sealed class MarkerSecretTests(MarkerSecretTests.Listened host) : IClassFixture<MarkerSecretTests.Listened>
 {
     private static readonly Role[] Readers =

@@ -21,6 +21,7 @@ using static Qingjian.Tests.Platform.Signing.SigningScene;
 namespace Qingjian.Tests.Platform.Signing;
 
 /// <summary>The three kinds of key through the API, and the public check of a file.</summary>
+[Trait("run", "full")]
 [Drives(typeof(AddSigningKey), typeof(ConnectSigningKey), typeof(ChangeSigningKey), typeof(CheckSealedFile))]
 public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFixture<SigningKeyTests.SigningHost>
 {
@@ -206,6 +207,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task The_public_learns_of_a_paper_only_by_its_unchanged_file_and_no_more_than_by_its_code()
     {
         using var leader = await host.As(Role.BureauLeader, "611000");

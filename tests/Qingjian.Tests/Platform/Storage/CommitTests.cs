@@ -10,6 +10,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Storage;
 
+[Trait("run", "full")]
 public sealed class CommitTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     /// <summary>A fact nobody listens to.</summary>

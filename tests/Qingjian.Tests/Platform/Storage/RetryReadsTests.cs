@@ -10,6 +10,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Storage;
 
 /// <summary>A restart of PostgreSQL leaves dead connections in the pool.</summary>
+[Trait("run", "full")]
 public sealed class RetryReadsTests(PostgresHost host) : IClassFixture<PostgresHost>
 {
     [Fact]

@@ -111,6 +111,8 @@ public abstract class SharedPrefixTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SharedPrefixOnSqlite(SqliteHost host) : SharedPrefixTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class SharedPrefixOnPostgres(PostgresHost host) : SharedPrefixTests(host), IClassFixture<PostgresHost>;

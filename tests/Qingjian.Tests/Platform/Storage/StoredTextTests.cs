@@ -94,8 +94,10 @@ public abstract class StoredTextTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class StoredTextOnSqlite(SqliteHost host) : StoredTextTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class StoredTextOnPostgres(PostgresHost host) : StoredTextTests(host), IClassFixture<PostgresHost>;
 
 public sealed class CheckedTextTests

@@ -155,6 +155,8 @@ public abstract class SubmissionTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class SubmissionOnSqlite(SqliteHost host) : SubmissionTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class SubmissionOnPostgres(PostgresHost host) : SubmissionTests(host), IClassFixture<PostgresHost>;

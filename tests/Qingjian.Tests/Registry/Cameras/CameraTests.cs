@@ -50,6 +50,7 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task What_happens_at_an_outlet_keeps_pictures_of_the_cameras_there_and_at_its_treatment()
     {
         using var camera = MockCamera.Web(Frame);
@@ -152,6 +153,7 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
     public Task DisposeAsync() => host.InScope(all => all.GetRequiredService<RegistryDb>().Entries.Where(entry => entry.Kind == "camera").ExecuteDeleteAsync());
 }
 
+[Trait("run", "full")]
 public sealed class CameraOnSqlite(SqliteHost host) : CameraTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -168,6 +168,7 @@ public abstract class CreditTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class CreditOnSqlite(SqliteHost host) : CreditTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -83,6 +83,7 @@ public abstract class DisclosureTests(HostFixture host)
         };
 }
 
+[Trait("run", "quick")]
 public sealed class DisclosureOnSqlite(SqliteHost host) : DisclosureTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -409,6 +409,7 @@ internal static class Entering
         ).Id();
 }
 
+[Trait("run", "quick")]
 public sealed class EntryOnSqlite(SqliteHost host) : EntryTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

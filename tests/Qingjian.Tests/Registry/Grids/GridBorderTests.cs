@@ -101,6 +101,7 @@ public abstract class GridBorderTests(HostFixture host)
         [.. (await client.GetAsync($"/api/grids/at?place={place}").Done()).EnumerateArray().Select(grid => grid.Text("name"))];
 }
 
+[Trait("run", "full")]
 public sealed class GridBorderOnSqlite(SqliteHost host) : GridBorderTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -92,6 +92,7 @@ public abstract class PatrolTests(HostFixture host)
         new("routine_inspection", "grid", "2026-11-18T09:20:00+08:00", "沿河路砂厂东侧", "air", "砂石露天堆放，没有覆盖", round);
 }
 
+[Trait("run", "quick")]
 public sealed class PatrolOnSqlite(SqliteHost host) : PatrolTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -225,6 +225,7 @@ public abstract class CheckPageTests(HostFixture host)
         [.. ((string[])["added", "changed", "known", "waiting", "refused"]).Select(outcome => batch.GetProperty("counts").GetProperty(outcome).GetInt32())];
 }
 
+[Trait("run", "full")]
 public sealed class CheckPageOnSqlite(SqliteHost host) : CheckPageTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -209,6 +209,8 @@ public abstract class ImportTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SqliteImportTests(SqliteHost host) : ImportTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class PostgresImportTests(PostgresHost host) : ImportTests(host), IClassFixture<PostgresHost>;

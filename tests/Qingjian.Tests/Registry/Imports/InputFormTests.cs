@@ -14,6 +14,7 @@ namespace Qingjian.Tests.Registry.Imports;
 
 /// <summary>Files as people save them, sent up as the page does: what is stored is what the writer sees on the screen, or the row comes back with the
 /// cause.</summary>
+[Trait("run", "full")]
 [Drives(typeof(ImportSheets))]
 public sealed class InputFormTests(SqliteHost host) : IClassFixture<SqliteHost>, IAsyncLifetime
 {

@@ -19,6 +19,7 @@ using Xunit;
 namespace Qingjian.Tests.Registry.Imports;
 
 /// <summary>What a cell means is what is stored, or the sender is asked.</summary>
+[Trait("run", "full")]
 public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, IAsyncLifetime
 {
     private const string Reported = "reported-faults-2",

@@ -210,6 +210,7 @@ public abstract class ShapeImportTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class ShapeImportOnSqlite(SqliteHost host) : ShapeImportTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -11,6 +11,7 @@ using static Qingjian.Tests.Registry.Imports.ImportSamples;
 namespace Qingjian.Tests.Registry.Imports;
 
 /// <summary>The program's own exports, and the tables of the state, come in as they are.</summary>
+[Trait("run", "full")]
 public sealed class TablesAsTheyAreTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Reported = "reported-faults-2";

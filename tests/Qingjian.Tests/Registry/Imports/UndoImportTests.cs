@@ -407,6 +407,7 @@ public abstract class UndoImportTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class UndoImportOnSqlite(SqliteHost host) : UndoImportTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

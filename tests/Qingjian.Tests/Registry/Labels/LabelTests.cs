@@ -134,6 +134,7 @@ public abstract class LabelTests(HostFixture host)
         (await client.GetAsync($"/api/sources?tag={Uri.EscapeDataString(label)}").Done()).GetProperty("items").EnumerateArray().Select(row => row.Id());
 }
 
+[Trait("run", "quick")]
 public sealed class LabelOnSqlite(SqliteHost host) : LabelTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

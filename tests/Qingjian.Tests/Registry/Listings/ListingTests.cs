@@ -196,6 +196,7 @@ public abstract class ListingTests(HostFixture host)
         (await engineer.PostAsJsonAsync("/api/listings", Form(firm, list, category)).Done()).Id();
 }
 
+[Trait("run", "quick")]
 public sealed class ListingOnSqlite(SqliteHost host) : ListingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

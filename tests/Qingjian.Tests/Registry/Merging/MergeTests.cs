@@ -142,6 +142,7 @@ public abstract class MergeTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Across_counties_a_case_stays_with_its_bureau_and_the_party_reads_it_from_either_file()
     {
         var story = await CaseStory.Begin(host);
@@ -396,6 +397,7 @@ public abstract class MergeTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class MergeOnSqlite(SqliteHost host) : MergeTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

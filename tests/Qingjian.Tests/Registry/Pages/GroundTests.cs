@@ -54,6 +54,7 @@ public abstract class GroundTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class GroundOnSqlite(SqliteHost host) : GroundTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -102,6 +102,7 @@ public abstract class OneFileTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class OneFileOnSqlite(SqliteHost host) : OneFileTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -70,6 +70,7 @@ public abstract class SourceDossierTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SourceDossierOnSqlite(SqliteHost host) : SourceDossierTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -111,6 +111,7 @@ public abstract class SourcesWithinTests(HostFixture host)
         ];
 }
 
+[Trait("run", "full")]
 public sealed class SourcesWithinOnSqlite(SqliteHost host) : SourcesWithinTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -235,6 +235,7 @@ public abstract class PeopleTests(HostFixture host)
         host.InScope(async services => (await services.GetRequiredService<IOfficers>().Qualified("611002", at, default)).Select(o => o.PersonId).ToList());
 }
 
+[Trait("run", "full")]
 public sealed class SqlitePeopleTests(SqliteHost host) : PeopleTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

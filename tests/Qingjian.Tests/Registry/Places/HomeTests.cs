@@ -79,6 +79,7 @@ public abstract class HomeTests(HostFixture host)
         (await host.InScope(scope => scope.GetServices<IOpeningSource>().OfType<PlaceOpening>().Single().Read(default))).Single();
 }
 
+[Trait("run", "full")]
 public sealed class HomeOnSqlite(SqliteHost host) : HomeTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -174,6 +174,7 @@ public abstract class OwnBorderTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class OwnBorderOnSqlite(SqliteHost host) : OwnBorderTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -31,6 +31,7 @@ public sealed class TiandituHost() : HostFixture(StorageKind.Embedded)
 }
 
 /// <summary>The mock answers as the service is described; the service itself was not tried.</summary>
+[Trait("run", "full")]
 public sealed class TiandituBorderTests : IClassFixture<TiandituHost>, IDisposable
 {
     private readonly TiandituHost host;

@@ -127,6 +127,7 @@ public abstract class RiverTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class RiverOnSqlite(SqliteHost host) : RiverTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -229,12 +229,14 @@ public abstract class PlantTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class PlantOnSqlite(SqliteHost host) : PlantTests(host), IClassFixture<SqliteHost>;
 
 [Retold]
 public sealed class PlantOnPostgres(PostgresHost host) : PlantTests(host), IClassFixture<PostgresHost>;
 
 /// <summary>An installation without any source.</summary>
+[Trait("run", "quick")]
 public sealed class NoSourcesTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]
@@ -246,6 +248,7 @@ public sealed class NoSourcesTests(SqliteHost host) : IClassFixture<SqliteHost>
 }
 
 /// <summary>The published list of the key units of 银川市.</summary>
+[Trait("run", "full")]
 public sealed class RealSourcesTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string KeyUnits = "../reference-data/key_units_ningxia.csv";

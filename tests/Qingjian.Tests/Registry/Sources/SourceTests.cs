@@ -446,9 +446,11 @@ public abstract class SourceTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SqliteSourceTests(SqliteHost host) : SourceTests(host), IClassFixture<SqliteHost>;
 
 /// <summary>A province at the edge of what one map shows.</summary>
+[Trait("run", "full")]
 public sealed class CrowdedMapTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]
@@ -471,4 +473,5 @@ public sealed class CrowdedMapTests(SqliteHost host) : IClassFixture<SqliteHost>
     }
 }
 
+[Trait("run", "full")]
 public sealed class PostgresSourceTests(PostgresHost host) : SourceTests(host), IClassFixture<PostgresHost>;

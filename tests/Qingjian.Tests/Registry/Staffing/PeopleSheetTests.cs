@@ -306,6 +306,7 @@ public abstract class PeopleSheetTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class PeopleSheetOnSqlite(SqliteHost host) : PeopleSheetTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

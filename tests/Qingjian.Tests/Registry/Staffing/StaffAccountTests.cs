@@ -46,6 +46,7 @@ public abstract class StaffAccountTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_account_of_nobody_is_joined_to_its_person_and_keeps_what_it_did()
     {
         var bureau = await Bureau.Of(host, "640200", "640202");
@@ -141,6 +142,7 @@ public abstract class StaffAccountTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class StaffAccountOnSqlite(SqliteHost host) : StaffAccountTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

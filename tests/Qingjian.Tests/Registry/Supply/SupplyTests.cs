@@ -121,6 +121,7 @@ public abstract class SupplyTests(HostFixture host)
         (await platform.PostAsJsonAsync("/api/supply/entries", sent).Done()).EnumerateArray().Select(one => one.Text("outcome")).ToList();
 }
 
+[Trait("run", "quick")]
 public sealed class SupplyOnSqlite(SqliteHost host) : SupplyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -176,6 +176,7 @@ public abstract class ThirdPartyTests(HostFixture host)
         engineer.PostAsJsonAsync($"/api/sources/{source}/entries", new { kind = "third-party", answers = new { name, service } });
 }
 
+[Trait("run", "quick")]
 public sealed class ThirdPartyOnSqlite(SqliteHost host) : ThirdPartyTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

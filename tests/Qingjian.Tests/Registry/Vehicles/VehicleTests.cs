@@ -131,6 +131,7 @@ public abstract class VehicleTests(HostFixture host)
             .ToList();
 }
 
+[Trait("run", "quick")]
 public sealed class VehicleOnSqlite(SqliteHost host) : VehicleTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -264,6 +264,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_receiver_that_does_not_answer_holds_up_nobody_else()
     {
         var answers = new TaskCompletionSource();
@@ -480,6 +481,7 @@ public sealed class ListingSqliteHost() : ListingHost(StorageKind.Embedded);
 
 public sealed class ListingPostgresHost() : ListingHost(StorageKind.Postgres);
 
+[Trait("run", "full")]
 public sealed class WebhookOnSqlite(ListingSqliteHost host) : WebhookTests(host), IClassFixture<ListingSqliteHost>;
 
 [Retold]

@@ -153,6 +153,7 @@ public abstract class ModelUnitTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class ModelUnitOnSqlite(SqliteHost host) : ModelUnitTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -329,6 +329,7 @@ public abstract class CareerTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class CareerOnSqlite(SqliteHost host) : CareerTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -366,6 +366,7 @@ public abstract class EquipmentTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class EquipmentOnSqlite(SqliteHost host) : EquipmentTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -337,6 +337,8 @@ public abstract class ExamTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class ExamOnSqlite(SqliteHost host) : ExamTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class ExamOnPostgres(PostgresHost host) : ExamTests(host), IClassFixture<PostgresHost>;

@@ -147,6 +147,7 @@ public abstract class ExpertTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_archived_case_takes_no_opinion_and_its_invitation_is_withdrawn()
     {
         var story = await MoneyStory.Served(host);
@@ -193,6 +194,7 @@ public abstract class ExpertTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ExpertOnSqlite(SqliteHost host) : ExpertTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -211,6 +211,8 @@ public abstract class PracticeTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class PracticeOnSqlite(SqliteHost host) : PracticeTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class PracticeOnPostgres(PostgresHost host) : PracticeTests(host), IClassFixture<PostgresHost>;

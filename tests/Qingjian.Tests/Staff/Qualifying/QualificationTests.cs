@@ -278,6 +278,7 @@ public abstract class QualificationTests(HostFixture host)
         );
 }
 
+[Trait("run", "quick")]
 public sealed class QualificationOnSqlite(SqliteHost host) : QualificationTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

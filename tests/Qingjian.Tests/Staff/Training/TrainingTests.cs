@@ -227,6 +227,7 @@ public abstract class TrainingTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class TrainingOnSqlite(SqliteHost host) : TrainingTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -164,11 +164,13 @@ public abstract class LoadCalendarYearTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class LoadCalendarYearOnSqlite(LoadCalendarYearOnSqlite.Host host) : LoadCalendarYearTests(host), IClassFixture<LoadCalendarYearOnSqlite.Host>
 {
     public sealed class Host() : EarlierHost(StorageKind.Embedded);
 }
 
+[Trait("run", "full")]
 public sealed class LoadCalendarYearOnPostgres(LoadCalendarYearOnPostgres.Host host)
     : LoadCalendarYearTests(host),
         IClassFixture<LoadCalendarYearOnPostgres.Host>

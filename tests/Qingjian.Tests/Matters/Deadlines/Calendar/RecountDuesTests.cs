@@ -160,6 +160,7 @@ public abstract class RecountDuesTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class RecountDuesOnSqlite(SqliteHost host) : RecountDuesTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

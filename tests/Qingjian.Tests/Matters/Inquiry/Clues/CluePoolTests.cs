@@ -326,6 +326,7 @@ public abstract class CluePoolTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Evidence_asked_of_another_county_comes_back_with_its_custody()
     {
         host.Clock.SetBeijing(2026, 11, 18, 9);
@@ -428,6 +429,7 @@ public abstract class CluePoolTests(HostFixture host)
         ).Id();
 }
 
+[Trait("run", "full")]
 public sealed class CluePoolOnSqlite(SqliteHost host) : CluePoolTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -233,6 +233,7 @@ public abstract class ClueTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ClueOnSqlite(SqliteHost host) : ClueTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -98,6 +98,7 @@ public abstract class AfterVisitTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class AfterVisitOnSqlite(SqliteHost host) : AfterVisitTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

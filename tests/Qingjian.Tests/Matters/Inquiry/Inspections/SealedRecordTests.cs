@@ -450,6 +450,7 @@ public abstract class SealedRecordTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SealedRecordOnSqlite(SqliteHost host) : SealedRecordTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -105,6 +105,7 @@ public abstract class OffSiteTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class OffSiteOnSqlite(SqliteHost host) : OffSiteTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -48,6 +48,7 @@ public abstract class PlanCheckTests(HostFixture host)
     private sealed record Wanted(string EnterpriseId, string Element, string Matter);
 }
 
+[Trait("run", "full")]
 public sealed class PlanCheckOnSqlite(SqliteHost host) : PlanCheckTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

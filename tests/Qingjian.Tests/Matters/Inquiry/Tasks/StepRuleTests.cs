@@ -9,6 +9,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Inquiry.Tasks;
 
 /// <summary>A city says by a law file of its own who takes a step of its linkage, and what is filled in first.</summary>
+[Trait("run", "full")]
 [Drives(typeof(FillStepForm))]
 public sealed class StepRuleTests(StepRuleTests.CityHost host) : IClassFixture<StepRuleTests.CityHost>
 {

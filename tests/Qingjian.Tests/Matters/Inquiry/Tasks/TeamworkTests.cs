@@ -205,6 +205,7 @@ public abstract class TeamworkTests(HostFixture host)
         );
 }
 
+[Trait("run", "full")]
 public sealed class TeamworkOnSqlite(SqliteHost host) : TeamworkTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

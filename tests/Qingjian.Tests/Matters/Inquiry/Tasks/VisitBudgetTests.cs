@@ -99,6 +99,7 @@ public abstract class VisitBudgetTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class VisitBudgetOnSqlite(SqliteHost host) : VisitBudgetTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

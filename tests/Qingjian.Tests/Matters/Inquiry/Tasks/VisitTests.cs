@@ -167,6 +167,7 @@ public abstract class VisitTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class VisitOnSqlite(SqliteHost host) : VisitTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

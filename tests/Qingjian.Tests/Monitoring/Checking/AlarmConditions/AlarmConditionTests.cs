@@ -453,6 +453,7 @@ public abstract class AlarmConditionTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class AlarmConditionsOnSqlite(SqliteHost host) : AlarmConditionTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

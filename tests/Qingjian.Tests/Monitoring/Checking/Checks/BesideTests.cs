@@ -264,6 +264,7 @@ public abstract class BesideTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class BesideOnSqlite(SqliteHost host) : BesideTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -245,6 +245,7 @@ public abstract class CheckTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ChecksOnSqlite(SqliteHost host) : CheckTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -246,6 +246,7 @@ public abstract class ModelLibraryTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ModelLibraryOnSqlite(SqliteHost host) : ModelLibraryTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -152,6 +152,7 @@ public abstract class ReminderTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class RemindersOnSqlite(SqliteHost host) : ReminderTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -138,6 +138,7 @@ public abstract class InterventionTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class InterventionsOnSqlite(SqliteHost host) : InterventionTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -306,6 +306,7 @@ public abstract class LedgerTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class LedgersOnSqlite(SqliteHost host) : LedgerTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

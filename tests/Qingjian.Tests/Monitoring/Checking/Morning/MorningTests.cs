@@ -389,6 +389,7 @@ public abstract class MorningTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class MorningOnSqlite(SqliteHost host) : MorningTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

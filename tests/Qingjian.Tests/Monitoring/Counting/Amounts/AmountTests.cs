@@ -133,6 +133,7 @@ public abstract class AmountTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class AmountsOnSqlite(SqliteHost host) : AmountTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -67,6 +67,7 @@ public abstract class FlowBasisTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class FlowBasisOnSqlite(SqliteHost host) : FlowBasisTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

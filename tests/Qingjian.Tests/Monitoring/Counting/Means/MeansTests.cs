@@ -171,6 +171,7 @@ public abstract class MeansTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class MeansOnSqlite(SqliteHost host) : MeansTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

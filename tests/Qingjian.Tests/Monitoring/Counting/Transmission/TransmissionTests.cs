@@ -224,6 +224,7 @@ public abstract class TransmissionTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class TransmissionOnSqlite(SqliteHost host) : TransmissionTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -227,6 +227,7 @@ public abstract class ImportResultsTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ImportResultsOnSqlite(SqliteHost host) : ImportResultsTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -152,6 +152,7 @@ public abstract class ControlOrderTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ControlOrdersOnSqlite(SqliteHost host) : ControlOrderTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -13,6 +13,7 @@ using Xunit;
 namespace Qingjian.Tests.Monitoring.Devices.Meters;
 
 /// <summary>The demo city has plants with meters, orders that bind them, samplers, and ledgers beside a measured inlet.</summary>
+[Trait("run", "full")]
 public sealed class DemoPlantsTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

@@ -169,6 +169,7 @@ public abstract class MeterTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class MetersOnSqlite(SqliteHost host) : MeterTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

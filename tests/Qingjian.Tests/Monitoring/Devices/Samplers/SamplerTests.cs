@@ -264,6 +264,7 @@ public abstract class SamplerTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class SamplersOnSqlite(SqliteHost host) : SamplerTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -103,6 +103,8 @@ public abstract class AnyOrderTests(HostFixture host, int rounds)
     }
 }
 
+[Trait("run", "full")]
 public sealed class AnyOrderOnSqlite(SqliteHost host) : AnyOrderTests(host, Campaign.Size(2, 180)), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class AnyOrderOnPostgres(PostgresHost host) : AnyOrderTests(host, Campaign.Size(1, 60)), IClassFixture<PostgresHost>;

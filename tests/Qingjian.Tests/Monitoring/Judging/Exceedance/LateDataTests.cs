@@ -176,6 +176,7 @@ public abstract class LateDataTests(HostFixture host, int rounds)
     }
 }
 
+[Trait("run", "full")]
 public sealed class LateDataOnSqlite(SqliteHost host) : LateDataTests(host, Campaign.Size(1, 90)), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -201,6 +201,7 @@ public abstract partial class VerdictTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class VerdictsOnSqlite(SqliteHost host) : VerdictTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -408,6 +408,8 @@ public abstract class FlagTests(HostFixture host)
         (await who.Read("/api/verdict-changes")).GetProperty("items").EnumerateArray().Single(row => row.Text("outletId") == scene.OutletId);
 }
 
+[Trait("run", "full")]
 public sealed class FlagsOnSqlite(SqliteHost host) : FlagTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class FlagsOnPostgres(PostgresHost host) : FlagTests(host), IClassFixture<PostgresHost>;

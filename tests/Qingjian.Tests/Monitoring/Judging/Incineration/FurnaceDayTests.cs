@@ -302,6 +302,7 @@ public abstract class FurnaceDayTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class FurnaceDaysOnSqlite(SqliteHost host) : FurnaceDayTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -151,6 +151,7 @@ public abstract class FurnaceSpreadTests(HostFixture host)
         ];
 }
 
+[Trait("run", "full")]
 public sealed class FurnaceSpreadOnSqlite(SqliteHost host) : FurnaceSpreadTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

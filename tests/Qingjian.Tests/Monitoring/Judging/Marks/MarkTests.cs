@@ -382,6 +382,7 @@ public abstract class MarkTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class MarksOnSqlite(SqliteHost host) : MarkTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -118,6 +118,7 @@ public abstract class MarkingDayTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class MarkingDaysOnSqlite(SqliteHost host) : MarkingDayTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -188,6 +188,7 @@ public abstract class QualityCheckTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class QualityChecksOnSqlite(SqliteHost host) : QualityCheckTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -84,6 +84,7 @@ public abstract class ConfirmRuleTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class ConfirmRulesOnSqlite(SqliteHost host) : ConfirmRuleTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -251,6 +251,7 @@ public abstract class RuleDraftTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class RuleDraftsOnSqlite(SqliteHost host) : RuleDraftTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -315,6 +315,7 @@ public abstract class RuleSheetTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class RuleSheetsOnSqlite(SqliteHost host) : RuleSheetTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -227,6 +227,7 @@ public abstract class JudgeSpansTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class JudgeSpansOnSqlite(SqliteHost host) : JudgeSpansTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -209,6 +209,7 @@ public abstract class UnjudgedTests(HostFixture host)
         (await who.Read($"/api/verdicts?over=true&outletId={scene.OutletId}")).GetProperty("total").GetInt32();
 }
 
+[Trait("run", "full")]
 public sealed class UnjudgedOnSqlite(SqliteHost host) : UnjudgedTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -219,6 +219,7 @@ public sealed class ForwardingSqliteHost() : ForwardingHost(StorageKind.Embedded
 
 public sealed class ForwardingPostgresHost() : ForwardingHost(StorageKind.Postgres);
 
+[Trait("run", "full")]
 public sealed class ForwardingOnSqlite(ForwardingSqliteHost host) : ForwardingTests(host), IClassFixture<ForwardingSqliteHost>;
 
 [Retold]

@@ -149,6 +149,8 @@ public abstract class ClockTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SqliteClockTests(SqliteHost host) : ClockTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class PostgresClockTests(PostgresHost host) : ClockTests(host), IClassFixture<PostgresHost>;

@@ -167,6 +167,8 @@ public abstract class CommandHttpTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SqliteCommandHttpTests(SqliteHost host) : CommandHttpTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class PostgresCommandHttpTests(PostgresHost host) : CommandHttpTests(host), IClassFixture<PostgresHost>;

@@ -15,6 +15,7 @@ using Xunit;
 namespace Qingjian.Tests.Monitoring.Line.Gateway;
 
 /// <summary>The time in which the port of the loggers is open and the rest of the program has not started.</summary>
+[Trait("run", "full")]
 public sealed class EarlyStartTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private sealed class FirstService(Action work) : IHostedService

@@ -225,6 +225,7 @@ public abstract partial class Edition2025Tests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class Edition2025OnSqlite(SqliteHost host) : Edition2025Tests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -435,6 +435,8 @@ public abstract class GatewayHttpTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class SqliteGatewayHttpTests(SqliteHost host) : GatewayHttpTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class PostgresGatewayHttpTests(PostgresHost host) : GatewayHttpTests(host), IClassFixture<PostgresHost>;

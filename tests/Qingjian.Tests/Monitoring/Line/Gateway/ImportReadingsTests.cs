@@ -135,6 +135,8 @@ public abstract class ImportReadingsTests(HostFixture host)
         ];
 }
 
+[Trait("run", "full")]
 public sealed class ImportReadingsOnSqlite(SqliteHost host) : ImportReadingsTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class ImportReadingsOnPostgres(PostgresHost host) : ImportReadingsTests(host), IClassFixture<PostgresHost>;

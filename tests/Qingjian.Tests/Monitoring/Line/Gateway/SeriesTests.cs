@@ -138,6 +138,8 @@ public abstract class SeriesTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SeriesOnSqlite(SqliteHost host) : SeriesTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class SeriesOnPostgres(PostgresHost host) : SeriesTests(host), IClassFixture<PostgresHost>;

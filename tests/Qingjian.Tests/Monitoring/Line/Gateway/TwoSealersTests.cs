@@ -69,6 +69,8 @@ public abstract class TwoSealersTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class TwoSealersOnSqlite(SqliteHost host) : TwoSealersTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class TwoSealersOnPostgres(PostgresHost host) : TwoSealersTests(host), IClassFixture<PostgresHost>;

@@ -169,6 +169,7 @@ public abstract class EnteredOutageTests(HostFixture host)
     private Task<T> Ask<T>(Func<MonitoringDb, Task<T>> question) => host.InScope(all => question(all.GetRequiredService<MonitoringDb>()));
 }
 
+[Trait("run", "full")]
 public sealed class EnteredOutageOnSqlite(SqliteHost host) : EnteredOutageTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

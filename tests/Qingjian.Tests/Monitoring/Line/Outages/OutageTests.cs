@@ -168,6 +168,7 @@ public abstract class OutageTests(HostFixture host)
         (await host.InScope(all => all.GetRequiredService<ExplainGaps>().Of(plants[0].OutletId, new(2026, 11, 18, hour, 0, 0), 1, default))).Code;
 }
 
+[Trait("run", "full")]
 public sealed class OutageOnSqlite(SqliteHost host) : OutageTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -8,6 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Line.Readings;
 
+[Trait("run", "full")]
 public sealed class ListWindsTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

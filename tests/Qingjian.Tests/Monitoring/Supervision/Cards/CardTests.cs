@@ -179,6 +179,7 @@ public abstract class CardTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class CardsOnSqlite(SqliteHost host) : CardTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -219,6 +219,7 @@ public abstract class DutyDeskTests(HostFixture host)
         });
 }
 
+[Trait("run", "quick")]
 public sealed class DutyDeskOnSqlite(SqliteHost host) : DutyDeskTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -119,6 +119,7 @@ public abstract class LatestTests(HostFixture host)
     private static string? Text(JsonElement part, string name) => part.GetProperty(name).GetString();
 }
 
+[Trait("run", "full")]
 public sealed class LatestOnSqlite(SqliteHost host) : LatestTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

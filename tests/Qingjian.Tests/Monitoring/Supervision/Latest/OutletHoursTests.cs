@@ -44,6 +44,7 @@ public abstract class OutletHoursTests(HostFixture host)
     private static List<string?> States(JsonElement row) => [.. row.GetProperty("hours").EnumerateArray().Select(hour => hour.GetString())];
 }
 
+[Trait("run", "full")]
 public sealed class OutletHoursOnSqlite(SqliteHost host) : OutletHoursTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -246,6 +246,7 @@ public abstract class OrderKindsTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class OrderKindsOnSqlite(SqliteHost host) : OrderKindsTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

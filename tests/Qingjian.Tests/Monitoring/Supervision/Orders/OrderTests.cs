@@ -474,6 +474,7 @@ public abstract class OrderTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class OrdersOnSqlite(SqliteHost host) : OrderTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -180,6 +180,7 @@ public abstract class TellerTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class TellersOnSqlite(SqliteHost host) : TellerTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

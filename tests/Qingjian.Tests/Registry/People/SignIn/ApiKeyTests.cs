@@ -228,6 +228,8 @@ public abstract class ApiKeyTests(HostFixture host)
     }
 }
 
+[Trait("run", "quick")]
 public sealed class ApiKeyOnSqlite(SqliteHost host) : ApiKeyTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class ApiKeyOnPostgres(PostgresHost host) : ApiKeyTests(host), IClassFixture<PostgresHost>;

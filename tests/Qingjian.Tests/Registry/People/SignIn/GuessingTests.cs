@@ -118,6 +118,8 @@ public abstract class GuessingTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class GuessingOnSqlite(SqliteHost host) : GuessingTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class GuessingOnPostgres(PostgresHost host) : GuessingTests(host), IClassFixture<PostgresHost>;

@@ -12,6 +12,7 @@ using static Qingjian.Tests.Registry.People.SignIn.OutsideSignInTests;
 namespace Qingjian.Tests.Registry.People.SignIn;
 
 /// <summary>Identity services that are set up on the page, against mocks.</summary>
+[Trait("run", "quick")]
 [Drives(typeof(IdentitySettings))]
 public sealed class IdentitySettingTests(IdentitySettingTests.WithServices host) : IClassFixture<IdentitySettingTests.WithServices>
 {

@@ -343,6 +343,7 @@ public abstract class LastDayTests(HostFixture host)
         });
 }
 
+[Trait("run", "full")]
 public sealed class LastDayOnSqlite(SqliteHost host) : LastDayTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

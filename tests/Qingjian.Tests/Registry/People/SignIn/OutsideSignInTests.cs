@@ -9,6 +9,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 
+[Trait("run", "full")]
 [Drives(typeof(SignInFromOutside), typeof(BindIdentity))]
 public sealed class OutsideSignInTests(OutsideSignInTests.House host) : IClassFixture<OutsideSignInTests.House>
 {

@@ -142,8 +142,10 @@ public abstract class SecondFactorTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class SecondFactorOnSqlite(SqliteHost host) : SecondFactorTests(host), IClassFixture<SqliteHost>;
 
+[Trait("run", "full")]
 public sealed class SecondFactorOnPostgres(PostgresHost host) : SecondFactorTests(host), IClassFixture<PostgresHost>;
 
 public sealed class OneTimeCodeTests

@@ -10,6 +10,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.People.SignIn;
 
+[Trait("run", "quick")]
 [Drives(typeof(ChangePolicy))]
 public sealed class SignInPolicyTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

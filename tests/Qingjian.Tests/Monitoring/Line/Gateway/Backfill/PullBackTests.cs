@@ -274,6 +274,7 @@ public abstract class PullBackTests(HostFixture host)
     }
 }
 
+[Trait("run", "full")]
 public sealed class PullBackOnSqlite(SqliteHost host) : PullBackTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -1,0 +1,143 @@
+// The parts into which the tests are divided. CI takes those that fit into its time, and ./test --long takes them all.
+//   run       the shell command of CI, with the functions of suites.sh; a part without one belongs to the long run alone
+//   long      the command at full size, where it is another; it runs with QINGJIAN_LONG=1, and has to end within 40 minutes
+//   minutes   what `run` usually takes on two cores
+//   touches   the files after whose change CI runs the part first
+//   always    CI runs it whatever the time
+import { readdirSync } from 'node:fs'
+import { people } from '../web/tests/browser/people.mjs'
+
+/** The .NET tests of the quick run by their trait "run": those without one, and those marked quick, also as one method of a class that is not. */
+export const quick = 'run!=retold&run!=long&(run=quick|(run!=full&run!=sweep))'
+export const notQuick = 'run=retold|run=long|(run!=quick&(run=full|run=sweep))'
+export const quickWalk = 'opening.walk.mjs'
+
+const named = words => `(${words.map(word => `FullyQualifiedName~${word}`).join('|')})`
+const notNamed = words => words.map(word => `FullyQualifiedName!~${word}`).join('&')
+const inTests = folders => folders.map(folder => `Qingjian.Tests.${folder}.`)
+
+// These two judge what all other tests of their process have done, so they go with each part.
+const server = (name, filter) => `tests ${name} Qingjian.Tests --filter '(${filter})|${named(['.OneRecordPerActTests.', '.SameAnswerTests.'])}'`
+const system = (name, filter) => `tests ${name} Qingjian.SystemTests --filter '${filter}'`
+
+/** Server tests that take too long at full size to stay in the part of their folder: name, what they do, words of their names. */
+const campaigns = [
+  ['any-order', 'marks and readings in random order', ['.AnyOrderOn']],
+  ['late-data', 'late and corrected readings', ['.LateDataOn']],
+  ['disorder', 'a million repeated, shuffled and split packets', ['.Faults.DisorderOn']],
+  ['torn-and-cut', 'torn writes, a database that is cut off, and changed bits', ['.Faults.Torn', '.Faults.DatabaseCut', '.Host.Tampering.']],
+  ['bad-input', 'malformed bodies, uploads and mutated files', ['.Abuse.HostileBody', '.Abuse.HostileUpload', '.Abuse.MutatedInput']],
+  ['whole-quarter', 'a county through a quarter', ['.Matters.WholeQuarter.', '.WholeDrawQuarter']],
+  ['format-3', 'every answer of format 3, on both stores', ['.Released.Format3']],
+]
+const noCampaign = notNamed(campaigns.flatMap(([, , words]) => words))
+
+/** The folders of tests/Qingjian.Tests: name, folders, minutes, minutes of the copies on PostgreSQL, further files that touch them. */
+const folders = [
+  ['cases', ['Cases'], 5, 4, /^law\//],
+  ['matters', ['Matters'], 4, 4],
+  ['monitoring', ['Monitoring'], 5, 5, /^law\/|^src\/Qingjian\.(Judgement|Hj212)\//],
+  ['registry', ['Registry'], 3, 3],
+  ['platform', ['Platform'], 5, 4],
+  ['other-projects', ['Insight', 'Staff', 'Ambient', 'Exchange'], 4, 4],
+  ['host', ['Host'], 4, 3, /^src\/Qingjian\.Platform\/Storage\//],
+  ['released', ['Released'], 4, undefined, /\/Migrations\/|^tests\/released\//],
+]
+
+const ofFolders = folders.flatMap(([name, names, minutes, retoldMinutes, further]) => {
+  const here = named(inTests(names))
+  const own = `^(src/Qingjian\\.|tests/Qingjian\\.Tests/)(${names.join('|')})/`
+  const onSqlite = {
+    name,
+    what: `the server tests in ${names.join(', ')}`,
+    run: server(name, `${here}&run=full&run!=quick&run!=retold&run!=long`),
+    long: server(name, `${here}&run!=retold&run!=sweep&${noCampaign}`),
+    minutes,
+    touches: new RegExp(further ? `${own}|${further.source}` : own),
+  }
+  const retold = {
+    name: `${name}-postgres`,
+    what: 'their copies on PostgreSQL',
+    run: server(`${name}-postgres`, `${here}&run=retold&run!=long`),
+    long: server(`${name}-postgres`, `${here}&run=retold&${noCampaign}`),
+    minutes: retoldMinutes,
+    touches: new RegExp(`${own}.*\\.sql$`),
+  }
+  return retoldMinutes ? [onSqlite, retold] : [onSqlite]
+})
+
+/** The same for tests/Qingjian.SystemTests. */
+const systemCampaigns = [
+  ['kills', 'the program is killed 200 times amid packets', ['doubled_by_kills']],
+  ['stops', 'orderly stops, and answers before the disk has synced', ['doubled_by_orderly_stops', '.OrderlyStopTests.', '.AnswerAfterSyncTests.']],
+  ['fail-over', 'the primary dies under qingjian-db', ['.FailOverTests.', '.PromotionTests.']],
+  ['patroni', 'the primary dies under Patroni; restores from its archive', ['.AutomaticFailOverTests.', '.PatroniArchiveTests.']],
+  ['backup', '5 GB are backed up under load and restored', ['.BackupTests.']],
+  ['upgrade', 'killed migrations and moves', ['.UpgradeTests.']],
+  ['simulators', 'the simulators of the released formats', ['.ReleasedSimulatorOf']],
+  ['disk-and-clients', 'a full disk; 10,000 hostile connections', ['.DiskFullTests.', '.HostileClientsTests.']],
+  ['soak', 'steady load for --soak-minutes', ['.SoakTests.']],
+]
+
+/** Browser tests by file: name, files, minutes if CI runs them, what touches them. A file that is named nowhere joins "walks-office". */
+const walkGroups = [
+  ['journeys', ['data-line', 'uploads'], 5, /^web\/src\/(ui|frame|features\/monitoring)\//],
+  ['phone', ['field'], 5, /^web\/src\/field\/|\/Mobile\//],
+  ['four-matters', ['four-matters'], 10, /^web\/src\/features\/(cases|matters)\//],
+  ['walks-phone', ['clean-visit', 'found', 'on-the-spot']],
+  ['phone-campaign', ['field-campaign']],
+  ['walks-video', ['cameras', 'video-call']],
+  ['walks-ambient', ['ambient-quality', 'forecasts', 'laboratory', 'open-data', 'sites', 'tracing']],
+  ['walks-staff', ['equipment', 'officers', 'oversight', 'practice', 'training']],
+  ['walks-frame', ['frame', 'lists', 'old-browsers', 'public']],
+  ['hostile-text', ['hostile-text']],
+  ['demo', ['demo']],
+]
+const walkFiles = readdirSync(new URL('../web/tests/browser', import.meta.url)).filter(file => file.endsWith('.walk.mjs')).map(file => file.split('.')[0])
+const placed = ['opening', 'pages', ...walkGroups.flatMap(([, files]) => files)]
+
+const ofWalks = [...walkGroups, ['walks-office', walkFiles.filter(file => !placed.includes(file))], ['opening', ['opening']]].map(([name, files, minutes, touches]) => ({
+  name,
+  what: `in the browser: ${files.join(', ')}`,
+  [minutes ? 'run' : 'long']: `walks ${name} ${files.map(file => `${file}.walk.mjs`).join(' ')}`,
+  minutes,
+  touches,
+}))
+
+export const parts = [
+  { name: 'checks', what: 'analyzers, formatter, linter, type check, licences', run: 'checks', minutes: 10, always: true },
+  {
+    name: 'sweeps',
+    what: 'access and secrecy of every route',
+    run: server('sweeps', 'run=sweep&run!=retold&run!=long'),
+    long: server('sweeps', `run=sweep&run!=retold&${noCampaign}`),
+    minutes: 4,
+    always: true,
+  },
+  {
+    name: 'libraries',
+    what: 'the libraries, other pure code, the units of the pages, and these scripts',
+    long: `${server('libraries', notNamed(inTests(folders.flatMap(([, names]) => names))))}; tests hj212 Qingjian.Hj212.Tests; units`,
+  },
+  ...ofFolders,
+  {
+    name: 'system',
+    what: 'the real program; in CI once each: kill, fail-over, backup, upgrade',
+    run: system('system', 'run=full&run!=long'),
+    long: system('system', notNamed(systemCampaigns.flatMap(([, , words]) => words))),
+    minutes: 6,
+    touches: /^src\/Qingjian\.(Host|Monitoring\/Line|Platform\/(Storage|Cluster))\/|^tests\/Qingjian\.SystemTests\/|^scripts\/debian\//,
+  },
+  {
+    name: 'install',
+    what: 'the packages are made, installed and used',
+    run: 'suite install scripts/install-test.sh',
+    minutes: 5,
+    touches: /^scripts\/(debian\/|rpm\/|package|verifier|install-test)|\.(props|csproj)$|^src\/Qingjian\.(Hj212|Evidence)\//,
+  },
+  ...ofWalks,
+  ...campaigns.map(([name, what, words]) => ({ name, what, long: server(name, named(words)) })),
+  ...systemCampaigns.map(([name, what, words]) => ({ name, what, long: system(name, named(words)) })),
+  { name: 'cluster', what: 'three browser tests against four programs behind nginx', long: 'QINGJIAN_CLUSTER=1 walks cluster data-line four-matters uploads' },
+  ...people.map(name => ({ name: `pages-${name}`, what: `every page of ${name} in three sizes`, long: `walks pages-${name} 'the pages of ${name} in'` })),
+]
