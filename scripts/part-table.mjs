@@ -7,9 +7,12 @@
 import { readdirSync } from 'node:fs'
 import { people } from '../web/tests/browser/people.mjs'
 
-/** The .NET tests of the quick run by their trait "run": those without one, and those marked quick, also as one method of a class that is not. */
-export const quick = 'run!=retold&run!=long&(run=quick|(run!=full&run!=sweep))'
-export const notQuick = 'run=retold|run=long|(run!=quick&(run=full|run=sweep))'
+// A method that is marked quick in a class that is not runs quickly on SQLite alone. On PostgreSQL it stays with its class.
+const full = 'run=full&(run!=quick|FullyQualifiedName~Postgres)'
+
+/** The .NET tests of the quick run by their trait "run": those without one, and those that are marked quick. */
+export const quick = 'run!=retold&run!=long&run!=sweep&(run!=full|(run=quick&FullyQualifiedName!~Postgres))'
+export const notQuick = `run=retold|run=long|run=sweep|(${full})`
 export const quickWalk = 'opening.walk.mjs'
 
 const named = words => `(${words.map(word => `FullyQualifiedName~${word}`).join('|')})`
@@ -50,7 +53,7 @@ const ofFolders = folders.flatMap(([name, names, minutes, retoldMinutes, further
   const onSqlite = {
     name,
     what: `the server tests in ${names.join(', ')}`,
-    run: server(name, `${here}&run=full&run!=quick&run!=retold&run!=long`),
+    run: server(name, `${here}&${full}&run!=retold&run!=long`),
     long: server(name, `${here}&run!=retold&run!=sweep&${noCampaign}`),
     minutes,
     touches: new RegExp(further ? `${own}|${further.source}` : own),

@@ -4,11 +4,12 @@
 suite() {
   local name=$1 log=.run/tests/$1.log begin=$SECONDS TIMEFORMAT='%0U + %0S' code p=0 f=0
   shift
-  { time ("$@") >"$log" 2>&1; } 2>".run/tests/$name.time"
+  { time { ("$@") >"$log" 2>&1; }; } 2>".run/tests/$name.time"
   code=$?
-  # dotnet test: "Passed!  - Failed: 0, Passed: 12, …"; our own walks: "12 passed, 0 failed".
+  # dotnet test: "Passed!  - Failed: 0, Passed: 12, …"; our own walks: "12 passed, 0 failed"; then Vitest and node --test.
   while read -r a b; do p=$((p + a)); f=$((f + b)); done < <(
-    sed -nE 's/^(Passed|Failed)! +- Failed: +([0-9]+), Passed: +([0-9]+).*/\3 \2/p; s/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p' "$log")
+    sed -nE 's/^(Passed|Failed)! +- Failed: +([0-9]+), Passed: +([0-9]+).*/\3 \2/p; s/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p
+      s/^ +Tests +([0-9]+) passed.*/\1 0/p; s/^ +Tests +([0-9]+) failed \| ([0-9]+) passed.*/\2 \1/p; s/^# pass ([0-9]+)$/\1 0/p; s/^# fail ([0-9]+)$/0 \1/p' "$log")
   # dotnet test is content when its filter finds nothing.
   ! grep -q '^No test matches' "$log" || code=1
   if [ $((p + f)) -eq 0 ] && [ $code -eq 0 ] && ! grep -q '^Skipped!' "$log"; then p=1; fi

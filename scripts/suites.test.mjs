@@ -63,6 +63,13 @@ const walks = list => conclude('walks browser', {
 
 test('a run without failures passes', () => assert.deepEqual(dotnet({}).end, ['10 passed, 0 failed', 0]))
 
+test('the tests of Vitest and of Node are counted one by one', () => {
+  const counted = output => conclude(`mkdir -p .run/tests; suite units printf '${output}'`, {}).end
+  assert.deepEqual(counted(' Test Files  2 passed (2)\\n      Tests  7 passed (7)\\n'), ['7 passed, 0 failed', 0])
+  assert.deepEqual(counted('      Tests  2 failed | 5 passed (7)\\n'), ['5 passed, 2 failed', 1])
+  assert.deepEqual(counted('# tests 7\\n# pass 6\\n# fail 1\\n'), ['6 passed, 1 failed', 1])
+})
+
 test('a test that would pass alone fails the run', () => assert.deepEqual(dotnet({ failed: [slow] }).end, ['9 passed, 1 failed', 1]))
 
 test('a listed test that passes alone is named, and counted once', () => {

@@ -70,8 +70,8 @@ prepare() {
 
 # The tests of the pages' units and of these scripts.
 units() {
-  suite pages-unit npm --prefix web test
-  suite scripts node --test scripts/*.test.mjs
+  suite pages-unit env NO_COLOR=1 npm --prefix web test
+  suite scripts node --test --test-reporter=tap scripts/*.test.mjs
 }
 
 # What reads the code without running it. The checkers of the pages use one core, and the compiler fills the other.

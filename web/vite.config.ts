@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
 import { ElementPlusResolver } from 'unplugin-vue-components/resolvers'
@@ -18,9 +18,16 @@ const numberInput = (name: string) => (name === 'ElInputNumber'
   ? { name, from: '@/ui/typing/numberInput', sideEffects: 'element-plus/es/components/input-number/style/css' }
   : undefined)
 
+// A build does not write the types of the interface. Vue must not see them either, or it would declare props differently where they happen to lie.
+const isFile = (file: string) => !file.endsWith('api/schema.d.ts') && Boolean(statSync(file, { throwIfNoEntry: false })?.isFile())
+const withoutSchema = {
+  fileExists: isFile,
+  readFile: (file: string) => (isFile(file) ? readFileSync(file, 'utf8') : undefined),
+}
+
 export default defineConfig({
   plugins: [
-    vue(),
+    vue({ script: { fs: withoutSchema } }),
     // Only Element Plus comes in by tag name; our own parts are imported where they are used, so a reader can follow them.
     components({ dirs: [], dts: false, resolvers: [numberInput, ElementPlusResolver({ importStyle: 'css', directives: true })] }),
     tooOld(),
@@ -36,6 +43,7 @@ export default defineConfig({
     // The content policy allows data: for pictures only.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 900,
+    reportCompressedSize: false,
     rolldownOptions: {
       input: { console: here('./index.html'), signIn: here('./sign-in.html'), public: here('./public.html'), field: here('./field.html') },
     },

@@ -1,7 +1,7 @@
 // Writes types, words, forms and shown fields into src/api from the openapi.json that the server build leaves there.
+// --no-schema leaves out schema.d.ts, which takes most of the time and which only the checkers read.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import openapiTS, { astToString } from 'openapi-typescript'
 
 const at = path => new URL(`../src/api/${path}`, import.meta.url)
 const description = at('openapi.json')
@@ -119,7 +119,11 @@ for (const schema of Object.values(document.components.schemas)) {
 // What an act on many is given are the fields of that act. An object that names none would be typed as one that can hold none.
 document.components.schemas.TakeManyRequest.properties.body.additionalProperties = true
 
-const files = { 'schema.d.ts': astToString(await openapiTS(document)), 'words.ts': words, 'forms.ts': asked, 'shown.ts': shown }
+const files = { 'words.ts': words, 'forms.ts': asked, 'shown.ts': shown }
+if (!process.argv.includes('--no-schema')) {
+  const { default: openapiTS, astToString } = await import('openapi-typescript')
+  files['schema.d.ts'] = astToString(await openapiTS(document))
+}
 for (const [name, text] of Object.entries(files)) {
   const target = at(name)
   if (!existsSync(target) || readFileSync(target, 'utf8') !== text) writeFileSync(target, text)

@@ -21,7 +21,7 @@ internal sealed record DeclaredTest(Type Class, MethodInfo Method)
 
     public IEnumerable<string> Runs => RunsOfClass.Concat(RunsOf(Method));
 
-    public bool IsQuick => !Runs.Any(run => run is "retold" or "long") && (Runs.Contains("quick") || !Runs.Any());
+    public bool IsQuick => !Runs.Any(run => run is "retold" or "long" or "sweep") && (Runs.Contains("quick") || !Runs.Any());
 
     /// <summary>Whether its class has a fixture, which is nearly always a running host.</summary>
     public bool HasFixture => Class.GetInterfaces().Any(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(IClassFixture<>));

@@ -61,7 +61,7 @@ internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalD
     {
         public void Configure(IServiceProvider serviceProvider, DbContextOptionsBuilder optionsBuilder)
         {
-            if (serviceProvider.GetRequiredService<HouseStore>().Kind == StorageKind.Embedded)
+            if (serviceProvider.GetRequiredService<HouseStore>().Kind == StorageKind.Embedded && BothStores.AskingBoth.IsOn)
                 optionsBuilder.ReplaceService<IDatabase, BothStores.AskingBoth>();
             else
                 optionsBuilder.ReplaceService<IDatabase, InterpretedQueries>();

@@ -18,7 +18,7 @@ using Xunit;
 namespace Qingjian.Tests.Host;
 
 /// <summary>The documented interface says what the program takes: names and words as they stand in the document work in a call.</summary>
-[Trait("run", "quick")]
+[Trait("run", "full")]
 public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private const string Table = "src/Qingjian.Host/Interface/summaries.txt";
@@ -61,6 +61,7 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_program_written_against_the_released_interface_misses_nothing()
     {
         var now = await Document();
@@ -70,6 +71,7 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task No_answer_grows_by_what_is_stored()
     {
         var rows = await host.InScope(services => Task.FromResult(StoredNames.Tables(services).Select(table => table.ClrType.Name).ToHashSet()));
@@ -80,6 +82,7 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Every_query_name_is_camel_case()
     {
         var names = (await Gets()).SelectMany(one => one.Query).ToList();
@@ -122,6 +125,7 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Every_call_has_a_summary_and_the_table_names_no_call_that_is_gone()
     {
         var calls = await Calls();

@@ -17,7 +17,7 @@ public sealed class SameAnswerTests(SqliteHost host, ITestOutputHelper output) :
 {
     private const string OnPurpose = "differs on purpose";
 
-    [Fact]
+    [FactOnBothStores]
     public void Both_stores_answered_every_query_alike()
     {
         output.WriteLine($"{Question.Asked.Count} queries ran on both stores, {Question.Asked.Count(each => each.Value)} of them with rows to compare");
@@ -26,7 +26,7 @@ public sealed class SameAnswerTests(SqliteHost host, ITestOutputHelper output) :
         differences.Count.ShouldBe(0, string.Join("\n\n", differences));
     }
 
-    [Fact]
+    [FactOnBothStores]
     public async Task Other_rows_another_order_and_what_only_sqlite_can_run_are_noticed()
     {
         (await host.As(Role.Enterprise, enterpriseId: "mill", name: "Ann")).Dispose();

@@ -28,7 +28,7 @@ public abstract class ConformanceTests(HostFixture host)
     }
 }
 
-[Trait("run", "full")]
+[Trait("run", "quick")]
 public sealed class ConformanceOnSqlite(SqliteHost host) : ConformanceTests(host), IClassFixture<SqliteHost>;
 
 [Retold]

@@ -9,6 +9,9 @@ namespace Qingjian.Tests.Fixtures.BothStores;
 /// PostgreSQL too. So a story is lived once, and both stores answer all that it asks.</summary>
 internal sealed class AskingBoth(DatabaseDependencies dependencies, RelationalDatabaseDependencies relational) : InterpretedQueries(dependencies, relational)
 {
+    /// <summary>Off only in the quick run by hand. CI runs the same tests with it.</summary>
+    public static bool IsOn { get; } = Environment.GetEnvironmentVariable("QINGJIAN_BOTH_STORES") != "0";
+
     public override Func<QueryContext, TResult> CompileQuery<TResult>(Expression query, bool async)
     {
         var own = base.CompileQuery<TResult>(query, async);

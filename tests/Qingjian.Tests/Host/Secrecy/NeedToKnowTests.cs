@@ -186,7 +186,7 @@ internal static class GridReports
         (await worker.Report(scene, content, fileIds).Done()).Id();
 }
 
-[Trait("run", "sweep")]
+[Trait("run", "quick")]
 public sealed class NeedToKnowOnSqlite(SqliteHost host) : NeedToKnowTests(host), IClassFixture<SqliteHost>;
 
 [Retold]
