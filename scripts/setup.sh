@@ -56,7 +56,8 @@ fetch_pages() {
   # npm writes the first at the end of each installation, also of one by hand.
   if [ ! web/node_modules/.package-lock.json -nt web/package-lock.json ]; then
     step "Fetching the pages' packages"
-    (cd web && quietly npm ci --no-audit --no-fund)
+    # They are not needed before the server is built, so they give way to the compiler.
+    (cd web && quietly nice npm ci --no-audit --no-fund)
   fi
 }
 
