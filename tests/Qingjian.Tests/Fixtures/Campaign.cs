@@ -1,6 +1,6 @@
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>Campaigns are short in <c>./test</c>, and long where <c>QINGJIAN_LONG</c> is set.</summary>
+/// <summary>Campaigns are short, and long where <c>QINGJIAN_LONG</c> is set.</summary>
 internal static class Campaign
 {
     public static bool IsLong { get; } = Environment.GetEnvironmentVariable("QINGJIAN_LONG") is not null;
