@@ -103,6 +103,7 @@ public abstract partial class ExchangeTests
                 ("result mod 2 eq 0", "1200 20"),
                 ("(result sub 5) gt 10", "32.4 1200 20"),
                 ("result sub 1 mul 2 eq -1", "1"),
+                ("result sub 5 sub 2 eq 13", "20"),
                 ("round(result) eq 32", "32.4"),
                 ("floor(result) eq 32", "32.4"),
                 ("ceiling(result) eq 33", "32.4"),

@@ -7,12 +7,14 @@ using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using PdfSharp.Pdf.IO;
+using Qingjian.Cases.Binding;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Collection;
@@ -24,6 +26,7 @@ using Qingjian.Tests.Registry.Rivers;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
+using Case = Qingjian.Cases.Ordinary.Case;
 
 namespace Qingjian.Tests.Cases.Binding;
 
@@ -276,6 +279,19 @@ public sealed class PapersOfCaseOnSqlite(SqliteHost host) : PapersOfCaseTests(ho
             everything.Contains(kept).ShouldBeFalse(kept);
 
         ((string)(await Contents(story))["finding"]!).ShouldContain("每一步都与存证日志一致");
+        var steps = await Host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<MattersDb>();
+            var first = await db.Steps.OrderBy(step => step.Position).FirstAsync(step => step.ObjectId == story.Case);
+            return ProvedSteps.Docx(
+                await db.Set<Case>().SingleAsync(file => file.Id == story.Case),
+                new([new(first, null, null, StepProof.Waiting)], 0, null, null),
+                db.Now
+            );
+        });
+        // The filing was proposed at ten in Beijing.
+        using (var sheet = new ZipArchive(new MemoryStream(steps)))
+            Encoding.UTF8.GetString(Read(sheet.GetEntry("word/document.xml")!).ToArray()).ShouldContain("2026-09-16 10:00");
         await Host.InScope(async all =>
         {
             var store = all.GetRequiredService<MattersDb>().Database;

@@ -117,6 +117,25 @@ public sealed partial class PublicityOnSqlite
     }
 
     [Fact]
+    public async Task A_decision_that_was_published_in_time_stays_so_when_it_is_published_again_later()
+    {
+        var story = await CaseStory.Begin(Host);
+        var publication = await story.ToPublished();
+        story.Day(11, 20);
+        var before = await InTime();
+        await story.Take(story.Legal, publication, "withdraw", new { reason = "公开文本有错字" });
+        await story.Take(story.Legal, publication, "publish", new { compared = true });
+        before.ShouldBeGreaterThan(0);
+        (await InTime()).ShouldBe(before);
+
+        async Task<decimal> InTime() =>
+            (await story.Leader.Read("/api/datasets/publications/table?measures=in-time-rate&from=2026-01-01&to=2026-12-31"))
+                .GetProperty("total")[0]
+                .GetProperty("value")
+                .GetDecimal();
+    }
+
+    [Fact]
     public async Task A_changed_decision_gets_a_publication_of_its_own_and_the_old_one_goes_before_its_last_day_ends_by_art_66()
     {
         var story = await CaseStory.Begin(Host);

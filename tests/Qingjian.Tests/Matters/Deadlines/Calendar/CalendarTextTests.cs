@@ -25,6 +25,18 @@ public sealed class CalendarTextTests
         year.Text.ShouldContain("\"published\"");
     }
 
+    [Theory]
+    [InlineData("是否工作日", true)]
+    [InlineData("is_workday", true)]
+    [InlineData("是否放假", false)]
+    [InlineData("is_holiday", false)]
+    public void The_heading_says_whether_yes_means_work_or_rest(string heading, bool work)
+    {
+        var table = System.Text.Encoding.UTF8.GetBytes($"日期,{heading}\n2027-10-01,1\n2027-10-09,0\n");
+        CalendarTable.Read(table).Try(out var days, out var why).ShouldBeTrue(why?.Message);
+        days.Select(day => day.Workday).ShouldBe([work, !work]);
+    }
+
     [Fact]
     public void The_words_and_the_json_form_say_the_same()
     {
