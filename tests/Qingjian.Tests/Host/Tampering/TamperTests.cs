@@ -102,6 +102,32 @@ public abstract class TamperTests(HostFixture host)
     }
 
     [Fact]
+    public async Task A_log_that_is_set_back_to_an_earlier_state_disagrees_with_the_second_copy_of_its_checkpoint()
+    {
+        await Whole();
+        var earlier = Log();
+        (await host.As(Role.EnforcementLead)).Dispose();
+        await Whole();
+        var latest = Log();
+        Put(earlier);
+        var places = await Places();
+        Put(latest);
+        places.ShouldContain(Path.Combine(host.Folder, "evidence-second", "checkpoint"));
+        await Whole();
+
+        Dictionary<string, byte[]> Log() => FilesBelow(Path.Combine(host.Folder, "evidence")).ToDictionary(path => path, File.ReadAllBytes);
+
+        static void Put(Dictionary<string, byte[]> files)
+        {
+            foreach (var (path, bytes) in files)
+            {
+                using var file = new FileStream(path, FileMode.Truncate, FileAccess.Write, FileShare.ReadWrite);
+                file.Write(bytes);
+            }
+        }
+    }
+
+    [Fact]
     public async Task Changed_bits_in_15_files_of_a_backup_are_found_at_their_files()
     {
         await Whole();
