@@ -37,14 +37,14 @@ const noCampaign = notNamed(campaigns.flatMap(([, , words]) => words))
 
 /** The folders of tests/Qingjian.Tests: name, folders, minutes, minutes of the copies on PostgreSQL, further files that touch them. */
 const folders = [
-  ['cases', ['Cases'], 5, 4, /^law\//],
-  ['matters', ['Matters'], 4, 4],
-  ['monitoring', ['Monitoring'], 5, 5, /^law\/|^src\/Qingjian\.(Judgement|Hj212)\//],
-  ['registry', ['Registry'], 3, 3],
-  ['platform', ['Platform'], 5, 4],
-  ['other-projects', ['Insight', 'Staff', 'Ambient', 'Exchange'], 4, 4],
-  ['host', ['Host'], 4, 3, /^src\/Qingjian\.Platform\/Storage\//],
-  ['released', ['Released'], 4, undefined, /\/Migrations\/|^tests\/released\//],
+  ['cases', ['Cases'], 4.5, 4, /^law\//],
+  ['matters', ['Matters'], 3, 4],
+  ['monitoring', ['Monitoring'], 3, 4, /^law\/|^src\/Qingjian\.(Judgement|Hj212)\//],
+  ['registry', ['Registry'], 2.5, 3],
+  ['platform', ['Platform'], 3.5, 3],
+  ['other-projects', ['Insight', 'Staff', 'Ambient', 'Exchange'], 2, 3],
+  ['host', ['Host'], 3.5, 4, /^src\/Qingjian\.Platform\/Storage\//],
+  ['released', ['Released'], 3, undefined, /\/Migrations\/|^tests\/released\//],
 ]
 
 const ofFolders = folders.flatMap(([name, names, minutes, retoldMinutes, further]) => {
@@ -108,13 +108,13 @@ const ofWalks = [...walkGroups, ['walks-office', walkFiles.filter(file => !place
 }))
 
 export const parts = [
-  { name: 'checks', what: 'analyzers, formatter, linter, type check, licences', run: 'checks', minutes: 10, always: true },
+  { name: 'checks', what: 'analyzers, formatter, linter, type check, licences', run: 'checks', minutes: 8, always: true },
   {
     name: 'sweeps',
     what: 'access and secrecy of every route',
     run: server('sweeps', 'run=sweep&run!=retold&run!=long'),
     long: server('sweeps', `run=sweep&run!=retold&${noCampaign}`),
-    minutes: 4,
+    minutes: 3,
     always: true,
   },
   {
@@ -135,7 +135,7 @@ export const parts = [
     name: 'install',
     what: 'the packages are made, installed and used',
     run: 'suite install scripts/install-test.sh',
-    minutes: 5,
+    minutes: 3,
     touches: /^scripts\/(debian\/|rpm\/|package|verifier|install-test)|\.(props|csproj)$|^src\/Qingjian\.(Hj212|Evidence)\//,
   },
   ...ofWalks,
