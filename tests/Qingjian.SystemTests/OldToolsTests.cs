@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using System.Runtime.Versioning;
 using Qingjian.SystemTests.Running;
 using Shouldly;
@@ -6,7 +8,8 @@ using Xunit;
 
 namespace Qingjian.SystemTests;
 
-/// <summary><c>./run</c> says before it does anything when dotnet or node is missing or too old, or when its options do not go together.</summary>
+/// <summary><c>./run</c> says before it does anything when a tool is missing or too old, when a port is taken, or when its options do not go
+/// together.</summary>
 [UnsupportedOSPlatform("windows")]
 [Trait("run", "full")]
 public sealed class OldToolsTests : IDisposable
@@ -22,15 +25,37 @@ public sealed class OldToolsTests : IDisposable
         "需要 .NET 10 SDK，现在是 9.0.100"
     )]
     [InlineData(null, "echo v20.19.0", "没有找到 dotnet")]
-    [InlineData("echo 10.0.100", "echo v18.19.0", "需要 Node.js 20 以上，现在是 v18.19.0")]
+    [InlineData("echo 10.0.100", "echo v18.19.0", "需要 Node.js 20.19 以上，现在是 v18.19.0")]
+    [InlineData("echo 10.0.100", "echo v20.9.0", "需要 Node.js 20.19 以上，现在是 v20.9.0")]
     [InlineData("echo 10.0.100", null, "没有找到 node")]
-    public async Task An_old_or_missing_tool_is_named_with_what_is_needed(string? dotnet, string? node, string said)
+    [InlineData("echo 10.0.100", "echo v22.1.0", "没有找到 npm")]
+    public Task An_old_or_missing_tool_is_named_with_what_is_needed(string? dotnet, string? node, string said) => Refused(dotnet, node, said, "--build-only");
+
+    [Fact]
+    public Task The_packages_that_a_cluster_needs_are_named_before_the_build()
+    {
+        Put("npm", "");
+        return Refused("echo 10.0.100", "echo v20.19.0", "A cluster needs: apt-get install", "--cluster");
+    }
+
+    [Fact]
+    public async Task A_port_that_is_taken_is_named_before_the_build()
+    {
+        using var other = new TcpListener(IPAddress.Loopback, 0);
+        other.Start();
+        var port = ((IPEndPoint)other.LocalEndpoint).Port;
+        Put("npm", "");
+        await Refused("echo 10.0.100", "echo v20.19.0", $"端口 {port} 已被占用", "--port", $"{port}");
+    }
+
+    private async Task Refused(string? dotnet, string? node, string said, params string[] options)
     {
         // Only these programs are on the PATH: a real dotnet or node of the machine is not seen.
-        File.CreateSymbolicLink(Path.Combine(tools, "dirname"), "/usr/bin/dirname");
+        foreach (var program in new[] { "bash", "dirname", "realpath" })
+            File.CreateSymbolicLink(Path.Combine(tools, program), $"/usr/bin/{program}");
         Put("dotnet", dotnet);
         Put("node", node);
-        var start = new ProcessStartInfo("/bin/bash", [Path.Combine(Checkout.Root, "run"), "--build-only"])
+        var start = new ProcessStartInfo("/bin/bash", [Path.Combine(Checkout.Root, "run"), .. options])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
