@@ -23,8 +23,8 @@ await() {
   exit 1
 }
 trap 'kill "${started[@]}" 2>/dev/null; wait 2>/dev/null; rm -rf "$data"' EXIT
-# These start an installation of their own.
-own='(cameras|clean-visit|demo|field-campaign|found|on-the-spot|opening|video-call)(\.walk\.mjs)?'
+# These files start an installation of their own. A bare word may also be in the title of a walk that needs the city.
+own='(cameras|clean-visit|demo|field-campaign|found|on-the-spot|opening|video-call)\.walk\.mjs'
 if ! [[ "$* " =~ ^($own\ )+$ ]]; then
   if [ -n "${QINGJIAN_CLUSTER:-}" ]; then . scripts/browser-cluster.sh; else serve server "$port" --Gateway:Address=127.0.0.1 --Gateway:Port="$gateway"; fi
   await "$port/api/demo/accounts"

@@ -43,7 +43,7 @@ const folders = [
   ['registry', ['Registry'], 2.5, 3],
   ['platform', ['Platform'], 3.5, 3],
   ['other-projects', ['Insight', 'Staff', 'Ambient', 'Exchange'], 2, 3],
-  ['host', ['Host'], 3.5, 4, /^src\/Qingjian\.Platform\/Storage\//],
+  ['host', ['Host', 'Simulator'], 3.5, 4, /^src\/Qingjian\.Platform\/Storage\//],
   ['released', ['Released'], 3, undefined, /\/Migrations\/|^tests\/released\//],
 ]
 

@@ -5,7 +5,7 @@
 //   long-only                           the parts that CI never runs
 //   due                                 the parts that have not passed on this state of the code, the longest ago first
 //   state                               names that state: the commit, and a digest of what is not committed
-//   record NAME STATE SECONDS FAILED    notes how a part ended
+//   record NAME STATE SECONDS FAILED SKIPPED    notes how a part ended
 //   list                                the table for people
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -46,8 +46,8 @@ function command(size, name) {
   return size === 'long' ? part.long ?? part.run : part.run ?? refuse(`"${name}" runs at full size only: ./test --long ${name}`)
 }
 
-function record(name, state, seconds, failed) {
-  const ended = { state, at: new Date().toISOString(), minutes: Math.ceil(seconds / 60) }
+function record(name, state, seconds, failed, skipped) {
+  const ended = { state, at: new Date().toISOString(), minutes: Math.ceil(seconds / 60), skipped: Number(skipped ?? 0) }
   records[name] = Number(failed) === 0 ? { passed: ended } : { ...records[name], failed: ended }
   mkdirSync('.run', { recursive: true })
   writeFileSync(file, JSON.stringify(records, undefined, 2))
@@ -56,7 +56,7 @@ function record(name, state, seconds, failed) {
 function list() {
   const rows = parts.map(({ name, what, run }) => {
     const { passed, failed } = records[name] ?? {}
-    const last = passed ? `${passed.state} ${passed.at.slice(0, 10)} in ${passed.minutes} min` : 'never'
+    const last = passed ? `${passed.state} ${passed.at.slice(0, 10)} in ${passed.minutes} min${passed.skipped ? `, ${passed.skipped} skipped` : ''}` : 'never'
     return [name, run ? 'yes' : '', last + (failed ? `, FAILED at ${failed.state}` : ''), what]
   })
   rows.unshift(['part', 'CI', 'last passed here at full size', 'what it runs'])

@@ -63,10 +63,10 @@ test('the long run goes on where it stopped, also at a later commit, and lists w
   writeFileSync(join(folder, '.gitignore'), '.run')
   commit()
   const state = ask('state')
-  ask('record', first, state, '61', '0')
+  ask('record', first, state, '61', '0', '4')
   ask('record', second, state, '5', '3')
   assert.match(ask('due'), new RegExp(`^${third} (?!.*\\b${first}\\b).* ${second}$`))
-  assert.match(ask('list'), new RegExp(`${first} .* ${state} \\S+ in 2 min .*\\n.*${second} .* never, FAILED at ${state}`))
+  assert.match(ask('list'), new RegExp(`${first} .* ${state} \\S+ in 2 min, 4 skipped .*\\n.*${second} .* never, FAILED at ${state}`))
 
   writeFileSync(join(folder, 'new.cs'), '')
   assert.match(ask('state'), new RegExp(`^${state}\\+\\w+$`))

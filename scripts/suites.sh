@@ -64,7 +64,7 @@ part() {
   local before=$(failures) begin=$SECONDS state=$(parts state)
   step "Part $2"
   eval "$(parts command "$1" "$2")"
-  [ "$1" != long ] || parts record "$2" "$state" $((SECONDS - begin)) $(($(failures) - before))
+  [ "$1" != long ] || parts record "$2" "$state" $((SECONDS - begin)) $(($(failures) - before)) "$(grep -cs ^SKIPPED ".run/tests/$2.log")"
 }
 
 # ci_parts SECONDS: the parts that CI always runs, and then each further one that is expected to end within that time from the start.
