@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Appraisal.Audits;
 using Qingjian.Ambient.Appraisal.Plans;
 using Qingjian.Ambient.Appraisal.Rounds;
@@ -11,9 +10,7 @@ using Qingjian.Ambient.Ranking;
 using Qingjian.Ambient.Release;
 using Qingjian.Ambient.Surveys;
 using Qingjian.Ambient.Tracing;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient;
 

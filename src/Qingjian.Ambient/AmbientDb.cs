@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Appraisal;
 using Qingjian.Ambient.Episodes;
 using Qingjian.Ambient.Episodes.Plan;
@@ -11,8 +10,6 @@ using Qingjian.Ambient.Sites;
 using Qingjian.Ambient.Surveys;
 using Qingjian.Ambient.Times;
 using Qingjian.Ambient.Tracing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Ambient;
 

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Appraisal;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Elements;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Archiving;
 using Qingjian.Cases.Catalogue;
 using Qingjian.Cases.Guide;
@@ -22,9 +21,7 @@ using Qingjian.Cases.Transfers.Demands;
 using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Referrals;
 using Qingjian.Cases.Weighing.Tables;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases;
 

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Archiving;
 using Qingjian.Cases.Assistant;
 using Qingjian.Cases.Binding;
@@ -17,10 +15,6 @@ using Qingjian.Cases.Special;
 using Qingjian.Cases.Summary;
 using Qingjian.Cases.Transfers;
 using Qingjian.Cases.Weighing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases;
 

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Returns;

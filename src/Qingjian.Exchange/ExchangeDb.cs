@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Forms;
 using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Exchange;
 

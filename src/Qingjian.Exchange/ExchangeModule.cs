@@ -1,13 +1,7 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Exchange.Changes;
 using Qingjian.Exchange.Packages;
 using Qingjian.Exchange.SensorThings;
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Exchange;
 

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.FileProviders;
 using Microsoft.Extensions.Primitives;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Host;
 

@@ -1,7 +1,5 @@
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Running;
 
 namespace Qingjian.Host;

@@ -5,8 +5,6 @@ using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host;
 

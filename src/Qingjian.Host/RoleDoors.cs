@@ -1,5 +1,4 @@
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Host;
 

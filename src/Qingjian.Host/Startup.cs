@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using System.Text.Json;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Options;
 using Npgsql;
 using Qingjian.Host.Backup;
 using Qingjian.Host.Backup.Library;
@@ -13,10 +12,8 @@ using Qingjian.Monitoring;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Joining;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 
 namespace Qingjian.Host;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Canvassing;
 using Qingjian.Insight.Credit;
@@ -10,7 +9,6 @@ using Qingjian.Insight.Letters;
 using Qingjian.Insight.Reports;
 using Qingjian.Insight.Sources;
 using Qingjian.Insight.Typical;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Insight;

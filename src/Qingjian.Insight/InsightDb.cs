@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Boards;
 using Qingjian.Insight.Canvassing;
@@ -11,10 +10,7 @@ using Qingjian.Insight.Letters;
 using Qingjian.Insight.Reports;
 using Qingjian.Insight.Sources;
 using Qingjian.Insight.Typical;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Insight;
 

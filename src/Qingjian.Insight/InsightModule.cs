@@ -1,8 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Analysis;
 using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Boards;
@@ -26,15 +22,10 @@ using Qingjian.Matters.Contract;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Guide;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.Upward;
 

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Command.Sessions;
 using Qingjian.Matters.Complaints;
@@ -23,9 +22,7 @@ using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Matters.Mobile.Sightings;
 using Qingjian.Matters.Samples;
 using Qingjian.Matters.Targeting;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Matters;
 

@@ -1,15 +1,10 @@
 using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Inquiry.ThirdParties;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters;
 

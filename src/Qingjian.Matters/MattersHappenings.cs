@@ -1,10 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Complaints;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters;
 

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Assistance;
 using Qingjian.Matters.Calls;
 using Qingjian.Matters.Campaigns;
@@ -25,12 +23,8 @@ using Qingjian.Matters.Samples;
 using Qingjian.Matters.Targeting;
 using Qingjian.Matters.Tracks;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Overview;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Search;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters;
 

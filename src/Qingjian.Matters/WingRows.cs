@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Qingjian.Matters;
 
 /// <summary>The rows that one wing keeps in <see cref="MattersDb"/>.</summary>

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Marks;
@@ -11,7 +10,6 @@ using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Monitoring.Supervision.Rereading;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Monitoring;

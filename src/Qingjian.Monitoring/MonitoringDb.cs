@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Checking;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Checking.Checks.Trends;
@@ -19,9 +18,6 @@ using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Supervision;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring;
 

@@ -1,8 +1,7 @@
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
 using Qingjian.Registry.Credit;
 using Qingjian.Registry.Listings;
+using Listing = Qingjian.Registry.Listings.Listing;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.ThirdParties;
 using Qingjian.Registry.Webhooks;

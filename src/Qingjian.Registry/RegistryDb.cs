@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.Sources;

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff;
 
 internal enum AgencyLevel

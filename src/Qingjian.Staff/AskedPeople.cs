@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Staff;
 
 /// <summary>Whom a list is about.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff;
 
 /// <summary>Everybody on post in the caller's city: who is offered as borrower, trainer or expert, and who is accepted as one.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Agencies.ModelUnits;
 using Qingjian.Staff.Careers.Exemptions;
@@ -15,7 +13,6 @@ using Qingjian.Staff.Practice.Scenes;
 using Qingjian.Staff.Training.Courses;
 using Qingjian.Staff.Training.Orders;
 using Qingjian.Staff.Training.Sessions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff;
 

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Agencies;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Careers.Exemptions;

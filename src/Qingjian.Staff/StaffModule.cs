@@ -1,10 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Staff.Agencies;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Equipment;

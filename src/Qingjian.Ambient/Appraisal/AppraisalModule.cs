@@ -1,17 +1,7 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Appraisal.Audits;
 using Qingjian.Ambient.Appraisal.Plans;
 using Qingjian.Ambient.Appraisal.Rounds;
 using Qingjian.Ambient.Appraisal.Scores;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Ambient.Appraisal;
 

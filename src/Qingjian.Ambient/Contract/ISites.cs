@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Contract;
 
 /// <summary>The sites of environmental quality and their values. All answers are scoped to the caller of the present scope.</summary>

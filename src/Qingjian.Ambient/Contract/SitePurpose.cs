@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Contract;
 
 /// <summary>评价用途: for which evaluation a site of air or surface water counts.</summary>

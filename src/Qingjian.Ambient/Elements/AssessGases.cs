@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Sites;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Elements;
 

@@ -1,7 +1,6 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Sites;
 using Qingjian.Ambient.Standards;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Elements;
 

@@ -1,11 +1,6 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Quality;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Emissions;
 

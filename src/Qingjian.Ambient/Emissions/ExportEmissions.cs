@@ -1,8 +1,4 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Ambient.Emissions;
 

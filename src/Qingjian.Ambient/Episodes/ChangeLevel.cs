@@ -1,7 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Episodes;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>解除: its orders and its alert end with it.</summary>

@@ -1,10 +1,6 @@
 using Qingjian.Ambient.Episodes.Plan;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Episodes;
 

@@ -1,13 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Episodes;
 

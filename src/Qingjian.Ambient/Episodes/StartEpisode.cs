@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>批准启动: the level gives its orders. Nobody is held to hours before he could know of them.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-
 namespace Qingjian.Ambient.Episodes;
 
 [Job("重污染天气预警到期解除")]

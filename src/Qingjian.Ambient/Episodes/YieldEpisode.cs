@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>并入上级预警: its orders end where those of the area above begin.</summary>

@@ -1,13 +1,8 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
 using Qingjian.Ambient.Quality;
 using Qingjian.Ambient.Standards;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

@@ -1,8 +1,6 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

@@ -1,10 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Times;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

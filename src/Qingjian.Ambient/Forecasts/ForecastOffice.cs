@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Ambient.Forecasts;
 

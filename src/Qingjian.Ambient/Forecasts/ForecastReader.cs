@@ -1,11 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>How forecasts of air are checked, as <c>law/forecast-evaluation</c> says.</summary>

@@ -1,7 +1,5 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Ambient.Forecasts;
 

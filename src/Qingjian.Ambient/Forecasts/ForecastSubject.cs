@@ -1,6 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Ambient.Forecasts;
 

@@ -1,9 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

@@ -1,15 +1,7 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

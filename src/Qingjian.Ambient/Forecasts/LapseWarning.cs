@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>A reminder leaves the inbox because the official forecast now says otherwise.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Ambient.Forecasts;
 
 internal static class OfficialForecastLife

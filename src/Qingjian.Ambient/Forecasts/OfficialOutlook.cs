@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Forecasts;

@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Forecasts;
 

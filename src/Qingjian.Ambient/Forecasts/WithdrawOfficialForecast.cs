@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>撤回: an earlier forecast of the same day holds again. For the time in which this one stood, it is still checked.</summary>

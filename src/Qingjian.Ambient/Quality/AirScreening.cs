@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Sites;
 using Qingjian.Ambient.Standards;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Quality;
 

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>A month or a year, as far as its days have ended.</summary>

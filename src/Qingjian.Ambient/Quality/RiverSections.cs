@@ -1,6 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Quality;
 

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>The blocks 空气 and 水 of the command screen.</summary>

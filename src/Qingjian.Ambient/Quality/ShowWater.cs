@@ -1,10 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Ambient.Quality;
 

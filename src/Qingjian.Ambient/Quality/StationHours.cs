@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Quality;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>What a person decided on suspect hours. The values bear its id in their history, so it can be undone as a whole.</summary>

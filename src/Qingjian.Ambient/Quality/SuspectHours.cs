@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Quality;
 
 internal enum SuspectCause

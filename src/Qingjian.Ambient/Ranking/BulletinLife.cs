@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Ambient.Ranking.QualityBulletinState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -14,7 +12,7 @@ internal static class BulletinLife
         .Act<EditBulletin, EditBulletin.Request>("edit", "填写工作要求", Duty.WriteReports, From(Draft))
         .Act<RecountBulletin, Plain>("recount", "重新统计", Duty.WriteReports, From(Draft))
         .Act<Reasoned>("drop", "作废", Duty.WriteReports, From(Draft).To(Dropped))
-        .Act<IssueBulletin, Plain>("issue", "签发并公开", Duty.ApproveReports, From(Submitted).To(Issued))
+        .Act<IssueBulletin, Plain>("issue", "签发并公开", Duty.ApproveReports, From(Submitted).To(QualityBulletinState.Issued))
         .Act<Reasoned>("send-back", "退回修改", Duty.ApproveReports, From(Submitted).To(Draft))
-        .Act<WithdrawBulletin, Reasoned>("withdraw", "撤回", Duty.ApproveReports, From(Issued).To(Withdrawn));
+        .Act<WithdrawBulletin, Reasoned>("withdraw", "撤回", Duty.ApproveReports, From(QualityBulletinState.Issued).To(Withdrawn));
 }

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Ambient.Ranking;

@@ -1,10 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Ambient.Quality;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Ranking;
 

@@ -1,8 +1,4 @@
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Ranking;
 

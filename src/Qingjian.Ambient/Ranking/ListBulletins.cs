@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>The bulletins of the console.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>年度目标 of the air of an area, or of the water of a section.</summary>

@@ -1,9 +1,6 @@
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Quality;
 using Qingjian.Ambient.Standards;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Ranking;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>重新统计: takes in values and targets that came or changed since.</summary>

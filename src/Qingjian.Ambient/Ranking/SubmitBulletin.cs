@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>提交签发: whoever submits it answers for it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>How a target stands.</summary>

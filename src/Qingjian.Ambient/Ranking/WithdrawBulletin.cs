@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>撤回: the public reads number and reason, and no figures any more.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Release;
 
 /// <summary>批准发布: the figures are compared once more, and stay as they are from now on.</summary>

@@ -1,7 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Sites;
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Release;
 

@@ -1,7 +1,4 @@
 using Qingjian.Ambient.Sites;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Release;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Release;
 
 /// <summary>说明差异: why the departments differ, and whose figure holds. Said again, it replaces what was said.</summary>

@@ -1,9 +1,6 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Sites;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Release;
 

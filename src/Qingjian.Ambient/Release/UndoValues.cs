@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Sites;
 using Qingjian.Ambient.Tracing;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Undo;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Release;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Sites;
 
 /// <summary>Beijing days whose values are asked for, both included.</summary>

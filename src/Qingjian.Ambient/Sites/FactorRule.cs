@@ -1,6 +1,4 @@
 using Qingjian.Ambient.Standards;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

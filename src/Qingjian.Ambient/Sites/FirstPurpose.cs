@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

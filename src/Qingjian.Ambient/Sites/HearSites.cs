@@ -1,10 +1,5 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Ambient.Sites;
 

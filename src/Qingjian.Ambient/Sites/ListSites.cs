@@ -1,11 +1,5 @@
 using System.Linq.Expressions;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Ambient.Sites;
 

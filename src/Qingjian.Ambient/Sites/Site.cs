@@ -1,8 +1,5 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
 

@@ -1,8 +1,5 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Ambient.Contract;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

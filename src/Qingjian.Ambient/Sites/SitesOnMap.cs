@@ -1,7 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Sites;
 

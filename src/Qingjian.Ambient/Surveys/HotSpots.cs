@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Tracing;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Surveys;
 

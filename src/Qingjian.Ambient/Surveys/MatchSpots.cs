@@ -1,7 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Tracing;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Surveys;
 

@@ -1,7 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
 using static Qingjian.Ambient.Surveys.OffsiteState;
 using static Qingjian.Platform.Lives.Way;
 

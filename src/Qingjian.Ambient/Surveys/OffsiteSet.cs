@@ -1,8 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Surveys;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>The life of a mission, and what a row of its list shows.</summary>

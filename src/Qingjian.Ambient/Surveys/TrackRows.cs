@@ -1,6 +1,4 @@
 using Qingjian.Platform.Shapes;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Surveys;
 

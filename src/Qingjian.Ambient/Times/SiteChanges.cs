@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Times;
 

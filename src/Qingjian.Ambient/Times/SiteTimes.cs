@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Times;

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>Whether and how fast what leaves a mouth comes to the site. Pure.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>What a row of the list of tracings shows.</summary>

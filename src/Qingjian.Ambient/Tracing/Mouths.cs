@@ -1,6 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Tracing;
 

@@ -1,7 +1,4 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Ambient.Tracing;
 

@@ -1,9 +1,4 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Ambient.Tracing;
 

@@ -1,7 +1,4 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Tracing;
 

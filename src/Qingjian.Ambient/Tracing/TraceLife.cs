@@ -1,6 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Ambient.Tracing.TraceState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Tracing;
 

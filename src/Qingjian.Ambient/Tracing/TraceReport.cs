@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>All that a tracing found, in every area; <see cref="ReadTrace"/> lets out what the reader may see.</summary>

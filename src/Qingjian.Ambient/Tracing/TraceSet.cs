@@ -1,7 +1,4 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Tracing;
 

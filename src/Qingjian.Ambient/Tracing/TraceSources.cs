@@ -1,11 +1,7 @@
 using MathNet.Numerics.Statistics;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Contract;
 using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Tracing;
 

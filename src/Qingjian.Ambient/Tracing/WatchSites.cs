@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Ambient.Tracing;
 

@@ -1,10 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,8 +1,5 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>撤销移交: its volumes wait for another hand-over.</summary>

@@ -1,10 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Evidence.Bundles;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

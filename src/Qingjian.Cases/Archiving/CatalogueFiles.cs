@@ -1,12 +1,9 @@
 using System.Net;
-using System.Text;
 using System.Xml;
 using System.Xml.Linq;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

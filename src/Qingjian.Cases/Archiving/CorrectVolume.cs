@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Platform.Corrections;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

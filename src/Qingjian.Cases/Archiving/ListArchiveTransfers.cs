@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>档案移交.</summary>

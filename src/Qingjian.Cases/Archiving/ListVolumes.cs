@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

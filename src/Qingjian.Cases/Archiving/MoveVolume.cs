@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>A volume follows its case, its hand-over or the making of its package.</summary>

@@ -1,9 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Summary;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Archiving;
 

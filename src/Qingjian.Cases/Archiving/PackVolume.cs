@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>制作档案包: asks for the first package of an archived file, or for a new edition.</summary>

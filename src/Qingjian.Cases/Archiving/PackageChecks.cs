@@ -1,5 +1,4 @@
 using Qingjian.Cases.Binding;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.OfficialSeals;
 
 namespace Qingjian.Cases.Archiving;

@@ -1,16 +1,10 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Binding;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -2,10 +2,7 @@ using System.Security.Cryptography;
 using Qingjian.Cases.Binding;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Signing;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

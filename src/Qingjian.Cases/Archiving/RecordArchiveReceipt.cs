@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>登记签收: the archive's receipt for all packages of a hand-over that it did not send back.</summary>

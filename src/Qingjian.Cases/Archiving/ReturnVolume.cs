@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>登记退回: the archive sends one volume back, before or after its receipt. The others of the hand-over stay.</summary>

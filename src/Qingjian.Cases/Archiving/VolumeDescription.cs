@@ -1,6 +1,4 @@
-using System.Globalization;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Binding;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,12 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.SiteOrders;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -1,18 +1,9 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
 using Qingjian.Matters.Drafting;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Assistant;
 

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Qingjian.Cases.Binding;
 
 /// <summary>卷宗: the whole file of a case, bound, proved and handed out.</summary>

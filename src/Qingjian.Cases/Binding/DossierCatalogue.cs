@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Binding;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Binding;
 
 /// <summary>The parts of a case file in the order of 办法30 art 79. From <see cref="Source"/> on they are the 副卷, which neither party nor court sees.</summary>

@@ -1,9 +1,5 @@
 using Qingjian.Matters.Handbook;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Catalogue.CauseDraftState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Catalogue;
 

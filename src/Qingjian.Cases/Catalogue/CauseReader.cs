@@ -1,8 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Catalogue;
 

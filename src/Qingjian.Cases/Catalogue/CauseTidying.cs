@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Catalogue;
 

@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Cases.Catalogue;
 

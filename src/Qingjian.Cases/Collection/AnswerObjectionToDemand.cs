@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Collection;
 

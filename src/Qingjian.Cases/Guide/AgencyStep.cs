@@ -1,8 +1,5 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Guide;
 

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Cases.Guide;

@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Guide;
 

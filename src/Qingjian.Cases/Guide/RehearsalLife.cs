@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
-using Qingjian.Platform.Lives;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Guide;

@@ -1,10 +1,6 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Guide;
 

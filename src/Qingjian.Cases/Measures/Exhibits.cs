@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Measures;
 

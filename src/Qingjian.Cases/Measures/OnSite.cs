@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Measures;
 

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Measures;
 
 /// <summary>What everybody may know of seizures and of orders on production (查封办法 art 7, 限停办法 art 4): nothing that an officer typed.</summary>

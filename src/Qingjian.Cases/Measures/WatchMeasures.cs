@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Measures.Curbs;
 using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Cases.Measures;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
@@ -6,10 +5,6 @@ using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Cases.Summary;
 using Qingjian.Matters.Mobile.Sightings;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Mobile;
 

@@ -1,9 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Mobile;
 
 internal enum PhoneServiceState

@@ -1,14 +1,5 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
 using static Qingjian.Cases.Mobile.PhoneServiceState;
 
 namespace Qingjian.Cases.Mobile;

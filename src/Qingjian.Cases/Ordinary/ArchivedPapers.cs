@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,10 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -4,11 +4,7 @@ using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

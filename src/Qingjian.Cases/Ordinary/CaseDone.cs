@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>What an act answers.</summary>

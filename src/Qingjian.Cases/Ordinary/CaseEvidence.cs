@@ -1,6 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

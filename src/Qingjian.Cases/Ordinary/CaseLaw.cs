@@ -2,7 +2,6 @@ using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Judgement;
 using Qingjian.Platform.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

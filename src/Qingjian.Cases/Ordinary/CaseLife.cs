@@ -3,9 +3,6 @@ using Qingjian.Cases.Ordinary.Interviews;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Ordinary.SiteOrders;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Ordinary.CaseState;
 using static Qingjian.Platform.Lives.Way;
 

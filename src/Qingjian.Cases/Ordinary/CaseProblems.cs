@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mending;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

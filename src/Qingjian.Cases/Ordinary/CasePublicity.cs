@@ -1,12 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Ordinary.CaseRoleKind;
 
 namespace Qingjian.Cases.Ordinary;

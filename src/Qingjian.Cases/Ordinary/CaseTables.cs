@@ -1,10 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Ordinary;
 

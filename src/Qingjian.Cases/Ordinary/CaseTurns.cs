@@ -1,9 +1,6 @@
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

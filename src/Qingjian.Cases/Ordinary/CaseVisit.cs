@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A further visit for a case.</summary>

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

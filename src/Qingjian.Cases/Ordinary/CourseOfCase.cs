@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Matters.Complaints;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

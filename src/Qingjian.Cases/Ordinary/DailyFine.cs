@@ -1,9 +1,3 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>The days that one order to rectify brings into a daily fine.</summary>

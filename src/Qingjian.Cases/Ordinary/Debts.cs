@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,9 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Interviews;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Cases.Ordinary;
 

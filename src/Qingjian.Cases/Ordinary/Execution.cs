@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

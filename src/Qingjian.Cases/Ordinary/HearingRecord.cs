@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>听证 (处罚法 art 64): when and by whom it is held, and what came of it.</summary>

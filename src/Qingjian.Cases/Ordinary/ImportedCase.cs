@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>What is different about a case that began before this program: some of its papers were made elsewhere, and only their numbers and days are

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

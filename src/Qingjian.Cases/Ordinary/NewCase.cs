@@ -1,9 +1,6 @@
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

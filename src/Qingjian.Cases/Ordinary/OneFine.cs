@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>一事不再罚 (处罚法 art 29). Clues of one thread speak of the same place, so one cause on the same days is one act there.</summary>

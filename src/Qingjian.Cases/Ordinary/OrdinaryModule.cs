@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Approving;
@@ -19,17 +15,13 @@ using Qingjian.Cases.Ordinary.Timing;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.OfficialSeals;
 using Qingjian.Platform.Overview;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Upward;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Ordinary;
 

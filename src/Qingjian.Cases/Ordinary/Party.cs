@@ -1,8 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.Secrets;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Papers are worded for any party, 你（单位）; when one is issued it says 你 or 你单位, as the kind of its party wants.</summary>

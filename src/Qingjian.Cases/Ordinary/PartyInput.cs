@@ -1,6 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Deadlines;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A penalty: a warning, a fine, other kinds, or several of them.</summary>

@@ -1,11 +1,7 @@
 using System.Runtime.CompilerServices;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Upward;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>From which fine or confiscation a hearing must be offered and a collective discussion held. Figures come from <c>law/hearing</c>.</summary>

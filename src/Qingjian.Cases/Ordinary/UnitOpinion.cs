@@ -1,8 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>机构意见: the step of the head of the unit (大队长) between the proposal and the approval of a filing.</summary>

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary;
 

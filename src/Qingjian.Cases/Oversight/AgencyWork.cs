@@ -1,13 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Oversight;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>An act on an oversight by the side that inspects.</summary>

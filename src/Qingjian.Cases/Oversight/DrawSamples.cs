@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Matters.Draws;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Oversight;
 

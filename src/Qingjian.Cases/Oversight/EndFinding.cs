@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>验收销号, or 撤销 of what was no fault. The oversight counts what is left: of two that end at once, one is the last.</summary>

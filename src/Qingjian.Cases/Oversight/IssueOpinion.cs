@@ -1,10 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Oversight;
 

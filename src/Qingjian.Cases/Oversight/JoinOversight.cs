@@ -1,9 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>增加成员: somebody whose organisation covers the agency's area, and who is not of the agency.</summary>

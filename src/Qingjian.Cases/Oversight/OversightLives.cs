@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Platform.Lives.Way;
 using Finding = Qingjian.Cases.Oversight.OversightFindingState;
 using Round = Qingjian.Cases.Oversight.OversightState;

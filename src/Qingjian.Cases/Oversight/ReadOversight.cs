@@ -1,15 +1,6 @@
-using System.Text;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Evidence.Draws;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Oversight;
 

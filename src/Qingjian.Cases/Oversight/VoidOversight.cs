@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>撤销 before an opinion went out; what was noted falls with it.</summary>

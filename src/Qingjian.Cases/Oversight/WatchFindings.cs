@@ -1,8 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Oversight;
 

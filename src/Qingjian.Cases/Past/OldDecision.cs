@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Past;
 
 /// <summary>An imported decision as format 2 stored it. The start makes a case of each, and nothing writes new ones.</summary>

@@ -1,11 +1,5 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Past;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Cases.Past;
 

@@ -1,13 +1,6 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Quality.Scoring;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Cases.Quality;
 

@@ -1,8 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Redress;
 

@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
 
 namespace Qingjian.Cases.Redress;
 

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Cases.Redress;
 

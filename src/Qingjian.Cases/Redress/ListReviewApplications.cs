@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Cases.Redress;
 
 /// <summary>What an application for review that was handed in shows in its list and on its page.</summary>

@@ -1,8 +1,5 @@
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Redress;
 

@@ -3,8 +3,6 @@ using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Redress;
 

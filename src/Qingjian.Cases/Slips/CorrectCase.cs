@@ -2,8 +2,6 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Redress;
 using Qingjian.Cases.Summary;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Slips;
 

@@ -1,12 +1,9 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Slips;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Measures.Curbs;
 using Qingjian.Cases.Measures.Seizures;
@@ -9,10 +8,7 @@ using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Slips;
 

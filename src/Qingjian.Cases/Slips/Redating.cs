@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Slips;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Command.Sessions;
 using Qingjian.Matters.Inquiry.Clues;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Cases.Special;
 
 internal static class ListSpecialCases

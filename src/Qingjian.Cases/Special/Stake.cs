@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Special;
 

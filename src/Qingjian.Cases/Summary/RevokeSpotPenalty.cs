@@ -1,8 +1,5 @@
 using Qingjian.Cases.Redress;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Summary;
 

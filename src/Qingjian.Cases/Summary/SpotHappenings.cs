@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Summary;
 
 /// <summary>Shows penalties on the spot, with each of their steps, in the file of the enterprise.</summary>

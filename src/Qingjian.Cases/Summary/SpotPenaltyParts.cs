@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
@@ -11,10 +6,6 @@ using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Summary;
 

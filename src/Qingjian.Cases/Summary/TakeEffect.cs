@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Summary;
 

@@ -1,10 +1,6 @@
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>What goes with a transfer.</summary>

@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Transfers.Crime;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers;
 

@@ -1,9 +1,5 @@
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers;
 

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Cases.Transfers;
 

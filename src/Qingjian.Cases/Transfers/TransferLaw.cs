@@ -1,8 +1,6 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 using Aggravation = Qingjian.Judgement.Aggravation;
 
 namespace Qingjian.Cases.Transfers;

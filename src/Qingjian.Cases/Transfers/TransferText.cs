@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Transfers;

@@ -1,5 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing;
 

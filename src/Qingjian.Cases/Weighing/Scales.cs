@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Cases.Weighing.Tables;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing;
 

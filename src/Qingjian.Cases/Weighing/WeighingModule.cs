@@ -1,19 +1,9 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Cases.Weighing.Lists;
 using Qingjian.Cases.Weighing.Sheets;
 using Qingjian.Cases.Weighing.Tables;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Guide;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Weighing;

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Forms;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Batches;
 

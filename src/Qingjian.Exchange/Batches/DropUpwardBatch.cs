@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Exchange.Batches;
 
 /// <summary>作废: nothing of it has left, and its matters are free for the next batch.</summary>

@@ -1,11 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Forms;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Batches;
 

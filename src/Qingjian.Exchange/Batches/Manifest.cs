@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Exchange.Batches;
 

@@ -1,8 +1,4 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Batches;
 

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Exchange.Batches;
 
 /// <summary>封批: its rows change no more, and its file can be fetched.</summary>

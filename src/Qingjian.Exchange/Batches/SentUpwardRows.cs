@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Forms;
 using Qingjian.Platform.Upward;
 

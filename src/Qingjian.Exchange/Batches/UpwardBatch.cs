@@ -1,7 +1,4 @@
 using Qingjian.Exchange.Forms;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Exchange.Batches.UpwardBatchState;
 using static Qingjian.Platform.Lives.Way;
 

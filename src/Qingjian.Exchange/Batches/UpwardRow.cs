@@ -1,8 +1,6 @@
 using Qingjian.Exchange.Forms;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Batches;
 

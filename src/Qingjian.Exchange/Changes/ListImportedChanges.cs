@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Exchange.Changes;

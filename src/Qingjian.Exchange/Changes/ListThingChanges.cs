@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Exchange.Changes;
 
 /// <summary>Things of the reader's area that moved. What they hold he reads at their own addresses, by his own duties.</summary>

@@ -1,9 +1,6 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Exchange.Changes;
 

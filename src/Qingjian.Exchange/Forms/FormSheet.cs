@@ -1,7 +1,6 @@
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Forms;
 

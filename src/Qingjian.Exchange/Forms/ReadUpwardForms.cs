@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Exchange.Forms;

@@ -1,8 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
 
 namespace Qingjian.Exchange.Forms;

@@ -1,7 +1,5 @@
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Exchange.Packages;
 

@@ -1,7 +1,4 @@
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Packages;
 

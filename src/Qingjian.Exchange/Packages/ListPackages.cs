@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Exchange.Packages;
 
 /// <summary>What can be taken, with the schema of each table.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Exchange.Packages;
 
 /// <summary>The types of Table Schema that occur.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Exchange.Series;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Packages;
 

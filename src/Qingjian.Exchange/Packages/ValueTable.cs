@@ -1,8 +1,5 @@
 using System.Runtime.CompilerServices;
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Packages;
 

@@ -1,13 +1,6 @@
-using System.Text;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Batches;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Parcels;
 

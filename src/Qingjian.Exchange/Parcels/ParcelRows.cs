@@ -1,9 +1,6 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Parcels;
 

@@ -2,8 +2,6 @@ using System.IO.Compression;
 using System.Text.Json;
 using Qingjian.Exchange.Batches;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Parcels;
 

@@ -1,15 +1,9 @@
 using System.Text.RegularExpressions;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Receipts;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Returns;
 using Qingjian.Platform.Undo;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Exchange.Returns;
 
 /// <summary>Its matter has left again, with the batch of this number.</summary>

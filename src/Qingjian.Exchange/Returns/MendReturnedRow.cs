@@ -1,6 +1,4 @@
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Upward;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Returns;
 

@@ -1,8 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
-using Qingjian.Vocabulary;
 using static Qingjian.Exchange.Returns.ReturnedRowState;
 using static Qingjian.Platform.Lives.Way;
 

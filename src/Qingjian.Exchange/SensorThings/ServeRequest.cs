@@ -1,14 +1,8 @@
 using System.Text.Json;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.Options;
 using Qingjian.Exchange.SensorThings.Answering;
 using Qingjian.Exchange.SensorThings.Asking;
 using Qingjian.Exchange.SensorThings.Model;
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.SensorThings;
 

@@ -1,7 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.Series;
 

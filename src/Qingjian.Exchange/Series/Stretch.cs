@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Exchange.Series;
 
 /// <summary>The time from one instant until before another.</summary>

@@ -1,12 +1,7 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Options;
 using Qingjian.Host.Backup.Library;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,12 +1,5 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,7 +1,4 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Backup;
 

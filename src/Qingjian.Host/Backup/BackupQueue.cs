@@ -1,5 +1,4 @@
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Host.Backup;
 
 /// <summary>The command <c>can-undo</c>: whether the version before can open the data as they are, or as the first start of this one will leave them.</summary>

@@ -2,7 +2,6 @@ using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,6 +1,5 @@
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

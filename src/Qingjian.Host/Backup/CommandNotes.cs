@@ -1,7 +1,5 @@
 using System.Data.Common;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

@@ -2,11 +2,8 @@ using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,5 +1,4 @@
 using Npgsql;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

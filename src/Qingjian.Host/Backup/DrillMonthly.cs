@@ -1,7 +1,4 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Host.Backup;
 
 /// <summary>Reads a secret at a terminal. It shows a star for each character, so that a person sees that his paste has arrived.</summary>

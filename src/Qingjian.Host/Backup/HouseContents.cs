@@ -1,9 +1,7 @@
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

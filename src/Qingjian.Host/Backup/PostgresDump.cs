@@ -1,8 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Globalization;
 using Npgsql;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,8 +1,5 @@
-using System.Globalization;
 using System.Reflection;
-using System.Text;
 using Qingjian.Evidence.Log;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

@@ -2,8 +2,6 @@ using System.Diagnostics;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Host.Backup;
 
 /// <summary>A restore leaves a mark in the data, and the next start sees to it that the numbers given since the backup are not given again.</summary>

@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Options;
 using Qingjian.Host.Backup.Library;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

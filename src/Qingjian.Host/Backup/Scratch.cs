@@ -1,5 +1,4 @@
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

@@ -1,6 +1,5 @@
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup;
 

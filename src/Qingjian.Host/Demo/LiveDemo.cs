@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Demo;
 

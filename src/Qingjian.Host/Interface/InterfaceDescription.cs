@@ -6,13 +6,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Interface;
 

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Globalization;
 using Npgsql;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Moving;
 

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Moving;
 

@@ -1,9 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
-using System.Text;
 using Npgsql;
 using NpgsqlTypes;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Moving;
 

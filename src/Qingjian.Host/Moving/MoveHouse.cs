@@ -1,15 +1,10 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using System.Text;
-using Microsoft.Extensions.Options;
 using Npgsql;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup;
 using Qingjian.Monitoring;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Moving;
 

@@ -1,9 +1,6 @@
 using System.Formats.Asn1;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Phones;
 

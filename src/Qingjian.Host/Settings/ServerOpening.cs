@@ -1,12 +1,9 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Running;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.SettingsPage;
 using Qingjian.Registry;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Settings;
 

@@ -1,6 +1,4 @@
 using Qingjian.Host.Backup;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Running;

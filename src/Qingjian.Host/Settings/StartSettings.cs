@@ -1,10 +1,7 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.Options;
 using Qingjian.Host.Phones;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Settings;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Settings;
 

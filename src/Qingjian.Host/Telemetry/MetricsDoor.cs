@@ -1,9 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Platform;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Host.Telemetry;
 

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Insight.Analysis;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>An answer as the chart of a file. A map becomes bars.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>Which days are asked about.</summary>

@@ -1,14 +1,5 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Insight.Analysis;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>Answers as DOCX: for each its words, chart and table; the definitions at the end.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Analysis;
 

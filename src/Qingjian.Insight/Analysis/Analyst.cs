@@ -1,8 +1,5 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Analysis;
 

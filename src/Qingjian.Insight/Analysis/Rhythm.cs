@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>The stretches by which work is reported.</summary>

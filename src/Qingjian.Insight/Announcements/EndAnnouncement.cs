@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Announcements;
 

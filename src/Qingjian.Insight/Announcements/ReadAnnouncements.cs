@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Insight.Announcements;
 
 /// <summary>Notices as the bureau keeps them, and as everybody reads them while they run.</summary>

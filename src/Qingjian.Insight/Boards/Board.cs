@@ -1,6 +1,4 @@
 using Qingjian.Insight.Analysis;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Boards;
 

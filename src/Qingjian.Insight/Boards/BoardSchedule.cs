@@ -1,5 +1,4 @@
 using Qingjian.Insight.Analysis;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Insight.Boards;
 

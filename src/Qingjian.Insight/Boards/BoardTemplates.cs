@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Analysis;
 using static Qingjian.Insight.Analysis.AnalysisCompare;
 using static Qingjian.Insight.Analysis.AnalysisShape;

@@ -1,8 +1,5 @@
 using Qingjian.Insight.Analysis;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Boards;
 

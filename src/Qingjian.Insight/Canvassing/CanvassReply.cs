@@ -1,7 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Canvassing;
 

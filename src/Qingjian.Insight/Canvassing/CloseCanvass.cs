@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Canvassing;
 
 /// <summary>截止并汇总: the answers stand as they are; who gave none stays empty.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Insight.Canvassing;
 
 /// <summary>What list and pages show of a canvass and of a reply.</summary>

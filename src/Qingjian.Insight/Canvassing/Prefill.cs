@@ -1,6 +1,4 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Insight.Canvassing;
 

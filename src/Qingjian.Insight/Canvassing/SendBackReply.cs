@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Canvassing;
 
 /// <summary>退回重填: the answer leaves the sums until the area has answered again.</summary>

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Canvassing;
 
 /// <summary>催报 of all that have not answered.</summary>

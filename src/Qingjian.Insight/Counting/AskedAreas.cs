@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Counting;
 
 /// <summary>The area that an answer is about, and its parts.</summary>

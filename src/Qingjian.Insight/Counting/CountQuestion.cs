@@ -1,7 +1,3 @@
-using System.Globalization;
-using Microsoft.AspNetCore.Http;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Insight.Counting;
 
 /// <summary>What is asked of a dataset, as it stands in an address.</summary>

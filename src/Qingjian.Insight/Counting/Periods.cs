@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Insight.Counting;

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Datasets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Counting;
 

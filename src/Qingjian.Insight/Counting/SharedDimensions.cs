@@ -1,6 +1,4 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Insight.Counting;
 

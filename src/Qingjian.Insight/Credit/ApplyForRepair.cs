@@ -1,13 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Judgement;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Credit;
 

@@ -1,12 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Upward;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Credit;
 

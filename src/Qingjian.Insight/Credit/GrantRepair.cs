@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Disclosure;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Credit;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Insight.Credit;
 
 /// <summary>Applications for credit repair as the bureau reads them.</summary>

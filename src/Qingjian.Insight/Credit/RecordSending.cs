@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Credit;
 
 /// <summary>登记报送: a person has uploaded the file to the platform, which lies on another network.</summary>

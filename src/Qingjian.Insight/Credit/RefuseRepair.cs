@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Credit;
 
 /// <summary>不予修复: the party reads the reason, and may ask again.</summary>

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using static System.FormattableString;
 
 namespace Qingjian.Insight.Credit;

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Credit;
 
 /// <summary>封批: nothing enters or leaves the batch any more, and its file can be fetched.</summary>

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Upward;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Credit;
 

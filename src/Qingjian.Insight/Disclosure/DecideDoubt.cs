@@ -1,7 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Disclosure;
 

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Disclosure;
 

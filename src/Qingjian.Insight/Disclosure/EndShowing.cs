@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>停止公示: the term is over, or credit was repaired. Number, agency, days and a note stay on the public page.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>A head finds that there is no ground to hold the decision back, or none any more: it stands where it stood before.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>The grounds of 办法30 art 63, and no others.</summary>

@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>Published decisions for everybody. Reads the public projection only, which never held anything unmasked.</summary>

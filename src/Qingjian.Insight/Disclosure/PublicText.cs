@@ -1,11 +1,7 @@
-using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Insight.Disclosure;
 

@@ -1,6 +1,4 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Insight.Disclosure;
 

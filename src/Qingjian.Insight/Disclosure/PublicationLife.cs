@@ -1,7 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Insight.Disclosure.PublicationState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -76,13 +73,13 @@ internal static class PublicationLife
             WithdrawDecision.Answer
         )
         .Act<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Duty.Publish, From(Prepared, Withdrawn).To(Withholding))
-        .Act<WithholdDecision, Plain>("withhold", "批准不予公开", Duty.DecideCases, From(Withholding).To(Withheld))
-        .Act<EndWithholding, Reasoned>("release", "决定应予公开", Duty.DecideCases, From(Withholding, Withheld).To(Prepared).Or(Withdrawn))
+        .Act<WithholdDecision, Plain>("withhold", "批准不予公开", Duty.DecideCases, From(Withholding).To(PublicationState.Withheld))
+        .Act<EndWithholding, Reasoned>("release", "决定应予公开", Duty.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
         .House<NoteFall, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
         .House<RestorePublication, Plain>(
             "restore",
             "决定恢复原状",
-            From(Fallen, Withdrawn, NotPublished, Withheld, Expired, Repaired).Or(Published, Prepared, Withholding)
+            From(Fallen, Withdrawn, NotPublished, PublicationState.Withheld, Expired, Repaired).Or(Published, Prepared, Withholding)
         )
         .House<EndShowing, EndShowing.Why>("end", "停止公示", From(Published).To(Expired).Or(Repaired));
 }

@@ -1,9 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Disclosure;
 

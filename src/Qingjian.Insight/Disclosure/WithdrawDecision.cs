@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Disclosure;
 

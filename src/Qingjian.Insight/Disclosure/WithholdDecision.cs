@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>批准不予公开: by a head who did not ask for it. The case can then be closed unpublished.</summary>

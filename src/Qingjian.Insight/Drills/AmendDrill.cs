@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Drills;
 
 /// <summary>Changes days, rule or people of a running drill. No score that was entered is lost by it.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Insight.Drills;
 
 /// <summary>A drill begins, for the area of whoever holds it.</summary>

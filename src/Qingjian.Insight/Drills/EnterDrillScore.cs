@@ -1,8 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Drills;
 

@@ -1,12 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Drills;
 

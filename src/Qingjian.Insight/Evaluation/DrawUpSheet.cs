@@ -1,9 +1,5 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Evaluation;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Insight.Counting;
 using Qingjian.Platform.Datasets;
 

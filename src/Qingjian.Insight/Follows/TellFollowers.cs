@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
 using Qingjian.Insight.Sources;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Follows;
 

@@ -1,9 +1,6 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Law;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Indicators;
 

@@ -1,5 +1,4 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Indicators;
 

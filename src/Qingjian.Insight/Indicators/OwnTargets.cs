@@ -1,4 +1,3 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Insight.Indicators;

@@ -4,7 +4,6 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Indicators;
 

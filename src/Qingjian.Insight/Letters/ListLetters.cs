@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Insight.Letters;
 
 /// <summary>Letters of joint punishment, each with its reply.</summary>

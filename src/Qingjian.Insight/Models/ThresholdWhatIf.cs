@@ -1,12 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Insight.Evaluation;
 using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Models;
 

@@ -1,14 +1,8 @@
-using System.Globalization;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
 using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Models;
 

@@ -1,8 +1,5 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Portraits;
 

@@ -1,7 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
 using Qingjian.Platform.Datasets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Portraits;
 

@@ -1,7 +1,5 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Insight.Portraits;
 

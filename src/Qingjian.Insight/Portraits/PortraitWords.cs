@@ -1,6 +1,5 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Platform.Datasets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Portraits;
 

@@ -1,10 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Insight.Portraits;
 

@@ -1,15 +1,5 @@
-using System.Globalization;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Publicity;
 

@@ -1,15 +1,9 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Credit;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Letters;
 using Qingjian.Insight.Typical;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Insight.Publicity;
 

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Reports;
 

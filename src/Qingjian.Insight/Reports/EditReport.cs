@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>修改文字: a person edits the words of a draft; figures, tables and charts stay as counted.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>重新统计: the figures as they are now, and all words anew from them.</summary>

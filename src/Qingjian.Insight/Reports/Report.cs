@@ -1,8 +1,5 @@
 using Qingjian.Insight.Analysis;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Reports;
 

@@ -1,7 +1,4 @@
-using System.Globalization;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Reports;
 

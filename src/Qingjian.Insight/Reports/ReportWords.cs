@@ -1,6 +1,4 @@
-using System.Globalization;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Reports;
 

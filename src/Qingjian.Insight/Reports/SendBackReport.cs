@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>退回修改: the report is a draft again.</summary>

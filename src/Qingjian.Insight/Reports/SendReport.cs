@@ -1,6 +1,4 @@
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Reports;
 

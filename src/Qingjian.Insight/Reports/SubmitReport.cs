@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>提交审批: whoever submits a report answers for it and does not approve it.</summary>

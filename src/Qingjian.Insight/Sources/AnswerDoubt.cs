@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Sources;
 
 /// <summary>答复, which stands on the public page of the enterprise from then on.</summary>

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Sources;
 

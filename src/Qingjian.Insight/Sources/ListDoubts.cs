@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Insight.Sources;
 
 /// <summary>公众质疑 as the bureau answers them.</summary>

@@ -1,7 +1,5 @@
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Typical;
 

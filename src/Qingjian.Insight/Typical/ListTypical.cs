@@ -1,8 +1,4 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Insight.Disclosure;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Insight.Typical;
 

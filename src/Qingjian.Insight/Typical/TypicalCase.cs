@@ -1,9 +1,6 @@
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
-using Qingjian.Vocabulary;
 using static Qingjian.Insight.Typical.TypicalCaseState;
 using static Qingjian.Platform.Lives.Way;
 

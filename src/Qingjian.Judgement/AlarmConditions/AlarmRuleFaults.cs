@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>What is wrong with an alarm condition as somebody wrote it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Where a condition stands for one outlet. Kept between looks; the next look goes on from it as if there had been no pause.</summary>

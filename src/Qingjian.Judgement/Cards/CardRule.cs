@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>How the two conditions of a yellow card are joined: the published text says 及, which can be read in two ways.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>The papers that one file of <c>law/documents</c> adds or changes.</summary>

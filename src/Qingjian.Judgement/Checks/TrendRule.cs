@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>When an enterprise is reminded before a limit is exceeded (苗头性问题提醒).</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <param name="End">The unshifted last day; null when a year is not loaded.</param>

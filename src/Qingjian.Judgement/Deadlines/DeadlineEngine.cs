@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Computes statutory time limits; where the texts leave room, by the rulings U1 to U19 of <c>law/rulings</c>. Pure; the table of the start day

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>How a limit counts.</summary>

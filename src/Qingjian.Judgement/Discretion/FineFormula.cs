@@ -1,7 +1,6 @@
 using System.Globalization;
 using NCalc;
 using NCalc.Exceptions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>A case whose fine is known from the issuer of a table (测试向量).</summary>

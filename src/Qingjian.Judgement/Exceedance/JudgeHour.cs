@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>超标判定. Pure: values, marks and the rules of the day in, a verdict out.</summary>

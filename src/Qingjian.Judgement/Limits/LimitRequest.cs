@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>新建 or 现有: decides from which day a standard holds for an outlet.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 

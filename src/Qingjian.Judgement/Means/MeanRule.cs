@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>How minute, hour and day means are worked out from shorter values, in force on a day.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>The values of a factor as plain numbers, one for every hour from a midnight on; NaN where there is none.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Faults that single hours show (D01 to D26). Successive hours with the same fault are one hit that names the worst of them.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Faults that stretches of hours and whole days show (D04 to D25).</summary>

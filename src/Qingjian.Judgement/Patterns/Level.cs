@@ -1,4 +1,3 @@
-using Qingjian.Vocabulary;
 using static Qingjian.Judgement.Course;
 
 namespace Qingjian.Judgement;

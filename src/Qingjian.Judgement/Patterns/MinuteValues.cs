@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>One minute value of a factor with the realtime values that fell into it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>The settings of the patterns that a bureau tunes from what its officers found.</summary>

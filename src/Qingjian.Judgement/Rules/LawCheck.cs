@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>The head of one law file: who issued it, where it stands, when it holds, how far it is trusted.</summary>

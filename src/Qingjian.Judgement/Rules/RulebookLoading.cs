@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 

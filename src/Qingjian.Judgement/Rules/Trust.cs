@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Settings of automatic sample retention (超标留样) in force on a day.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Judgement;
 

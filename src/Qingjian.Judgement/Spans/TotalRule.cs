@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>When what a year emitted is warned of and judged against the permit (许可年排放量).</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Emission of one hour: what the logger reports (Cou, the value of record) and what follows from concentration and flow (the check).</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>How many valid amounts are looked at for a run of invalid hours.</summary>

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Assistance;
 
 /// <summary>交回证据: the files with their digests and their custody, all in the evidence log with the step.</summary>

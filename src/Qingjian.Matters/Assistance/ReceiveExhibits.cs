@@ -1,7 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Assistance;
 
 /// <summary>核对并接收: every file is read again and must have the digest with which it was handed over.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Calls;
 
 /// <summary>A moment of a call around which a clip is kept.</summary>

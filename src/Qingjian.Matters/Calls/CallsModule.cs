@@ -1,12 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Matters.Calls;
 

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Calls;
 

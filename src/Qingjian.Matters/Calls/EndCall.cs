@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Matters.Calls;
 
 /// <summary>Either side hangs up. Hanging up a call that has ended changes nothing.</summary>

@@ -1,12 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Calls;
 
 /// <summary>Either side marks the present moment of a call. <see cref="KeepCallClips"/> cuts the clip once its end is recorded.</summary>

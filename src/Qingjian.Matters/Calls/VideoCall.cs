@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Calls;
 
 /// <summary>视频连线: an officer sends picture and sound to the command desk, and hears whoever answers. It is reached through its task alone.</summary>

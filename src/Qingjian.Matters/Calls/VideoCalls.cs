@@ -1,10 +1,5 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Tracks;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Media;
 
 namespace Qingjian.Matters.Calls;

@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Tracks;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Media;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Calls;
 

@@ -1,9 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>添加考点, one or a table of them. Whatever operates within their rings becomes a point.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Matters.Campaigns;

@@ -1,9 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>编组: adds a group, or changes the one of that name. Its members are colleagues; other authorities are named as departments.</summary>

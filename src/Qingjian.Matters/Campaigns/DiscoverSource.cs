@@ -1,11 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>What a survey can come upon.</summary>

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>结束 with what it came to. Problems go on until each is closed; points that nobody came to say why.</summary>

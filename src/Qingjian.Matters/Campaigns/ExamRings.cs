@@ -1,10 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>Keeps the points of a campaign true to its rings: what operates within one is listed, and what no ring holds any more waits no longer.</summary>

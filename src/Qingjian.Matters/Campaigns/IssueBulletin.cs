@@ -1,9 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mending;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Campaigns;
 

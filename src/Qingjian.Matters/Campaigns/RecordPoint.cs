@@ -1,8 +1,4 @@
 using Qingjian.Matters.Mending;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Campaigns;
 

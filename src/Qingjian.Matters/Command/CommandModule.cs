@@ -1,13 +1,6 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Command.Board;
 using Qingjian.Matters.Command.Screen;
 using Qingjian.Matters.Command.Sessions;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Command;
 

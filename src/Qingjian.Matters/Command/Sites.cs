@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Command;
 
 /// <summary>A place on the map, in degrees CGCS2000.</summary>

@@ -1,9 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

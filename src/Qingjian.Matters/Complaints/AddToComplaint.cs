@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

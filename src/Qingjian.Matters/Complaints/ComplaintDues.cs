@@ -1,7 +1,4 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

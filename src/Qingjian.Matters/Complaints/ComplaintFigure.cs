@@ -1,5 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

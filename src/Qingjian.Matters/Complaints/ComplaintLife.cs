@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Matters.Complaints.ComplaintState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -9,23 +7,23 @@ namespace Qingjian.Matters.Complaints;
 internal static class ComplaintLife
 {
     public static readonly Life<Complaint, ComplaintState> Table = new Life<Complaint, ComplaintState>("complaint", "举报件")
-        .Act<AcceptComplaint, AcceptComplaint.Request>("accept", "受理", Duty.TriageClues, From(Received).To(Accepted))
-        .Act<DispatchComplaint, DispatchComplaint.Request>("accept-dispatch", "受理并派发", Duty.DispatchTasks, From(Received).To(Accepted))
-        .Act<DispatchComplaint, DispatchComplaint.Request>("dispatch", "派发", Duty.DispatchTasks, From(Accepted))
+        .Act<AcceptComplaint, AcceptComplaint.Request>("accept", "受理", Duty.TriageClues, From(Received).To(ComplaintState.Accepted))
+        .Act<DispatchComplaint, DispatchComplaint.Request>("accept-dispatch", "受理并派发", Duty.DispatchTasks, From(Received).To(ComplaintState.Accepted))
+        .Act<DispatchComplaint, DispatchComplaint.Request>("dispatch", "派发", Duty.DispatchTasks, From(ComplaintState.Accepted))
         .Act<DeclineComplaint, Reasoned>("decline", "不予受理", Duty.TriageClues, From(Received).To(Declined))
         .Act<ReopenComplaint, Reasoned>("reopen", "撤销不予受理", Duty.TriageClues, From(Declined).To(Received))
-        .Act<ForwardComplaint, ForwardComplaint.Request>("forward", "转其他部门", Duty.TriageClues, From(Received, Accepted).To(Forwarded))
+        .Act<ForwardComplaint, ForwardComplaint.Request>("forward", "转其他部门", Duty.TriageClues, From(Received, ComplaintState.Accepted).To(Forwarded))
         .Act<ReturnComplaint, ReturnComplaint.Request>("return", "异议退回", Duty.TriageClues, From(Received).To(Forwarded))
-        .Act<ReplyToComplaint, ReplyToComplaint.Request>("reply", "答复", Duty.TriageClues, From(Accepted).To(Replied))
+        .Act<ReplyToComplaint, ReplyToComplaint.Request>("reply", "答复", Duty.TriageClues, From(ComplaintState.Accepted).To(Replied))
         .Singly("答复写的是这一件查到的情况。同一件事的几件举报，在其中一件上一并答复。")
-        .Act<ExtendComplaint, Reasoned>("extend", "延长办理期限", Duty.ApproveFiling, From(Accepted))
-        .Act<ExtendOuterDue, ExtendOuterDue.Request>("extend-outer", "登记热线延期", Duty.TriageClues, From(Received, Accepted))
+        .Act<ExtendComplaint, Reasoned>("extend", "延长办理期限", Duty.ApproveFiling, From(ComplaintState.Accepted))
+        .Act<ExtendOuterDue, ExtendOuterDue.Request>("extend-outer", "登记热线延期", Duty.TriageClues, From(Received, ComplaintState.Accepted))
         .Act<CallBack, CallBack.Request>("call-back", "登记回访", Duty.TriageClues, From(Replied))
         .Act<RecordAppeal, RecordAppeal.Request>("appeal", "登记复查、复核请求", Duty.TriageClues, From(Replied))
         .Act<ConcludeAppeal, ConcludeAppeal.Request>("conclude-appeal", "登记复查、复核意见", Duty.TriageClues, From(Replied))
-        .House<ResumeComplaint, Plain>("resume", "随更正重新办理", From(Replied).To(Accepted))
-        .House<AddToComplaint, AddToComplaint.Further>("add", "补充材料", From(Received, Accepted))
+        .House<ResumeComplaint, Plain>("resume", "随更正重新办理", From(Replied).To(ComplaintState.Accepted))
+        .House<AddToComplaint, AddToComplaint.Further>("add", "补充材料", From(Received, ComplaintState.Accepted))
         .House<DetachFiles, DetachFiles.These>("remove-files", "删除所附文件", From(Declined))
         .House<RateReply, RateReply.Request>("rate", "评价", From(Replied))
-        .House<LookAtInformant, Reasoned>("reveal", "查看举报人", From(Received, Accepted, Replied, Declined, Forwarded));
+        .House<LookAtInformant, Reasoned>("reveal", "查看举报人", From(Received, ComplaintState.Accepted, Replied, Declined, Forwarded));
 }

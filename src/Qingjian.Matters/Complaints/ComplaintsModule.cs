@@ -1,20 +1,9 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Monitoring;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Assistant;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>Open complaints on the map, where their informants marked them. A mark may be a home, so only who reads complaints sees it.</summary>

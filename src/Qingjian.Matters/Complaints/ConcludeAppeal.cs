@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>登记复查、复核意见, which the informant reads by his code. The limit for 复核 runs from the day he received it.</summary>

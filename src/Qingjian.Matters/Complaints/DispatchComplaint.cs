@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

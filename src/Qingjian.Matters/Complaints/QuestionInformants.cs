@@ -1,9 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Platform.Assistant;
 using Qingjian.Platform.Masking;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>登记复查、复核请求: once against the reply, once against the opinion on it (信访工作条例 arts 35, 36).</summary>

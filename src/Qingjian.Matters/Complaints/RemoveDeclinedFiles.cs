@@ -1,9 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Strangers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

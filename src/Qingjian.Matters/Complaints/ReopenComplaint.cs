@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>撤销不予受理: it waits to be accepted again, by the day that it had, and keeps the files that it still has.</summary>

@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Mending;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>The reply was about the wrong enterprise, so it is to be answered anew. The reply and what was said of it go to the time line.</summary>

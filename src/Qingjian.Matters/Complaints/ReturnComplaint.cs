@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>异议退回 of what another body handed over and is not the bureau's; later it counts as accepted (信访工作条例 art 23).</summary>

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract.Imports;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Contract;
 
 /// <summary>The clues that models gave, and what came of them. Scoped to the caller.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Contract;
 
 /// <summary>What people complained of, without who they are. Scoped to the caller of the present scope.</summary>

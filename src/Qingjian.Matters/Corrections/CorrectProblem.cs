@@ -1,12 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mending;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Corrections;
 

@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Corrections;
 

@@ -1,7 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Deadlines;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Deadlines.Calendar;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Deadlines;
 

@@ -1,13 +1,8 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Matters;
 

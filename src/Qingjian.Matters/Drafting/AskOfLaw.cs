@@ -1,10 +1,7 @@
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Judgement;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
 using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Drafting;
 

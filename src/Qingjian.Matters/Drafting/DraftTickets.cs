@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Microsoft.AspNetCore.DataProtection;
 using Qingjian.Matters.Drafting.Checking;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Drafting;
 

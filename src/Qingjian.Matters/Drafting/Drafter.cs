@@ -1,7 +1,6 @@
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
 using Qingjian.Platform.Assistant;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Drafting;
 

@@ -1,9 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.Masking;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Drafting;
 

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Draws;
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Draws;
 
 /// <summary>录入公开随机数, once it is known. A second person types it again before anything is drawn.</summary>

@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Evidence.Draws;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,7 +1,6 @@
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Draws;
 

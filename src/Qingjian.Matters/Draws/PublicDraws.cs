@@ -1,12 +1,5 @@
-using System.Text;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Matters.Draws;

@@ -1,11 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Draws;
 

@@ -1,14 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Emergencies;
 using Qingjian.Matters.Mending;
 using Qingjian.Matters.Plans;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Duties;
 

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Duties.DutyState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Duties;
 
 /// <summary>What the house can count of a task by itself, in its area and the year of its last day.</summary>

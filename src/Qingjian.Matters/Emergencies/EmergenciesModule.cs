@@ -1,11 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Emergencies;
 

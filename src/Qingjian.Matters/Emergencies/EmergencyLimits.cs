@@ -1,10 +1,5 @@
-using System.Globalization;
-using Microsoft.Extensions.Options;
 using Qingjian.Judgement;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Emergencies;
 

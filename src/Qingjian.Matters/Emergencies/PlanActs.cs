@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>生成监测方案: the usual points for the medium, which are then named and placed one by one.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>登记物资: how much of a thing has come from one place in all. Entered again, it replaces the earlier amount.</summary>

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>完成步骤: one that is named, so that two people who do the same do not complete two.</summary>

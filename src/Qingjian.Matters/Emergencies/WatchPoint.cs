@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>What the values of a point are held against.</summary>

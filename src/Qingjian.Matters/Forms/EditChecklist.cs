@@ -1,8 +1,5 @@
 using System.Text.Json;
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Forms;
 

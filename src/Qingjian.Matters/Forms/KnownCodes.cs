@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Forms;
 

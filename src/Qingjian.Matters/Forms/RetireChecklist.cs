@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>停用: no further inspection begins with it, today's neither.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>报请启用: a draft that lacks nothing goes to the leaders.</summary>

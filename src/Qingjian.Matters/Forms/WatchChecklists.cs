@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>Moves editions whose first day has come. Which one is asked follows from the days alone and does not wait for this.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>A law has a title, and a shorter name by which the catalogue cites it.</summary>

@@ -1,8 +1,6 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Inquiry;
 

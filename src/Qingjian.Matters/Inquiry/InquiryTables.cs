@@ -1,10 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Inquiry;
 

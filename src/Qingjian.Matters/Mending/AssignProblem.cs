@@ -1,9 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>交办: who mends it, how, and by when. Without a unit or a demand each problem gets its own, so that many are handed out at once.</summary>

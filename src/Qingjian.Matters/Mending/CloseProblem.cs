@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>销号 by somebody else than whoever mended it. Some are chosen to be looked at again.</summary>

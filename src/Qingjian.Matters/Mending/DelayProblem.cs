@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>申请延期. The old last day holds until another person grants the new one; no step is proposed meanwhile.</summary>

@@ -1,12 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mending;
 

@@ -1,12 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>The papers of a problem that are addressed to whoever is to mend it, for all who see the problem: its enterprise too.</summary>

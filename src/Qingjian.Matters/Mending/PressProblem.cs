@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Matters.Mending;

@@ -1,8 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Mending;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
 using static Qingjian.Matters.Mending.ProblemState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,12 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>Pictures before and after, for office and enterprise alike, whoever of them took them: whoever mends has to see what was wrong.</summary>

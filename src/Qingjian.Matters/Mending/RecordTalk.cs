@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>记录约谈: who came, what was agreed on. A new day may be set.</summary>

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>提交整改 with pictures of how it looks now.</summary>

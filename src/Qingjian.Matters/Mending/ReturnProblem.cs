@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mending;
 
 /// <summary>退回整改. What is left may get its own demand and last day. Without them the old ones hold, so that a poor report gains no time.</summary>

@@ -1,8 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Mending;
 

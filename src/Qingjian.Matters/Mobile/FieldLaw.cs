@@ -1,9 +1,6 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Matters.Recordings;
 using Qingjian.Matters.Tracks;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile;
 

@@ -1,6 +1,4 @@
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Past;
 

@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Past;
 

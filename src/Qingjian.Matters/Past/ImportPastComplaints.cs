@@ -1,12 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Past;
 

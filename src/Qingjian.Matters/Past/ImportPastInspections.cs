@@ -1,11 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Past;
 

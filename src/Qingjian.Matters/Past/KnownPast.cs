@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Past;

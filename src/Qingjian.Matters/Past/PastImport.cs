@@ -1,13 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Past;
 

@@ -1,11 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Guide;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Past;

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Past;
 

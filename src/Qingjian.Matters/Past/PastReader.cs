@@ -1,7 +1,5 @@
 using Qingjian.Platform.Sheets;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Past;
 

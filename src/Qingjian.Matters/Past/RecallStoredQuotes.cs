@@ -1,7 +1,5 @@
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Past;
 

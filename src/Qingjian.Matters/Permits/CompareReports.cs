@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Permits;
 

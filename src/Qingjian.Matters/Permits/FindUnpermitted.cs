@@ -1,6 +1,3 @@
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Permits;
 
 internal enum PermitLack

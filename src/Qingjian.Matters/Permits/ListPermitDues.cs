@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The last and the next due day of each duty of all permits, and whatever was missed.</summary>

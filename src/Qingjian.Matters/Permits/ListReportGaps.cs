@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The reports that understate a total. Each row shows the largest gap of its report.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The lines of all reports. The export has the headings of the import.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The sources that may need a permit and have none on file.</summary>

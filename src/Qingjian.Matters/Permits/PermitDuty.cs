@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>One thing that a permit asks, with the days on which it is due. A continuing duty has none.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>A source with the permit that its file holds; of several, the one that runs longest.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Permits;
 

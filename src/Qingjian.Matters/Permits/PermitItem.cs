@@ -1,6 +1,3 @@
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Something about a source's permit on which notes are made.</summary>

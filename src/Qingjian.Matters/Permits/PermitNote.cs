@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Permits;
 
 internal enum PermitNoteKind

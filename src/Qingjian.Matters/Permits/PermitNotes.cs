@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.OffSite;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Permits;
 

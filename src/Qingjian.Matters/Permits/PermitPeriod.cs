@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Permits;
 

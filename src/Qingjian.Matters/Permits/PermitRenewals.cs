@@ -1,7 +1,3 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>An enterprise's word that it has applied clears its own inbox. Only an officer's check clears that of the bureau.</summary>

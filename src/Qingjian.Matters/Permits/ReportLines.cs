@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Permits;
 

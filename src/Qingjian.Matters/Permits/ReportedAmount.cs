@@ -1,7 +1,3 @@
-using System.Globalization;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>One line of a permit report (执行报告): what the enterprise says it emitted of a pollutant in a period.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The page of one source's permit. The enterprise reads its duties too, but not the comparison.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Takes back the last answer on each of some items. A request or a clue is withdrawn on its own page, which opens its question again.</summary>

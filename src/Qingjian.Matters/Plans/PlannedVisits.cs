@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Plans;
 

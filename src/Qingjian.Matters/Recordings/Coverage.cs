@@ -1,6 +1,4 @@
-using System.Globalization;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Recordings;
 

@@ -1,7 +1,4 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Recordings;
 

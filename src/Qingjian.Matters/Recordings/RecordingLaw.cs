@@ -1,8 +1,5 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Recordings;
 

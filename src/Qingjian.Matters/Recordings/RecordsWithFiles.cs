@@ -1,10 +1,6 @@
 using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Recordings;
 

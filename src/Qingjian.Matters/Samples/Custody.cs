@@ -1,6 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Samples;
 
 /// <summary>The bottle changed hands.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Samples;
 
 /// <summary>交接: the bottle goes to a driver, a colleague or a cold store.</summary>

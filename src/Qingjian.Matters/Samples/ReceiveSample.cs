@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Samples;
 
 /// <summary>实验室接收: the end of the bottle's way, with what its seal looked like.</summary>

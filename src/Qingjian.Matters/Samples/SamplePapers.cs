@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Samples;
 

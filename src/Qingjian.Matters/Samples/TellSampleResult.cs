@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Samples;
 
 /// <summary>告知当事人 (办法30 art 29), whatever the result. A file without proof of it has a fatal defect (评查细则 item 14).</summary>

@@ -1,9 +1,4 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Targeting;
 

@@ -1,8 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Targeting;
 

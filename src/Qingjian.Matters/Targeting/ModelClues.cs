@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Matters.Targeting;
 

@@ -1,11 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Targeting;
 

@@ -1,7 +1,5 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Targeting;
 

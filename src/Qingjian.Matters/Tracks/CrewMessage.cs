@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>What passes between a crew and its office.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>Removes the stretches that hold a point older than the rules keep.</summary>

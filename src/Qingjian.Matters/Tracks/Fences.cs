@@ -1,7 +1,4 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Tracks;
 

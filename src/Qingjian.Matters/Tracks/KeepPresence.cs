@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,14 +1,6 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>离开现场 by a touch: a browser gives no place from a pocket, so the track alone may never see it.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>What the last look at a stream found.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Shapes;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Tracks;
 

@@ -1,11 +1,5 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Matters.Tracks;
 

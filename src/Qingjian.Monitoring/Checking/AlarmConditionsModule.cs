@@ -1,15 +1,9 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Checking.AlarmConditions;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Monitoring;
 

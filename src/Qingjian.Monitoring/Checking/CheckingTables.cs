@@ -1,10 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Checking.AlarmConditions;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Checking.Checks.Trends;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Checking.Morning;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Checking;
 

@@ -1,20 +1,11 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Checking.Checks.Trends;
 using Qingjian.Monitoring.Checking.Feedback;
 using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Morning;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.SettingsPage;
 

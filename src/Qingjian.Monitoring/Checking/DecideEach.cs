@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Checking;
 
 /// <summary>One decision for many findings or matters, which have no state machine. Each has its own commit, and a refusal leaves the others alone.</summary>

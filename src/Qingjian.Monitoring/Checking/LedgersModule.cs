@@ -1,12 +1,7 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 

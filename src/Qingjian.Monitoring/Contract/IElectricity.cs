@@ -1,5 +1,3 @@
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>What the meters of 用电监控 say. All answers are scoped to the caller of the present scope.</summary>

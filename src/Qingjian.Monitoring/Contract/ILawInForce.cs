@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Platform.Facts;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Contract;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>What Matters asks and tells of supervision orders.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>Verdicts for the file of a case.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>Speaks to a connected logger on behalf of other rooms.</summary>

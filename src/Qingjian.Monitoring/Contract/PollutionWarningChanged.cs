@@ -1,5 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Contract;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Samplers;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Devices;
 

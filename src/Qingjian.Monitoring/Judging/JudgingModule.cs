@@ -1,8 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Flags;
@@ -16,15 +12,9 @@ using Qingjian.Monitoring.Judging.Spans;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 

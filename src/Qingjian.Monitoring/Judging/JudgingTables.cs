@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Incineration;
@@ -7,7 +6,6 @@ using Qingjian.Monitoring.Judging.Quality;
 using Qingjian.Monitoring.Judging.Rules;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
 using Qingjian.Monitoring.Judging.Unjudged;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging;
 

@@ -1,9 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Enrolling;
@@ -22,20 +17,14 @@ using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Overview;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring;
 

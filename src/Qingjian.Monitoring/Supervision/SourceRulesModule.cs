@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Registry.Contract;
 

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Sharing;
@@ -13,16 +9,11 @@ using Qingjian.Monitoring.Supervision.Screen;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Monitoring.Supervision.Today;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Overview;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring;

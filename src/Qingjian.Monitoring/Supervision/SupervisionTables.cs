@@ -1,9 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Monitoring.Supervision.Rereading;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Supervision;
 

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Qingjian.Platform.Access;
 
 /// <summary>Figures that several people share must not depend on who asks.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Qingjian.Platform.Access;
 
 /// <summary>A service scope that runs as the system user, who sees every area. Background work and the public pages use it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Access;
 
 /// <summary>The area that the installation serves.</summary>

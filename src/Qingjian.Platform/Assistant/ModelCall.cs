@@ -1,6 +1,5 @@
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Assistant;
 

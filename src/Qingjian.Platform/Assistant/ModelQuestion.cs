@@ -1,5 +1,4 @@
 using Qingjian.Platform.Masking;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Assistant;
 

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
@@ -6,7 +5,6 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Clocks;
 

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Options;
-
 namespace Qingjian.Platform.Cluster;
 
 /// <summary>This program, as one of those that serve the house.</summary>

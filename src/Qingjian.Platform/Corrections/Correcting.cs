@@ -1,7 +1,5 @@
 using System.Linq.Expressions;
 using System.Security.Cryptography;
-using System.Text;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Platform.Datasets;
 
 /// <summary>How a dataset reads its rows.</summary>

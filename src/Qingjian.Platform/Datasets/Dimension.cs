@@ -1,5 +1,4 @@
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Datasets;
 

@@ -1,8 +1,6 @@
 using System.Collections;
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Reflection;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
 

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-
 namespace Qingjian.Platform.Edge;
 
 /// <summary>Maps endpoints of a group whose handlers are compiled when their first request comes. The framework's own methods of these names compile all

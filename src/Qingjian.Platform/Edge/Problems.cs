@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Edge;
 
 /// <summary>Turns refusals into RFC 9457 problem details with a code and Chinese text.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Edge;
 
 /// <summary>Refuses a request from code that cannot return a refusal. The pending change is not committed.</summary>

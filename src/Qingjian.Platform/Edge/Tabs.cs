@@ -1,6 +1,5 @@
 using System.Linq.Expressions;
 using System.Text.Json;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
 

@@ -1,8 +1,6 @@
 using System.Collections;
 using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Edge;
 

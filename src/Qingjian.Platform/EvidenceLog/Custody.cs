@@ -1,10 +1,8 @@
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.EvidenceLog;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>An object whose entries belong into a bundle.</summary>

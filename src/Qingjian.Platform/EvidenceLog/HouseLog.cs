@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Options;
 using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;

@@ -1,4 +1,3 @@
-using System.Text;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Platform.EvidenceLog;

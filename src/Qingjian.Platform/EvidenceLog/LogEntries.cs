@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Tree;
 using Qingjian.Platform.Storage;

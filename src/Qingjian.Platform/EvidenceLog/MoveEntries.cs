@@ -1,5 +1,3 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;

@@ -1,12 +1,9 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.EvidenceLog;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 

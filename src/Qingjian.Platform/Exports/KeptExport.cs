@@ -1,5 +1,4 @@
 using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Exports;
 

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Qingjian.Platform.Facts;
 
 /// <summary>

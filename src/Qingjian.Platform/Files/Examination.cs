@@ -1,5 +1,4 @@
 using Qingjian.Platform.Files.Containers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Files;
 

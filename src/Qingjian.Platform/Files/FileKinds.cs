@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Platform.Files;
 
 /// <summary>The files that can be attached: what the page offers, the store takes and the server hands out again. The first bytes decide; the name tells

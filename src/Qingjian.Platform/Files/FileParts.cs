@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Evidence.Log;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;

@@ -1,7 +1,5 @@
-using System.Text;
 using ImageMagick;
 using ImageMagick.Drawing;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Files;
 

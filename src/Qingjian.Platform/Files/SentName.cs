@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Platform.Files;
 
 /// <summary>The name under which a file was sent. It is data, never a path.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Files;
 
 /// <summary>Carries the reason out of the depth of a reader; callers get it as a refusal.</summary>

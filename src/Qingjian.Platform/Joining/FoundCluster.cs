@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;
 using Qingjian.Platform.Access;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Secrets;

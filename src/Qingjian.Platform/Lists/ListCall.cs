@@ -1,7 +1,5 @@
 using System.Reflection;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Lists;
 

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Reflection;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Lists;
 

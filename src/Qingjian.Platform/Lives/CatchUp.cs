@@ -1,6 +1,3 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Entries;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Qingjian.Evidence.Entries;
 using Qingjian.Platform.Storage;

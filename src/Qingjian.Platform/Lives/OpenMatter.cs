@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Storage;
 

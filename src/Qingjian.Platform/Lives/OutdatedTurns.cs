@@ -1,5 +1,4 @@
 using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lives;

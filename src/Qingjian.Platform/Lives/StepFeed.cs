@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lives;

@@ -1,11 +1,8 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Lives;
 

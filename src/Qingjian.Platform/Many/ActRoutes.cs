@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Globalization;
 using System.IO.Compression;
 
 namespace Qingjian.Platform.Masking;

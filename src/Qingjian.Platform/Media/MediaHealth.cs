@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Running;
 

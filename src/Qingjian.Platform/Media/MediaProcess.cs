@@ -5,7 +5,6 @@ using System.Net.NetworkInformation;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Menu;
 
 /// <summary>What a bureau may switch off. That hides it from the menu and the search; its routes, its jobs and its rows in the inbox go on.</summary>

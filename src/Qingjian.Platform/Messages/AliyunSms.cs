@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Qingjian.Platform.Storage;
 using static Qingjian.Platform.Messages.RefusalSort;

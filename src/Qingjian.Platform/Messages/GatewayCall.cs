@@ -1,8 +1,6 @@
 using System.Net.Http.Headers;
 using System.Security;
-using System.Text;
 using System.Text.Json;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Messages;
 

@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Net.Sockets;
 using MailKit.Net.Smtp;
 using MailKit.Security;
-using Microsoft.Extensions.Options;
 using MimeKit;
 
 namespace Qingjian.Platform.Messages;

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Messages;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Messages;
 
 /// <summary>静默时段: messages wait for its end, none is lost. The hours are Beijing time; a stretch over midnight is meant as it reads (22:00 to 07:00).</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Messages;
 
 /// <summary>What fills the places of a template that lies with a text service. An administrator writes them as <c>kind={类别}，number={编号}</c>, or without

@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Qingjian.Platform.Storage;
 using static Qingjian.Platform.Messages.RefusalSort;

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;

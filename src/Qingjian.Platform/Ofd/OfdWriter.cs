@@ -1,10 +1,8 @@
-using System.Globalization;
 using System.IO.Compression;
 using System.Xml.Linq;
 using Ofdrw.Net.Core.Constants;
 using Ofdrw.Net.Core.Models;
 using Ofdrw.Net.Packaging;
-using Qingjian.Vocabulary;
 using UglyToad.PdfPig.Core;
 
 namespace Qingjian.Platform.Ofd;

@@ -1,4 +1,3 @@
-using Qingjian.Vocabulary;
 using UglyToad.PdfPig;
 using UglyToad.PdfPig.Content;
 using UglyToad.PdfPig.Core;

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Numerics;
-using System.Text;
 using UglyToad.PdfPig.Core;
 
 namespace Qingjian.Platform.Ofd;

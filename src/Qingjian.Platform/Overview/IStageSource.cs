@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Platform.Access;
 
 namespace Qingjian.Platform.Overview;

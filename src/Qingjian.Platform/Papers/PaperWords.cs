@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>How papers write dates, instants and amounts.</summary>

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Running.Soundness;
 
 namespace Qingjian.Platform.Running;

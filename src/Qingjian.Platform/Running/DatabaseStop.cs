@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Running;
 
 /// <summary>A time in which the database of a cluster could not commit.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Running;
 
 /// <summary>How a part of the installation is; the worse, the greater.</summary>

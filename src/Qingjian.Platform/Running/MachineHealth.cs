@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Schedule;

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Platform.Running.Alarms;
 using Qingjian.Platform.Storage;
 

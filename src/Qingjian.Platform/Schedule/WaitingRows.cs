@@ -1,5 +1,4 @@
 using System.Runtime.ExceptionServices;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Schedule;

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Security.Cryptography;
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 

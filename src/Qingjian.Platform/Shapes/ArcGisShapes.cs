@@ -1,6 +1,5 @@
 using System.Text.Json;
 using NetTopologySuite.Geometries;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Shapes;
 

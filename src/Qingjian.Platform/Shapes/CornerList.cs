@@ -1,7 +1,5 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using NetTopologySuite.Geometries;
-using Qingjian.Vocabulary;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
 namespace Qingjian.Platform.Shapes;

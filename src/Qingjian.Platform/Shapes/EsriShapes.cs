@@ -1,10 +1,7 @@
 using System.Buffers.Binary;
-using System.Globalization;
-using System.Text;
 using NetTopologySuite.IO.Esri.Dbf;
 using NetTopologySuite.IO.Esri.Shapefiles.Readers;
 using NetTopologySuite.IO.Esri.Shp;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Shapes;
 

@@ -3,7 +3,6 @@ using System.Xml;
 using System.Xml.Linq;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO.KML;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Shapes;
 

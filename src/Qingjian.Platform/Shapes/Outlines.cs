@@ -1,11 +1,9 @@
-using System.Globalization;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.Geometries.Utilities;
 using NetTopologySuite.Index.KdTree;
 using NetTopologySuite.Operation.Linemerge;
 using NetTopologySuite.Operation.OverlayNG;
 using NetTopologySuite.Operation.Valid;
-using Qingjian.Vocabulary;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
 namespace Qingjian.Platform.Shapes;

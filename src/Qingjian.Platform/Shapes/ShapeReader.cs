@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text.Json;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Shapes;
 

@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO;
-using Qingjian.Vocabulary;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 
 namespace Qingjian.Platform.Shapes;

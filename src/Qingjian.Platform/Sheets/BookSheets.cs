@@ -1,10 +1,8 @@
 using System.IO.Compression;
-using System.Text;
 using System.Xml;
 using System.Xml.Linq;
 using ExcelDataReader;
 using ExcelDataReader.Exceptions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 

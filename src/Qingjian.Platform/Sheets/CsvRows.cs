@@ -1,6 +1,3 @@
-using System.Text;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Sheets;
 
 /// <summary>Cuts text into rows (RFC 4180; any line end). The sign between cells is the one the first lines use most: comma, tab or semicolon.</summary>

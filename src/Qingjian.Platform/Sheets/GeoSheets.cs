@@ -1,9 +1,7 @@
-using System.Globalization;
 using System.IO.Compression;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.Geometries.Utilities;
 using Qingjian.Platform.Shapes;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 

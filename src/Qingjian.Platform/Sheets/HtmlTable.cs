@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Platform.Sheets;
 
 /// <summary>One table of a web page while its tags go by. Whatever is left open ends where the next thing of its kind begins, as in a browser.</summary>

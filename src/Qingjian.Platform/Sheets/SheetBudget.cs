@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Sheets;
 
 /// <summary>What one file may grow to while it is read, all its sheets together. A few bytes can name the same long text for every cell, or a far column for

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Sheets;
 
 /// <summary>One column of an exported list.</summary>

@@ -1,7 +1,5 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Sheets;
 

@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.IO.Packaging;
-using System.Text;
 using System.Xml;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Spreadsheet;

@@ -1,6 +1,5 @@
 using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.Math;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

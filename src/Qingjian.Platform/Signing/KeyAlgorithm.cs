@@ -6,7 +6,6 @@ using Org.BouncyCastle.Asn1.Pkcs;
 using Org.BouncyCastle.Asn1.X509;
 using Org.BouncyCastle.Asn1.X9;
 using Org.BouncyCastle.Security;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

@@ -1,10 +1,8 @@
-using System.Globalization;
 using System.Security.Cryptography;
 using Org.BouncyCastle.Asn1.X509;
 using Org.BouncyCastle.Crypto.Parameters;
 using Org.BouncyCastle.Crypto.Signers;
 using Org.BouncyCastle.X509;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

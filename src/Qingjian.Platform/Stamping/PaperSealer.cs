@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Qingjian.Platform.Ofd;
 using Qingjian.Platform.Signing;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Stamping;
 

@@ -1,7 +1,6 @@
 using ImageMagick;
 using ImageMagick.Drawing;
 using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Stamping;
 

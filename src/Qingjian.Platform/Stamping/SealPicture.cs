@@ -1,5 +1,4 @@
 using ImageMagick;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Stamping;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Ofd;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Stamping;
 

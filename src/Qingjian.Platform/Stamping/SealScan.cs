@@ -1,7 +1,6 @@
 using ImageMagick;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Ofd;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Stamping;
 

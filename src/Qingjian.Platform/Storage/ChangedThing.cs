@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Lives;
 
 namespace Qingjian.Platform.Storage;

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Platform.Storage;
 
 /// <summary>The data folder cannot be used; the message says why and what to do, in Chinese.</summary>

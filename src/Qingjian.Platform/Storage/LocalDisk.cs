@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Platform.Storage;
 
 /// <summary>The data folder lies on a file system that SQLite cannot trust.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Platform.Storage;
 
 // Where the tables of all rooms name an enterprise, an outlet or a person.

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Facts;
 
 namespace Qingjian.Platform.Storage;

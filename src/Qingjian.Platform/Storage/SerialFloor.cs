@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Storage;
 
 /// <summary>After a restore, yearly serial numbers go on above 100,000 plus the minutes that have passed of their year. The floor comes from the clock,

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Evidence.Entries;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Files;

@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Reflection;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Submissions;
 

@@ -1,4 +1,3 @@
-using System.Text;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Storage;
 

@@ -1,6 +1,5 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Submissions.SubmissionState;
 
 namespace Qingjian.Platform.Submissions;

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Cameras;

@@ -1,5 +1,4 @@
 using System.Net;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Cameras;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>What the inspections of a camera's stream and picture found, and whether people know of a fault.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>What a camera saw when something happened, or why that is not known.</summary>

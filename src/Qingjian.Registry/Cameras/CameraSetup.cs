@@ -1,5 +1,4 @@
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Cameras;
 

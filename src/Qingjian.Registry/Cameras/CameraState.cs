@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>Whether a camera answers. What it is and where stands in the file of its source, as an entry of kind <c>camera</c>. A camera that the house may not

@@ -1,13 +1,6 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Settings;
 using Qingjian.Registry.Contract;
 

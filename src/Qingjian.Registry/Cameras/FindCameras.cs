@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;
 

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 using Qingjian.Platform.Media;
 
 namespace Qingjian.Registry.Cameras;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Cameras;
 
 internal enum PictureKind

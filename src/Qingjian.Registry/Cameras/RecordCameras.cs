@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Media;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Registry.Cameras;
 

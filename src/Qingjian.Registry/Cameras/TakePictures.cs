@@ -1,10 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>Fetches the pictures that are wanted, beside each other: a slow camera holds up none.</summary>

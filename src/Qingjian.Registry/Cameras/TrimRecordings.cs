@@ -1,8 +1,5 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Media;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Cameras;
 

@@ -1,10 +1,5 @@
 using System.Collections.Concurrent;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Cameras;
 

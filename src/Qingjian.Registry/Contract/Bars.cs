@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Service bodies that are barred today. A body is meant by every name it bore, with whatever legal form, and by the names of its branches.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Whom to ring, with the whole number.</summary>

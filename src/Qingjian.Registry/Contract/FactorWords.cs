@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Contract;
 

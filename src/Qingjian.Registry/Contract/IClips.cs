@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Clips of the cameras at outlets (留存录像). They are found by outlet and time, so every matter about that period has the same ones.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Things that lie at sources and stand there on the map while they are open, such as clues and tasks. Rooms that have some register one.</summary>

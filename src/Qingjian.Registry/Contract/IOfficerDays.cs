@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>What <see cref="IOfficers.Qualified"/> says of one day, for some people on many days: for planning visits weeks ahead.</summary>

@@ -1,6 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Contract;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Police and procuratorates, as the posts of their people name them.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Who holds a post today and can sign in, whatever the caller's area.</summary>

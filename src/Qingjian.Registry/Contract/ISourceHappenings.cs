@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Tells what happened to an enterprise in a room: orders, verdict days, clues, cases. Rooms that know register one

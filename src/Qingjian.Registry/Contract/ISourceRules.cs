@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>What the registry must know of factors and standards to check what people enter. Answered by the room that holds the law;

@@ -1,5 +1,4 @@
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Contract;
 

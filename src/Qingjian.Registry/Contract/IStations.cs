@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Every registered logger, in memory. Never touches a disk when asked; changes of the registry are in it a moment after their commit.</summary>

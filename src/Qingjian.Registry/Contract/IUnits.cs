@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>The units that a form can name: the bureau's own organisations and the outside departments.</summary>

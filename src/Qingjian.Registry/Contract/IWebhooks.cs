@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>A kind of event that other systems can subscribe to; register it as a singleton. Where its code is the type of a life, each step of such a thing

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>What lets somebody give the legal review of a penalty: whoever is new to that work needs the national qualification (处罚法 art 58).</summary>

@@ -1,5 +1,4 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Registry.Contract;
 

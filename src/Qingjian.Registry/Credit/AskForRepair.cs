@@ -1,7 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>申请信用修复, once what was wrong has been put right.</summary>

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>登记书面异议: the day on which the enterprise objected counts, however late the bureau enters it.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>信用评价 of all years.</summary>

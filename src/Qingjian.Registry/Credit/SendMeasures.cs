@@ -1,7 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>推送联合奖惩建议: one letter that tells other authorities the result and what they are asked to do.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>复核、同意修复: says which deductions no longer count, and works the result out anew.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>登记书面告知: the time for objections runs from this day. Entered again, it corrects the day.</summary>

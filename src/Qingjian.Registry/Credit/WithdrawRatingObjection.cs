@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Credit;
 
 /// <summary>撤回异议登记, where a paper was entered for the wrong enterprise. What an enterprise sent itself has to be reviewed.</summary>

@@ -1,10 +1,5 @@
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
 using Qingjian.Registry.Law;
@@ -13,7 +8,6 @@ using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Rivers;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 using Monitor = Qingjian.Registry.Sources.Monitor;
 
 namespace Qingjian.Registry.Demo;

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Credit;
 using Qingjian.Registry.Disclosures;
 using Qingjian.Registry.Grids;
@@ -9,7 +6,6 @@ using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
 using Qingjian.Registry.ThirdParties;
 using Qingjian.Registry.Vehicles;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Demo;
 

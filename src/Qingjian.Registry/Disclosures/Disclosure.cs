@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Disclosures;
 
 /// <summary>One part of the yearly report that an enterprise has published.</summary>

@@ -1,6 +1,5 @@
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Entries;
 

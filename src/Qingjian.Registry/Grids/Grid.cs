@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Grids;
 
 /// <summary>网格: an area that somebody walks through. The city's holds the counties', theirs the townships'. Who keeps a grid reports; inspecting and

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Grids;
 
 /// <summary>巡查: one round through a grid.</summary>

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Grids;

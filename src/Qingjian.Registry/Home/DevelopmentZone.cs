@@ -1,4 +1,3 @@
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Home;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Home;
 
 /// <summary>The division that the security administrator chose for the installation. There is at most one row.</summary>

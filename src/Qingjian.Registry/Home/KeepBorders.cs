@@ -1,13 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.Operation.OverlayNG;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Home;
 

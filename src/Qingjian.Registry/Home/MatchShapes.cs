@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Platform.Shapes;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Home;
 

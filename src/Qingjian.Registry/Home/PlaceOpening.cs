@@ -1,4 +1,3 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;

@@ -1,12 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using NetTopologySuite.Geometries;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Shapes;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Home;
 

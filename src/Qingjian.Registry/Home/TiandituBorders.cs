@@ -1,11 +1,8 @@
 using System.Text.Json;
-using Microsoft.Extensions.Options;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Shapes;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Home;
 

@@ -1,14 +1,10 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Law;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
 using Qingjian.Registry.Sources.Checks;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,6 +1,5 @@
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,6 +1,5 @@
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Imports;
 
 /// <summary>A heading of a bureau's own lists and the column of the template it stands for: chosen once, remembered for the next upload.</summary>

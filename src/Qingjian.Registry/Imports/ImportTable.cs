@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Imports;
 

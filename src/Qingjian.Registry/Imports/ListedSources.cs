@@ -1,8 +1,6 @@
-using System.Globalization;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Sources.Checks;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

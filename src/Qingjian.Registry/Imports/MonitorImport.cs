@@ -1,13 +1,9 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Sources;
 using Qingjian.Registry.Sources.Checks;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,11 +1,8 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Sources;
 using Qingjian.Registry.Sources.Checks;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;

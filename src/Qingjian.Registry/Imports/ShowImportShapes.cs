@@ -1,8 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.Simplify;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Imports;

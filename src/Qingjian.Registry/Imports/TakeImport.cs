@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,9 +1,6 @@
 using System.Threading.Channels;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,15 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

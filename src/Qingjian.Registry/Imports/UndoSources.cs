@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Sources;
 

@@ -1,13 +1,6 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Imports;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Labels;
 
 /// <summary>智慧标签: a saved condition that sources bear as a label while they meet it. Lists, map and exports choose by its name, as by the tags that people

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Registry.Labels;
 
 /// <summary>Every word that sources can be chosen by: tags set by hand and, for the office, labels. The most used stand first.</summary>

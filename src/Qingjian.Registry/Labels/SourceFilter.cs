@@ -1,12 +1,9 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Credit;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Risk;
 using Qingjian.Registry.Search;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Labels;
 

@@ -1,7 +1,4 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Law;
 

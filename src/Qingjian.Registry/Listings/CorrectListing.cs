@@ -1,5 +1,4 @@
 using Qingjian.Platform.Corrections;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Listings;
 

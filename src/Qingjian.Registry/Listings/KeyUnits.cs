@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Listings;

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Registry.Listings;
 
 /// <summary>From the proposal to the removal from a list.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Listings;
 
 /// <summary>移出 by a person, with the reason.</summary>

@@ -1,14 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Listings;
 using Qingjian.Registry.Sources;
 using Qingjian.Registry.Stations;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Merging;
 

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Labels;
 using Qingjian.Registry.Places;

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Credit;
 using Qingjian.Registry.Labels;
@@ -11,7 +6,6 @@ using Qingjian.Registry.Listings;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Risk;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Pages;
 

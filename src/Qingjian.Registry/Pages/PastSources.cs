@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Credit;
 using Qingjian.Registry.Labels;
 using Qingjian.Registry.Law;
@@ -9,7 +6,6 @@ using Qingjian.Registry.Places;
 using Qingjian.Registry.Risk;
 using Qingjian.Registry.Search;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Pages;
 

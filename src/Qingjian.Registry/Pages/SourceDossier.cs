@@ -1,12 +1,8 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
 using Qingjian.Registry.Law;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Pages;
 

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;

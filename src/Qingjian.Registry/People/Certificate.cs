@@ -1,5 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;

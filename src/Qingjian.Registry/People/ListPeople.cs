@@ -1,12 +1,5 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People;
 

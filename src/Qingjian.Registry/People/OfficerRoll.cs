@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;

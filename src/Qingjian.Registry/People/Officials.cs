@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 

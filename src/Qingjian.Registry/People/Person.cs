@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Search;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Places;
 
 /// <summary>An area by its rings, in degrees. Between two corners its border is straight on the web map, as it was drawn.</summary>

@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Places;
 

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Places;
 

@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Places;
 
 /// <summary>范围: the part of the map that somebody asks about. In an address it is a ring, <c>110.12,33.85,5</c> (longitude, latitude, kilometres), or

@@ -1,8 +1,6 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Qingjian.Vocabulary;
 using static Qingjian.Registry.Places.FetchTiles;
 
 namespace Qingjian.Registry.Places;

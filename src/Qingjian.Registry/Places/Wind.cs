@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Qingjian.Registry.Places;
 
 /// <summary>Where the wind came from, hour by hour, in degrees from north over east. In an address the hours stand with commas between:

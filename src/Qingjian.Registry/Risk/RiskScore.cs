@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Risk;
 
 /// <summary>风险等级, with the colours of the four-level control of risks.</summary>

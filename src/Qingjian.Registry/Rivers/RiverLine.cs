@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Rivers;
 
 /// <summary>The line of a reach in the direction of its flow, and how far along it a place lies.</summary>

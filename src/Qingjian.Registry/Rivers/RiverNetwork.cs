@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Rivers;
 
 /// <summary>All reaches as they flow into each other: who lies upstream of a place, and how far along the water.</summary>

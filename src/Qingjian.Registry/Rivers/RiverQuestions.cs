@@ -1,5 +1,4 @@
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Rivers;
 

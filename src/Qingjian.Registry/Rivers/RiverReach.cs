@@ -1,5 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Rivers;
 

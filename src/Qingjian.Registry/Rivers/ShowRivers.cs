@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Rivers;
 
 /// <summary>水系: the reaches for the map, and those upstream of a place.</summary>

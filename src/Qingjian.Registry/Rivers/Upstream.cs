@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Rivers;
 

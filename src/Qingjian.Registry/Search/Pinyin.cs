@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Text;
 using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Search;

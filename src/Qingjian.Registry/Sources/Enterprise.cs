@@ -1,9 +1,7 @@
 using System.Text.Json.Serialization;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Search;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
 

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Registry.Sources;
 
 /// <summary>Names for what enterprises state.</summary>

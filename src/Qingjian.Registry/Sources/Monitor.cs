@@ -1,7 +1,5 @@
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
 

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Sources.Checks;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources;
 

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Overview;
 using Qingjian.Registry.Contract;
 

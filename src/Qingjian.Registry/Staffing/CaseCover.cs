@@ -1,7 +1,5 @@
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Staffing;
 

@@ -1,9 +1,6 @@
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Staffing;
 

@@ -1,14 +1,9 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Imports;
 using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Staffing;
 

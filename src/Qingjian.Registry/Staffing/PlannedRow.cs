@@ -1,4 +1,3 @@
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People;
 

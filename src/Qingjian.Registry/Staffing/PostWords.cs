@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.Staffing;
 
 /// <summary>The posts that a bureau gives to its own people, and the words by which bureaus call them.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Registry.People.SignIn;

@@ -1,5 +1,4 @@
 using Qingjian.Registry.People;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Staffing;
 

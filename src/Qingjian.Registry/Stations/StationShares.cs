@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Stations;
 
 /// <summary>Stations fall into 256 shares by the last two signs of their enterprise's id. The store sums each share up, so a program finds what any node has

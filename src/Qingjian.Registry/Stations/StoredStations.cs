@@ -1,12 +1,9 @@
 using System.Collections.Frozen;
 using System.Data.Common;
-using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Stations;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Registry.Supply;
 
 /// <summary>接入平台: another platform that brings entries by itself, with a key of its own. What it brings bears its origin, whatever it says.</summary>

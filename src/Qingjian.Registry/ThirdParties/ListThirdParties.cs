@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.ThirdParties;
 
 /// <summary>第三方机构.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Registry.ThirdParties;
 
 /// <summary>Service bodies to choose from wherever a form names one.</summary>

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.ThirdParties;
 
 internal enum ThirdPartyState

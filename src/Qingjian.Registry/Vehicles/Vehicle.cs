@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Vehicles;
 

@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>重新启用: goes on with the delivery at which it was given up, or behind it where the receiver will never take that one.</summary>

@@ -1,7 +1,4 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>One attempt for one subscription. Its events leave in their order, so while one waits to be tried again the others wait behind it, and a

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Registry.Webhooks;

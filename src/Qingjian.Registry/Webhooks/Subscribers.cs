@@ -1,5 +1,4 @@
 using Qingjian.Registry.People.SignIn;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Webhooks;
 

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>发送测试: an event about nothing, which takes the way of all others, goes before them and is tried once.</summary>

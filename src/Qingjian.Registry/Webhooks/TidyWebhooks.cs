@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Webhooks;

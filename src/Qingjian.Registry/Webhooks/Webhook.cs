@@ -1,8 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Webhooks;
 

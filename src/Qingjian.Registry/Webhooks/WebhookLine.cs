@@ -1,11 +1,7 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Webhooks;
 

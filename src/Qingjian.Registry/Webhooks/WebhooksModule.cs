@@ -1,10 +1,5 @@
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Qingjian.Platform;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 

@@ -1,6 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Zones;
 

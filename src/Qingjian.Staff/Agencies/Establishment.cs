@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Staff.Agencies;
 
 /// <summary>编制 of an organisation, under its id.</summary>

@@ -1,12 +1,5 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Qualifying;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Agencies;
 

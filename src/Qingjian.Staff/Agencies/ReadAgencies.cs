@@ -1,11 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Overview;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Careers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Agencies;
 

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Qualifying;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Careers;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Careers;
 
 internal enum CareerNoteKind

@@ -1,17 +1,8 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Careers.Exemptions;
 using Qingjian.Staff.Careers.Mentors;
 using Qingjian.Staff.Careers.Uniforms;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Careers;
 

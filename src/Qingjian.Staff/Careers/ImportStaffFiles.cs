@@ -1,12 +1,5 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Careers;
 

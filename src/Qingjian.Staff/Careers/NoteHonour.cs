@@ -1,7 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Staff.Careers;
 

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Careers.Exemptions;
 using Qingjian.Staff.Careers.Mentors;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>

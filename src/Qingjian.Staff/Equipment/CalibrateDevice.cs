@@ -1,7 +1,4 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Staff.Library;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

@@ -1,9 +1,5 @@
 using System.Linq.Expressions;
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

@@ -1,5 +1,4 @@
 using Qingjian.Staff.Library;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Staff.Equipment.EquipmentState;
 
 namespace Qingjian.Staff.Equipment;

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>The number of a device is looked for in the free text of records, so it must not pass for a year, a value or the number of a standard.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>取回入库, with what was done to it and what that cost.</summary>

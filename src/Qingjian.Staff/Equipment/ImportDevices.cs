@@ -1,16 +1,8 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Equipment.Models;
 using Qingjian.Staff.Standard;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

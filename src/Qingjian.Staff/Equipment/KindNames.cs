@@ -1,5 +1,4 @@
 using Qingjian.Staff.Standard;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

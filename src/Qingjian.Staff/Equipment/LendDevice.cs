@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>借出, to a colleague of the keeper's city.</summary>

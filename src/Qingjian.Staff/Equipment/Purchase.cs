@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>What can be true of a purchase. A price that is not known stays empty: nought would lower what a gap seems to cost.</summary>

@@ -1,13 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Equipment.Models;
 using Qingjian.Staff.Standard;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 internal sealed class TakeBackDevice : ActOn<Device, Plain>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment;
 
 /// <summary>A calibration that was entered wrongly counts no more, and stays to be read.</summary>

@@ -1,15 +1,5 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Examining.Bank;

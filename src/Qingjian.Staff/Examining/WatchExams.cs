@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Examining.Sittings;
 

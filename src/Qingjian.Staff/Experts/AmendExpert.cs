@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Experts;
 
 internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : ActOn<Expert, AmendExpert.Request>

@@ -1,14 +1,6 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Lists;
 using Qingjian.Platform.Overview;
 using Qingjian.Staff.Experts.Invitations;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Experts;
 

@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Library;
 
 /// <summary>A stored file that whoever sees a thing may open, wherever it was uploaded.</summary>

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Qualifying;

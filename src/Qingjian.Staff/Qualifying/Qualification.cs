@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Qualifying;
 
 /// <summary>What a qualification is for.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Standard;
 
 /// <summary>The columns of the standard.</summary>

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Training;
 
 /// <summary>The training centre of an area: whoever runs training there. What it offers is seen in all areas below it.</summary>

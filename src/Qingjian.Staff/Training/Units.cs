@@ -1,5 +1,3 @@
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Staff.Training;
 
 /// <summary>The caller's unit as lists of training name it.</summary>

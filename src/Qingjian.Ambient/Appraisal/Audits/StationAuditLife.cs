@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Ambient.Appraisal.Audits.StationAuditState;
 using static Qingjian.Platform.Lives.Way;
 

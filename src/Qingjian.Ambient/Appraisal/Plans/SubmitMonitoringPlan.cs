@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Appraisal.Plans;
 
 /// <summary>提交 for approval.</summary>

@@ -1,7 +1,4 @@
 using Qingjian.Ambient.Laboratories.Stations;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Appraisal.Rounds;
 

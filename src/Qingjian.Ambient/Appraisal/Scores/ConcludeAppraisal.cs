@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Appraisal.Scores;
 
 /// <summary>审定: from now on the counties read it too.</summary>

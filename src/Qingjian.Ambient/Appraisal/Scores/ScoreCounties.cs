@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Appraisal.Audits;
 using Qingjian.Ambient.Appraisal.Plans;
 using Qingjian.Ambient.Appraisal.Rounds;
 using Qingjian.Ambient.Laboratories.Stations;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Appraisal.Scores;
 

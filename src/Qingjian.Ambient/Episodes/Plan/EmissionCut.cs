@@ -1,6 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Episodes.Plan;
 

@@ -1,15 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Episodes.Plan;
 
 /// <summary>Enters, changes and removes one enterprise of the plan. A level that is in force keeps the plan that it began with.</summary>

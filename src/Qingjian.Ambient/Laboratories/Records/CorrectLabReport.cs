@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>更正: the sample takes all three steps again. Its report holds until the next is signed.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>说明缺项: why items that were asked for have no result. The report prints it.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>The text of 样品检测报告.</summary>

@@ -1,8 +1,4 @@
 using Qingjian.Ambient.Laboratories.Stations;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 

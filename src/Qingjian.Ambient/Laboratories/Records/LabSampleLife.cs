@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Ambient.Laboratories.Records.LabSampleState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -16,9 +13,9 @@ internal static class LabSampleLife
         .Act<ExplainOmission, Reasoned>("omit", "说明缺项", Duty.ReviewData, From(Received))
         .Act<ReviewLabSample, Plain>("review", "审核", Duty.ReviewData, From(Analysed).To(Reviewed))
         .Act<Reasoned>("send-back", "退回", Duty.ReviewData, From(Analysed).To(Received))
-        .Act<SignLabReport, Plain>("sign", "签发", Duty.ApproveReports, From(Reviewed).To(Issued))
+        .Act<SignLabReport, Plain>("sign", "签发", Duty.ApproveReports, From(Reviewed).To(LabSampleState.Issued))
         .Act<Reasoned>("return", "不予签发", Duty.ApproveReports, From(Reviewed).To(Received))
-        .Act<CorrectLabReport, Reasoned>("correct", "更正", Duty.ReviewData, From(Issued).To(Received))
+        .Act<CorrectLabReport, Reasoned>("correct", "更正", Duty.ReviewData, From(LabSampleState.Issued).To(Received))
         .Act<Reasoned>("void", "作废", Duty.ReviewData, From(Received).To(LabSampleState.Void), not: (sample, _) =>
             sample.Reports.Count == 0 ? null : Refusal.Of("lab-reported", "这个样品已经出过报告，不能作废；请撤销有误的项目，再提交审核。")
         );

@@ -1,6 +1,4 @@
 using Qingjian.Ambient.Laboratories.Stations;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 

@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Laboratories.Stations;
 using Qingjian.Ambient.Sites;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 

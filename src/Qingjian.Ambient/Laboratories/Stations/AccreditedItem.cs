@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 

@@ -1,6 +1,3 @@
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Ambient.Laboratories.Stations;
 
 /// <summary>Values as laboratories give them.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Ambient.Laboratories.Stations;
 
 /// <summary>监测站: an organisation that has a laboratory. Its people and instruments are those of the organisation.</summary>

@@ -1,6 +1,4 @@
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Collection.Ledger;
 

@@ -1,9 +1,6 @@
 using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Cases.Measures.Counts;
 

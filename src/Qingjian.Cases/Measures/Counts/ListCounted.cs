@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Measures.Counts;
 
 /// <summary>The rows behind a figure of the counts of measures.</summary>

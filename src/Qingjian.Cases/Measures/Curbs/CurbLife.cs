@@ -1,8 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Cases.Measures.Curbs.CurbState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 

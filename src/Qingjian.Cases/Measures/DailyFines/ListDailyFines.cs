@@ -1,9 +1,5 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Labels;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 

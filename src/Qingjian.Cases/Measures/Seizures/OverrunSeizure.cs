@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Measures.Seizures;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Measures.Seizures;
 
 /// <summary>Its term was over only by a slip in the day on which it began.</summary>

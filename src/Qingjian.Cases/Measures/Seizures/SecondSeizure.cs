@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Measures.Seizures;
 

@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Cases.Measures.Seizures.SeizureState;
 using static Qingjian.Platform.Lives.Way;
 

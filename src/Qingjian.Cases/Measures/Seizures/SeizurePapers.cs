@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Ordinary.Accounts;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Accounts;
 
 /// <summary>The money at the end of a day: imposed + late fee = paid + written off + cancelled + outstanding.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Accounts;
 
 /// <summary>What every payment is held against, typed or imported, on a case or on the spot.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -2,9 +2,6 @@ using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -1,6 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>开始调查: two officers whose certificates hold that day declare that nothing asks them to withdraw (办法30 arts 6, 10; 处罚法 art 42).</summary>

@@ -1,9 +1,6 @@
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

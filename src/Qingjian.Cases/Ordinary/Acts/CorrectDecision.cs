@@ -1,6 +1,3 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>补正 of a decision, by whoever may decide.</summary>

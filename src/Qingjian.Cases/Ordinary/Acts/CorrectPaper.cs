@@ -1,7 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>补正: an officer of the case corrects a slip of the pen in an issued paper by a new paper that names it. What changes the outcome is no slip: that

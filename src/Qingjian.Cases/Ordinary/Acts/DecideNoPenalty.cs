@@ -1,9 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

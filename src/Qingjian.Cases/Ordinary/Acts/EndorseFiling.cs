@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary.Responsible;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

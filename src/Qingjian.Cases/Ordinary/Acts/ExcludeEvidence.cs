@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>Why a piece may not be relied on.</summary>

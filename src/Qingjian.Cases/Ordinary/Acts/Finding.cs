@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

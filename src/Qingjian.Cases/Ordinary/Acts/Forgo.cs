@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>An officer records why a step that the law orders is not taken. The heads read it in the report and in the form of closing.</summary>

@@ -1,9 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

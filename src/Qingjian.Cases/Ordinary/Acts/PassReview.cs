@@ -1,8 +1,5 @@
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -1,10 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.SiteOrders;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>不同意延期: the time to decide stays as it is.</summary>

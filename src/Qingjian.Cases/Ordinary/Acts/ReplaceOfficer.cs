@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>更换承办人: by a head, when an officer leaves, falls ill or loses his certificate.</summary>

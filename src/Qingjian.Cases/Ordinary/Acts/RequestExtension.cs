@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>申请延期 (办法30 art 57): an officer of the case asks for more time to decide, before it is over.</summary>

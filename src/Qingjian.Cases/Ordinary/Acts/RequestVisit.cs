@@ -1,9 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

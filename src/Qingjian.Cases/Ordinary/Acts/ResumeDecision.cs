@@ -1,7 +1,4 @@
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

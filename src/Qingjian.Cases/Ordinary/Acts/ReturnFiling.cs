@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>退回承办人: the head of the unit sends a proposed filing back. The time to decide on the filing keeps running.</summary>

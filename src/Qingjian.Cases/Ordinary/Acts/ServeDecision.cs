@@ -1,7 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

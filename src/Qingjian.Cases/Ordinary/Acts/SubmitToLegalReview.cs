@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>提请法制审核 (办法30 art 49).</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 

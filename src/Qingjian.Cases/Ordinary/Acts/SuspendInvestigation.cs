@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>中止调查 (办法30 art 35): the head decides; meanwhile the time to decide stands still.</summary>

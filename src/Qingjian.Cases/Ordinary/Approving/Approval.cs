@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>An item as it was ticked, in the words that the law had for it then.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Vocabulary.BeijingTime;
 
 namespace Qingjian.Cases.Ordinary.Approving;

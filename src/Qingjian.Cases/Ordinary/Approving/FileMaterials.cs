@@ -1,11 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 using static Qingjian.Cases.Ordinary.Approving.ItemMaterial;
 using static Qingjian.Vocabulary.BeijingTime;
 

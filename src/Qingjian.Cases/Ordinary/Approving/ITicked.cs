@@ -1,6 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>The request of an act whose items stand in <c>law/approval-items</c>. The act need not check, keep or print them.</summary>

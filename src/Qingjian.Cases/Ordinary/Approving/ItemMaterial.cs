@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>A part of the file that stands beside an item of <c>law/approval-items</c>.</summary>

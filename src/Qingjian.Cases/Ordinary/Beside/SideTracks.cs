@@ -1,9 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>A kind of side track, as the case knows it.</summary>

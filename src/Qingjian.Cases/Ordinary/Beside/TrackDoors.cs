@@ -1,6 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>How a wing makes a kind of side track known.</summary>

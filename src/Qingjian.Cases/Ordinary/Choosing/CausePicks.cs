@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Choosing;
 

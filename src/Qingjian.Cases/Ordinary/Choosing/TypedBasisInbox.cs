@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Cases.Ordinary.Choosing;
 

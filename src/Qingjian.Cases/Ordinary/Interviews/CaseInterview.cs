@@ -1,8 +1,6 @@
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 

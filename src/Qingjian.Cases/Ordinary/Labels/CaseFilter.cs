@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Cases.Ordinary.Labels;
 

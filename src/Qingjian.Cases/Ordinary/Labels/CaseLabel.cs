@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>案件标签: a saved condition that cases bear as a label while they meet it. Beside these stand the labels that people set by hand.</summary>

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>Puts labels on the cases that meet their condition and takes them off the others: each hour, and as soon as a label is made.</summary>

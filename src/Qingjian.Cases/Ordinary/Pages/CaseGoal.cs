@@ -2,9 +2,6 @@ using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,9 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>Cases in the one search box, by title or number.</summary>

@@ -1,13 +1,7 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

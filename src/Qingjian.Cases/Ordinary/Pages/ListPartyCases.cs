@@ -1,10 +1,5 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,10 +1,6 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Judgement;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 

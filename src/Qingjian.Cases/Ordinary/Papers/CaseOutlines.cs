@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>The papers whose templates have a placeholder for each section, and the words of a case that such a template may use.</summary>

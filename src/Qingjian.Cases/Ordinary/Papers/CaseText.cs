@@ -1,9 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;

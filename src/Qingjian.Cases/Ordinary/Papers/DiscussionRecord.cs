@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>案件集体讨论笔录 (DOC24, 办法30 art 52).</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>A paper gives a law or an emission standard its full title where it first names it.</summary>

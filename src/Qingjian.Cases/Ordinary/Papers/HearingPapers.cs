@@ -1,5 +1,3 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;

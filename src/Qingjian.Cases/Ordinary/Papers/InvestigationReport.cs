@@ -1,4 +1,3 @@
-using Qingjian.Platform.Papers;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Papers;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>How one paper of a case names another: 《行政处罚决定书》（演环罚〔2026〕1号）.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Papers;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 

@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

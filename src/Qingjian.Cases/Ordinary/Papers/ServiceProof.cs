@@ -1,6 +1,3 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>送达回证 (DOC36): proof of when the party got a paper.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>陈述申辩复核意见 (DOC19, 办法30 art 45).</summary>

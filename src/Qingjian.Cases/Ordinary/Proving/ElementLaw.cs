@@ -1,10 +1,6 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Judgement;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Ordinary.Proving;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Cases.Ordinary.Proving;
 
 /// <summary>Which evidence of a case proves which element, as its officers said last.</summary>

@@ -1,8 +1,6 @@
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Responsible;
 

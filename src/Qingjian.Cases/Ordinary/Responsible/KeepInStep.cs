@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Acts;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Responsible;
 

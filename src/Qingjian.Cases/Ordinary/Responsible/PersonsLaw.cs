@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Ordinary.Responsible;
 

@@ -1,11 +1,4 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Cases.Ordinary.Responsible;
 

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>One signature for the filing of a firm and those of its responsible persons. Each case passes its own guards and has its own record.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>确认收到: further proof of a service through the party's pages. The day of service stays that of the arrival.</summary>

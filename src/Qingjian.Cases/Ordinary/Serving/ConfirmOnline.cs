@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The party makes its 送达地址确认书 (DOC37) itself. A later one changes the address or takes the consent back.</summary>

@@ -2,8 +2,6 @@ using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

@@ -1,10 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>The confirmation comes back with the party's signature; from that day electronic service may rest on it (处罚法 art 61).</summary>

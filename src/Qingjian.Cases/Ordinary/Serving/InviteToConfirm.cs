@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>请当事人网上确认送达方式. From then on the party finds the case in its own pages.</summary>

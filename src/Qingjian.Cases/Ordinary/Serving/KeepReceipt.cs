@@ -1,6 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>A receipt from a phone that does not become the proof of service lies in the file all the same, and the time line says why.</summary>

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>送达地址确认书 (DOC37): where the party takes papers, and whether it takes them electronically. The last one that was signed holds.</summary>

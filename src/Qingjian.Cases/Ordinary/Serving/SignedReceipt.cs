@@ -1,7 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

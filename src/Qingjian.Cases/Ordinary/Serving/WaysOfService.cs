@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 

@@ -1,9 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>并入案件 by hand: the case names the party differently, or came of another visit, such as the re-inspection.</summary>

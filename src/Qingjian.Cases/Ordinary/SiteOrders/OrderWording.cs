@@ -1,12 +1,8 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Papers;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>审核: a head or supervision officer who was not on site has read the order, and lets it stand.</summary>

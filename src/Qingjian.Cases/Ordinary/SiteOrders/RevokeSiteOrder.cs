@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>撤销: the party holds the order, so it is told by a paper.</summary>

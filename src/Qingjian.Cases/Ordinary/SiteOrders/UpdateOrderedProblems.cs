@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mending;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

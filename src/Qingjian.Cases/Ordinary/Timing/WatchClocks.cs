@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Cases.Ordinary.Timing;
 

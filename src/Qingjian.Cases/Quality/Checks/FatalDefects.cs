@@ -2,8 +2,6 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Judgement;
 using Qingjian.Matters.Samples;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Checks;
 

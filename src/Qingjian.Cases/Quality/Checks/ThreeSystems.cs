@@ -2,7 +2,6 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Matters.Recordings;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Checks;
 

@@ -5,8 +5,6 @@ using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Recordings;
 using Qingjian.Matters.Samples;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Cases.Quality.Checks;
 

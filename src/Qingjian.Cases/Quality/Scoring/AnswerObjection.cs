@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>答复异议, by somebody who neither handled the case nor scored it. An objection that is upheld has the file scored anew.</summary>

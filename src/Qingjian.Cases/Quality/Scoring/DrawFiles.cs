@@ -1,12 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Matters.Draws;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>异议期满: the house settles a scoring that nobody objected to.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>The files that rounds drew.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>提出异议: an officer of the case says why the scoring is wrong.</summary>

@@ -1,8 +1,5 @@
 using Qingjian.Evidence.Draws;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Quality.Checks;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

@@ -1,10 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Scoring;
 

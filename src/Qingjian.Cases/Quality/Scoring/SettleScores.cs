@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>Finds the scorings whose time for objections is over.</summary>

@@ -1,8 +1,3 @@
-using System.Globalization;
-using Microsoft.AspNetCore.Http;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>What figures are asked for.</summary>

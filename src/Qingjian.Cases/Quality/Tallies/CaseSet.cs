@@ -1,9 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

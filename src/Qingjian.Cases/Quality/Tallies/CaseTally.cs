@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

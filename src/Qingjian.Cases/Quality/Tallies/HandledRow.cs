@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

@@ -1,11 +1,7 @@
 using Qingjian.Cases.Measures.Counts;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Summary;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using CountedRow = Qingjian.Platform.Datasets.CountedRow;
 
 namespace Qingjian.Cases.Quality.Tallies;

@@ -1,10 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Redress;
 using Qingjian.Cases.Summary;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Crime;
 

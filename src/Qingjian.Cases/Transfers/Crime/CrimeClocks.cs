@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Crime;
 

@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Cases.Transfers.TransferText;
 using static Qingjian.Platform.Papers.Passages;

@@ -1,10 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers.Demands;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Crime;
 

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Crime;
 

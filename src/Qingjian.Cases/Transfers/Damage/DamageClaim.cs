@@ -1,9 +1,5 @@
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Transfers.Damage.DamageState;
 
 namespace Qingjian.Cases.Transfers.Damage;

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Cases.Transfers.Damage.DamageState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -25,7 +23,7 @@ internal static class DamageLife
         .Act<ReportPerformance, DamageNote>("perform", "提请验收", Duty.InvestigateCases, From(Performing).To(Performed))
         .Act<SueForDamage, DamageNote>("sue", "登记起诉", Duty.InvestigateCases, From(Negotiating, Performing).To(Suing))
         .Act<RecordJudgment, DamageTerms>("judge", "登记生效裁判", Duty.InvestigateCases, From(Suing).To(Performing).Or(Lost))
-        .Act<AcceptRepair, AcceptRepair.Request>("accept", "验收通过", Duty.DecideCases, From(Performed).To(Accepted))
+        .Act<AcceptRepair, AcceptRepair.Request>("accept", "验收通过", Duty.DecideCases, From(Performed).To(DamageState.Accepted))
         .Act<RejectRepair, Ticked>("reject", "验收不通过", Duty.DecideCases, From(Performed).To(Performing))
         .Under(Rules);
 }

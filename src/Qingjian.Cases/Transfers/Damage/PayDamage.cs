@@ -1,8 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Damage;
 

@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Damage;
 

@@ -1,9 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers.Crime;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Transfers.Demands;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Cases.Transfers.Demands.DemandState;
 using static Qingjian.Platform.Lives.Way;
 

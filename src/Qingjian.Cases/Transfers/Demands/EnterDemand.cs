@@ -1,9 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers.Crime;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Demands;
 

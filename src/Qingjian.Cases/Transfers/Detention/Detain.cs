@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Detention;
 

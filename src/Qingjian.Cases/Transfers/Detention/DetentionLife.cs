@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Cases.Transfers.Detention.DetentionState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Transfers.Hints;
 
 internal enum HeavyMetal

@@ -1,6 +1,4 @@
-using System.Globalization;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Hints;
 

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers.Crime;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Cases.Transfers.Hints;
 

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Transfers.Referrals;

@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Transfers.Referrals;
 

@@ -1,7 +1,4 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Transfers.Referrals.ReferralState;
 
 namespace Qingjian.Cases.Transfers.Referrals;

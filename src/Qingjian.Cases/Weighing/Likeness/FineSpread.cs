@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Weighing.Likeness;
 
 /// <summary>How the fines of like cases lie, in yuan.</summary>

@@ -1,9 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing.Likeness;
 

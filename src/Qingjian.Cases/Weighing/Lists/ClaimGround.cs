@@ -1,8 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing.Lists;
 

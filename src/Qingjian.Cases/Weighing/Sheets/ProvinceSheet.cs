@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing.Sheets;
 

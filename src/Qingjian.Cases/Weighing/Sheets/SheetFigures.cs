@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing.Sheets;
 

@@ -1,7 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Cases.Weighing.Tables;
 

@@ -1,10 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Cases.Weighing.Tables;
 
 /// <summary>A second person has held the table against its text; from then on cases are weighed by it.</summary>

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Cases.Weighing.Tables;

@@ -1,10 +1,7 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Weighing.Tables.TableWords;
 
 namespace Qingjian.Cases.Weighing.Tables;

@@ -1,7 +1,5 @@
-using System.Globalization;
 using Qingjian.Judgement;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 using static Qingjian.Cases.Weighing.Tables.TableWords;
 
 namespace Qingjian.Cases.Weighing.Tables;

@@ -1,6 +1,5 @@
 using NetTopologySuite.Geometries;
 using Qingjian.Exchange.SensorThings.Model;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.SensorThings.Asking;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Exchange.SensorThings.Model;
 
 namespace Qingjian.Exchange.SensorThings.Asking;

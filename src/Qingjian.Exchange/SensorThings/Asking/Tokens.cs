@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Xml;
 using NetTopologySuite.IO;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.SensorThings.Asking;
 

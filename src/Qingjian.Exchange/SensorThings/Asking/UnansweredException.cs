@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Exchange.SensorThings.Asking;
 
 /// <summary>Ends a request from the depth of reading or answering it.</summary>

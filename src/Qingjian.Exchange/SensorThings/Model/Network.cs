@@ -1,7 +1,4 @@
-using System.Globalization;
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Exchange.SensorThings.Model;
 

@@ -1,8 +1,6 @@
 using NetTopologySuite.Geometries;
 using Qingjian.Ambient.Contract;
 using Qingjian.Exchange.Series;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 using Fields = System.Collections.Generic.Dictionary<string, object?>;
 
 namespace Qingjian.Exchange.SensorThings.Model;

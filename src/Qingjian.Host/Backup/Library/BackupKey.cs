@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup.Library;
 

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup.Library;
 

@@ -1,7 +1,5 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
-using System.Text;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Host.Backup.Library;
 

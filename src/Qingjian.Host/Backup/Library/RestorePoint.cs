@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Host.Backup.Library;
 
 /// <summary>One moment of the whole house in a library. It names all its pieces and needs no other point.</summary>

@@ -1,11 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Insight.Evaluation.Improving;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 

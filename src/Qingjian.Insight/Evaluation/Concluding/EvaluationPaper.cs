@@ -1,6 +1,4 @@
 using Qingjian.Insight.Evaluation.Improving;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Evaluation.Improving;
 
 /// <summary>Ends an item and keeps the figure that it has come to. A missed target does not stand in the way: whoever accepts gives his reason.</summary>

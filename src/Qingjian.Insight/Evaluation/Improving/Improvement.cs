@@ -1,8 +1,4 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Insight.Evaluation.Improving;
 

@@ -1,7 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Evaluation.Improving;
 
 /// <summary>Counts the measure of an item, the same for its owner and for whoever accepts it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Insight.Evaluation.Improving.ImprovementState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -9,7 +7,7 @@ internal static class ImprovementLife
 {
     public static readonly Life<Improvement, ImprovementState> Table = new Life<Improvement, ImprovementState>("improvement", "改进事项")
         .Act<ReportImprovement, ReportImprovement.Request>("report", "报告改进情况", Duty.ReadReports, From(Assigned).To(Reported))
-        .Act<AcceptImprovement, Reasoned>("accept", "验收", Duty.ApproveReports, From(Reported).To(Accepted))
+        .Act<AcceptImprovement, Reasoned>("accept", "验收", Duty.ApproveReports, From(Reported).To(ImprovementState.Accepted))
         .Act<Reasoned>("send-back", "退回", Duty.ApproveReports, From(Reported).To(Assigned), not: (item, caller) => item.OwnWork(caller))
         .Act<UrgeImprovement, Reasoned>("urge", "催办", Duty.ApproveReports, From(Assigned))
         .Act<ReassignImprovement, ReassignImprovement.Request>("reassign", "调整责任人或期限", Duty.ApproveReports, From(Assigned))

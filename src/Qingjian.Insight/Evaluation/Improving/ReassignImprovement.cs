@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Evaluation.Improving;
 
 internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders holders) : ActOn<Improvement, ReassignImprovement.Request>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Evaluation.Improving;
 
 internal sealed class ReportImprovement : ActOn<Improvement, ReportImprovement.Request>

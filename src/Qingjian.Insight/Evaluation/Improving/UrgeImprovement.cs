@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Insight.Evaluation.Improving;
 
 /// <summary>Words for the owner of a late item, which lies in his 督办 by then.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Judgement;
 
 /// <summary>Where the matter of one outlet and cause stands.</summary>

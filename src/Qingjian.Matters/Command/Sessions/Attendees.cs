@@ -1,6 +1,3 @@
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Command.Sessions;
 
 /// <summary>Who can take part in a session of the caller's, and who can be given one of its decisions.</summary>

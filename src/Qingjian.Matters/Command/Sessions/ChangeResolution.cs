@@ -1,8 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class ChangeResolution(Attendees attendees) : ActOn<Resolution, ChangeResolution.Request>

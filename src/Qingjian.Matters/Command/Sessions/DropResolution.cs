@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Command.Sessions;
 
 /// <summary>不再办理. A visit that was begun for it has its own life, and is dismissed there.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class SeatAttendees(Attendees attendees) : ActOn<JointSession, SeatAttendees.Request>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Command.Sessions;
 
 /// <summary>A remark or a decision that was written wrongly leaves the draft; the time line keeps its words.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>批准: the informant finds the pay code beside the reply.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-
 namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>Ends rewards that nobody fetched in time.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>The pay code is in no list: only the informant reads it.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Complaints.Rewards;
 
 /// <summary>发放 to whoever brings the code.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Deadlines.Calendar;
 

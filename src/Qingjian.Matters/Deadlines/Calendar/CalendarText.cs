@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Unicode;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Deadlines.Calendar;
 

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Deadlines.Calendar;
 

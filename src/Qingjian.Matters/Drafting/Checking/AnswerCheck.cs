@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Matters.Handbook;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Drafting.Checking;
 

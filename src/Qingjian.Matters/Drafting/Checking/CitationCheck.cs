@@ -1,5 +1,4 @@
 using Qingjian.Matters.Handbook;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Drafting.Checking;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Drafting.Checking;
 
 internal enum MentionKind

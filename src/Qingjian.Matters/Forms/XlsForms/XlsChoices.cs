@@ -1,4 +1,3 @@
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 using Lists = System.Collections.Generic.List<System.Collections.Generic.List<Qingjian.Judgement.FormTest>>;
 
 namespace Qingjian.Matters.Forms.XlsForms;

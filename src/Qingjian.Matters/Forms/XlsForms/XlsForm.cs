@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Platform.Sheets;
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;

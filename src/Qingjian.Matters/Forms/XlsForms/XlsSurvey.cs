@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;

@@ -1,9 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>更正: a copy becomes a draft. The text stays as it is until a second person confirms the copy. So a law gets its last day, too, and a text

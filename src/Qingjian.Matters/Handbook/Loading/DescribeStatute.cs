@@ -1,8 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>修改登记内容: which law a draft is, and for which days it holds.</summary>

@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.Json;
 using Microsoft.Extensions.Hosting;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Handbook.Loading;
 

@@ -1,8 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>改正条文: pasted articles take the place of those with their numbers in a draft, or fill its gaps.</summary>

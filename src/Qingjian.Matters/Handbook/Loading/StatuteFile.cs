@@ -1,11 +1,9 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml;
 using AngleSharp.Dom;
 using AngleSharp.Html;
 using AngleSharp.Html.Parser;
 using AngleSharp.Text;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Handbook.Loading;
 

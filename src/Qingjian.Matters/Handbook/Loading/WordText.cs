@@ -1,9 +1,6 @@
-using System.Globalization;
 using System.IO.Compression;
-using System.Text;
 using System.Xml;
 using System.Xml.Linq;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Handbook.Loading;
 

@@ -1,6 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Matters.Help.Audits;
 

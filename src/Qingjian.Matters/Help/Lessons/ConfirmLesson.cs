@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Help.Lessons;
 
 /// <summary>确认已学: by whoever read it, in his own name.</summary>

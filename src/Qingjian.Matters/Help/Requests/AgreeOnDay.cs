@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Help.Requests;
 
 /// <summary>约定日期: when somebody comes, and who. A day may be changed the same way.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Help.Requests;
 
 /// <summary>登记帮扶: what was seen and advised. It is help, not an inspection: nothing is punished by it.</summary>

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Inquiry.Alerts;
 

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>并入举报: whoever is yet to look into the clue reads what a further complaint says. Once it was looked into, the time line alone keeps that.</summary>

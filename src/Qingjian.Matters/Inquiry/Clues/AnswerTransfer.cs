@@ -1,5 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

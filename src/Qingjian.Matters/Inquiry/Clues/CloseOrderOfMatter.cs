@@ -1,7 +1,6 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

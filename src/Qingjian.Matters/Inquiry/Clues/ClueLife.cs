@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Inquiry.Clues.ClueState;
 using static Qingjian.Platform.Lives.Way;
 

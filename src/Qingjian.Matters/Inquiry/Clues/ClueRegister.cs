@@ -1,8 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

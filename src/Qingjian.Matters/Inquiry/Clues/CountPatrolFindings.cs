@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Clues that grid workers reported from their rounds.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Which open clues may be the same matter. It is a suggestion: whoever verifies decides.</summary>

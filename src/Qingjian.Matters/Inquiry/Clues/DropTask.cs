@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>撤销任务: the task was dismissed before anybody went. The clue can still be filed, handed on or given another task.</summary>

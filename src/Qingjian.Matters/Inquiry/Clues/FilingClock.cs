@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

@@ -1,8 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

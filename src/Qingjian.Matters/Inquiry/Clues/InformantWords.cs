@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Files;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>当场处罚: the clue is settled without a case, and its filing clock stops.</summary>

@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>不予立案.</summary>

@@ -1,13 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>登记线索 by hand. What the registry knows of the target is taken from it, not typed.</summary>

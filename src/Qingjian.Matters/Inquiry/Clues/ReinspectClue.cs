@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>重新检查: the findings were sent back.</summary>

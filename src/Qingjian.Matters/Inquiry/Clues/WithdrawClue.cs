@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>A clue that is withdrawn as entered by mistake ends without a review, and its filing clock stops.</summary>

@@ -1,10 +1,8 @@
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Judgement;
 using Qingjian.Matters.Forms;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Law;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

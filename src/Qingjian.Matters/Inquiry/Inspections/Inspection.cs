@@ -1,9 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>A correction to a sealed record: beside it, never in it.</summary>

@@ -1,8 +1,4 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>A photo or film of the inspection (评查细则 item 5: object, time, place, who shot it, what it proves).</summary>

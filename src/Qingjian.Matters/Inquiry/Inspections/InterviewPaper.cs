@@ -1,4 +1,3 @@
-using Qingjian.Platform.Papers;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Matters.Inquiry.Inspections;

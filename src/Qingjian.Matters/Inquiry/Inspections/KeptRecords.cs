@@ -1,9 +1,6 @@
-using System.Text;
 using System.Text.Json.Nodes;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>An officer cannot be in two places at once: records of the same officer may not overlap.</summary>

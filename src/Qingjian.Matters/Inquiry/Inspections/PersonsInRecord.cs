@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Identity and telephone numbers of people in a record: whole for those who carry the matter on, masked for other readers.</summary>

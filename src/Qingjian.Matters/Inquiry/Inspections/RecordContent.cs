@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

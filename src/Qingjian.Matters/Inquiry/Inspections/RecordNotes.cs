@@ -1,6 +1,4 @@
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,7 +1,3 @@
-using System.Globalization;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>The record as a paper (DOC04), made of what was sealed and nothing else.</summary>

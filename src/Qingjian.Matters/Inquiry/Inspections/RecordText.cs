@@ -1,10 +1,8 @@
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

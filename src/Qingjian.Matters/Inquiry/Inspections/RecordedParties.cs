@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <inheritdoc cref="IRecordedParties"/>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>What a record still lacks before it can be sealed: the required fields of DOC04 and the marks of the case-file review.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>签名: a signature on exactly the present content, or the note that the party refused (办法30 art 28).</summary>

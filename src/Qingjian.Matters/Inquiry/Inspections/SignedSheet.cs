@@ -1,7 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

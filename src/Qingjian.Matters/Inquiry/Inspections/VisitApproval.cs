@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

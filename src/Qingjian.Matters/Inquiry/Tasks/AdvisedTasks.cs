@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

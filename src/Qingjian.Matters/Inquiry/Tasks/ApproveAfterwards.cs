@@ -1,7 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Gives the task of a visit that was made at once its 行政检查审批表, where the case file looks for it. No notice is issued for a past day.</summary>

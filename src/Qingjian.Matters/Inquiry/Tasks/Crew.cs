@@ -1,6 +1,4 @@
 using System.Linq.Expressions;
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

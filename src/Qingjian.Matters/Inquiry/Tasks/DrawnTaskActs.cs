@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>撤销 of a drawn task before anybody went: its draw is void, or another object was drawn in its place.</summary>

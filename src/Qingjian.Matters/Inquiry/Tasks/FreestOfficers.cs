@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The order in which officers are proposed for a visit, the same for a complaint and for a task.</summary>

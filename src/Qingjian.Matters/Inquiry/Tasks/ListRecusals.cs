@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The declared interests: one sees one's own, who dispatches sees all of the area.</summary>

@@ -1,8 +1,5 @@
 using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

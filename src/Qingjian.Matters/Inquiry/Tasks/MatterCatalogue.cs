@@ -1,5 +1,3 @@
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>执法事项目录, as <c>law/enforcement-matters</c> says: what is inspected, at which sources, by whom and how often.</summary>

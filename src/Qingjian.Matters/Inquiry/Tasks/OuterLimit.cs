@@ -1,6 +1,4 @@
-using System.Globalization;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

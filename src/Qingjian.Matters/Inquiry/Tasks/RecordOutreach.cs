@@ -1,7 +1,4 @@
 using Qingjian.Matters.Inquiry.Outreach;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 

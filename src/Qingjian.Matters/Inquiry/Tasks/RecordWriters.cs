@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>A certificate lets somebody go on a visit, but only an officer's post lets him write its record.</summary>

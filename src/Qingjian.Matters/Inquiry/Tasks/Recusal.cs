@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>回避 (办法30 art 6): an officer declared an interest in an enterprise; he is not offered for it while this stands.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>重算期限: a step that was stored with too early a deadline gets the right one, and is no longer escalated for the wrong one.</summary>

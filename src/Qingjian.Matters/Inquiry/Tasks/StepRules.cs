@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>What the bureau's own rule asks of the present step of a task.</summary>

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Counts tasks by state and result. Each officer knows of other planned visits, so his counts are his own. But nearly all tasks are closed, and

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>How a task stands in inbox and workbench.</summary>

@@ -1,9 +1,6 @@
 using Qingjian.Matters.Inquiry.Alerts;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.OffSite;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Inquiry.Tasks.TaskState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -61,7 +58,7 @@ internal static class TaskLife
     public static readonly TaskState[] Ended = [Dismissed, Closed];
 
     /// <summary>States in which a further clue may join.</summary>
-    public static readonly TaskState[] Joinable = [Initiated, Triaged, Dispatched, Returned, Accepted, OnSite, Rework];
+    public static readonly TaskState[] Joinable = [Initiated, Triaged, Dispatched, Returned, TaskState.Accepted, OnSite, Rework];
 
     private static readonly TaskState[] Running = [.. Enum.GetValues<TaskState>().Except(Ended)];
 
@@ -78,13 +75,13 @@ internal static class TaskLife
         .House<TakeRemote, Visit>("remote-result", "非现场检查结果", From(Remote).To(Feedback))
         .House<JoinVisit, JoinVisit.With>("join-visit", "一并检查", From(Initiated, Triaged, Returned).To(Dismissed))
         .House<HurryTask, HurryTask.For>("hurry", "转入战时", From(Running))
-        .House<ScanVisit, ScanVisit.Seen>("scan", "扫码核验", From(Dispatched, Accepted, OnSite, Feedback, Verified, Closed))
+        .House<ScanVisit, ScanVisit.Seen>("scan", "扫码核验", From(Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Closed))
         .House<RateVisit, RateVisit.Request>("rate", "评价", From(Feedback, Verified, Closed))
         .Act<RecordOutreach, RecordOutreach.Request>("outreach", "登记普法", Duty.HandleTasks, From(OnSite, Feedback, Verified))
-        .Act<ReassignTask, ReassignTask.Request>("reassign", "改派", Duty.DispatchTasks, From(Dispatched, Accepted).To(Dispatched))
-        .Act<AcceptTask, Plain>("accept", "接受", Duty.HandleTasks, From(Dispatched).To(Accepted))
-        .House<BeginInspection, BeginInspection.Request>("arrive", "到达现场", From(Accepted, Rework).To(OnSite), Duty.Inspect)
-        .House<ApproveAfterwards, ApproveAfterwards.Form>("approve-afterwards", "补办审批", From(Accepted, OnSite, Feedback, Rework, Verified, Closed))
+        .Act<ReassignTask, ReassignTask.Request>("reassign", "改派", Duty.DispatchTasks, From(Dispatched, TaskState.Accepted).To(Dispatched))
+        .Act<AcceptTask, Plain>("accept", "接受", Duty.HandleTasks, From(Dispatched).To(TaskState.Accepted))
+        .House<BeginInspection, BeginInspection.Request>("arrive", "到达现场", From(TaskState.Accepted, Rework).To(OnSite), Duty.Inspect)
+        .House<ApproveAfterwards, ApproveAfterwards.Form>("approve-afterwards", "补办审批", From(TaskState.Accepted, OnSite, Feedback, Rework, Verified, Closed))
         .House<ArriveByPhone, ArriveByPhone.Arrival>("arrive-by-phone", "到达现场", From(ArriveByPhone.Possible).To(OnSite))
         .Act<SupplementFeedback, SupplementFeedback.Request>("giveFeedback", "补充反馈", Duty.Inspect, From(Rework).To(Feedback), path: "feedback")
         .Act<VerifyTask, Remarked>("verify", "核验通过", Duty.TriageClues, From(Feedback).To(Verified))
@@ -94,21 +91,21 @@ internal static class TaskLife
         .Chain("finish", "核验通过并办结", "verify", "close")
         .House<EndTaskWithCase, EndTaskWithCase.CaseClosed>("endWithCase", "随案办结", From(Feedback, Verified).To(Closed))
         .Act<SendBackTask, Reasoned>("sendBack", "退回返工", Duty.TriageClues, From(Feedback).To(Rework), path: "send-back")
-        .Act<ReturnTask, Reasoned>("return", "退回", Duty.HandleTasks, From(Dispatched, Accepted).To(Returned))
-        .Act<FindNobodyIn, Reasoned>("nobody-in", "上门无人", Duty.HandleTasks, From(Accepted).To(Returned))
-        .Act<TransferTask, TransferTask.Request>("transfer", "转办", Duty.DispatchTasks, From(Triaged, Dispatched, Accepted, Returned).To(Triaged))
-        .Act<ExtendTask, ExtendTask.Request>("extend", "延期", Duty.DispatchTasks, From(Triaged, Dispatched, Accepted, OnSite, Rework))
+        .Act<ReturnTask, Reasoned>("return", "退回", Duty.HandleTasks, From(Dispatched, TaskState.Accepted).To(Returned))
+        .Act<FindNobodyIn, Reasoned>("nobody-in", "上门无人", Duty.HandleTasks, From(TaskState.Accepted).To(Returned))
+        .Act<TransferTask, TransferTask.Request>("transfer", "转办", Duty.DispatchTasks, From(Triaged, Dispatched, TaskState.Accepted, Returned).To(Triaged))
+        .Act<ExtendTask, ExtendTask.Request>("extend", "延期", Duty.DispatchTasks, From(Triaged, Dispatched, TaskState.Accepted, OnSite, Rework))
         .Act<UrgeTask, Reasoned>("urge", "督办", Duty.TriageClues, From(Running))
         .Act<DismissTask, Reasoned>("dismiss", "撤销", Duty.TriageClues, From(Initiated, Triaged, Returned).To(Dismissed))
         .Act<FillStepForm, FillStepForm.Request>("fill", "填写环节表单", Duty.ReadClues, From(Initiated, Triaged, Returned, Dispatched, Feedback, Verified))
         .Act<InviteToTask, InviteToTask.Request>("invite", "协同或抄送", Duty.DispatchTasks, From(Running))
         .Act<NoteOnTask, NoteOnTask.Request>("note", "登记协同情况", Duty.RegisterClues, From(OnSite, Feedback, Verified, Rework))
         .ForGuests()
-        .House<DismissTask, Reasoned>("call-off", "撤销", From(Dispatched, Accepted, Remote).To(Dismissed))
-        .House<ResendTask, ResendTask.Visit>("resend", "重新派发", From(Dispatched, Accepted).To(Dispatched).Or(Triaged))
+        .House<DismissTask, Reasoned>("call-off", "撤销", From(Dispatched, TaskState.Accepted, Remote).To(Dismissed))
+        .House<ResendTask, ResendTask.Visit>("resend", "重新派发", From(Dispatched, TaskState.Accepted).To(Dispatched).Or(Triaged))
         .House<JoinTask, JoinTask.Further>("join", "并入线索", From(Joinable))
         .House<TakeFeedback, Visit>("feedback", "反馈", From(OnSite).To(Feedback))
-        .House<LeaveSite, LeaveSite.Discarded>("leave", "离场", From(OnSite).To(Accepted))
+        .House<LeaveSite, LeaveSite.Discarded>("leave", "离场", From(OnSite).To(TaskState.Accepted))
         .House<RetimeTask, Plain>("retime", "重算期限", From(Running))
         .House<CallOffDrawnTask, Reasoned>("call-off-drawn", "撤销", From(CallOffDrawnTask.Coming).To(Dismissed))
         .House<RecallDrawnTask, RecallDrawnTask.Request>("recall-drawn", "收回重排", From(CallOffDrawnTask.Coming).To(Triaged))

@@ -1,4 +1,3 @@
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Inquiry.Tasks.TaskState;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
@@ -9,7 +8,7 @@ internal static class TaskStages
     private static readonly (string Key, string Word, TaskState[] States)[] All =
     [
         ("toDispatch", "待派发", [Initiated, Triaged, Returned]),
-        ("toVisit", "待检查", [Dispatched, Accepted]),
+        ("toVisit", "待检查", [Dispatched, TaskState.Accepted]),
         ("visiting", "检查中", [OnSite, Remote, Rework]),
         ("toReview", "待核验办结", [Feedback, Verified]),
         ("ended", "已办结", TaskLife.Ended),

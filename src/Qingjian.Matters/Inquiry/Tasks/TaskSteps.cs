@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>How long each step of a task may take, as <c>law/task-steps</c> says.</summary>

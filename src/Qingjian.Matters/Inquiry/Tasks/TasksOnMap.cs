@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Tasks that have not ended on the map.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using static Qingjian.Matters.Inquiry.Tasks.TaskState;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
@@ -15,7 +12,7 @@ internal sealed record VisitCaps(int KeyUnit, int Other);
 internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law)
 {
     /// <summary>States in which officers are sent, or were.</summary>
-    private static readonly TaskState[] Sent = [Dispatched, Accepted, OnSite, Feedback, Verified, Rework, Closed];
+    private static readonly TaskState[] Sent = [Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Rework, Closed];
 
     /// <param name="Made">Visits of the year, other than the one asked about.</param>
     /// <param name="Cap">Most in a year.</param>

@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Papers;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

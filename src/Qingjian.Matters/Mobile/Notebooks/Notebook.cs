@@ -1,10 +1,6 @@
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Packs;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

@@ -1,9 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>What is odd about the time and place of a note. It is marked and never dropped: a browser cannot tell a false place, a reader can.</summary>

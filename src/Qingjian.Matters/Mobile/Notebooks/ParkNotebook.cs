@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>未能入卷: the notebook is whole and gets its receipt; a person decides what becomes of it.</summary>

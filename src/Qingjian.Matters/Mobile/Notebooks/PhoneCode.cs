@@ -1,7 +1,4 @@
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mobile.Phones;
-using Qingjian.Registry.Contract;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

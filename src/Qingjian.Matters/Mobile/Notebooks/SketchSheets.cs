@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 

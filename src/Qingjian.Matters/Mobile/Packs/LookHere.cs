@@ -1,11 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mending;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Packs;
 

@@ -1,10 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Matters.Mobile.Phones;
 

@@ -1,11 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Mobile.Notebooks;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

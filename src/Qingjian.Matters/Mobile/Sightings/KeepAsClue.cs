@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>No record will come of it, and what was seen goes to the initial review like any clue.</summary>

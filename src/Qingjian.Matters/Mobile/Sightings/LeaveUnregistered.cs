@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>不需建档: what was inspected is no standing source, and its officers are no longer reminded.</summary>

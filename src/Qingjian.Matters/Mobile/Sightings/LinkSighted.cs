@@ -1,10 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mending;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>不予批准: the signed text stays in its notebook and enters no file. What was seen becomes a clue, with all its photos.</summary>

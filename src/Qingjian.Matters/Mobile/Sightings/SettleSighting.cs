@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

@@ -1,9 +1,5 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

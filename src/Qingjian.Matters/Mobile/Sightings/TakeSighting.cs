@@ -1,12 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Phones;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
 /// <summary>How alarm conditions lie in the tables.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
 /// <summary>报警条件 of an area, with how many outlets each is raised for now.</summary>

@@ -1,10 +1,6 @@
 using System.Diagnostics;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 

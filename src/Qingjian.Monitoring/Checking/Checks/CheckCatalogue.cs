@@ -1,7 +1,6 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Vocabulary;
 using Medium = Qingjian.Vocabulary.Medium;
 using Severity = Qingjian.Judgement.Severity;
 

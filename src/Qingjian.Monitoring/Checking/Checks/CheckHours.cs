@@ -1,12 +1,9 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Ledgers;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Checking.Checks;

@@ -5,9 +5,7 @@ using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Checking.Checks;

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Globalization;
 using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Checking.Checks;

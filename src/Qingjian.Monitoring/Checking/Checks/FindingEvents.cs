@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

@@ -1,13 +1,10 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using FactorSeries = Qingjian.Judgement.FactorSeries;
 
 namespace Qingjian.Monitoring.Checking.Checks;

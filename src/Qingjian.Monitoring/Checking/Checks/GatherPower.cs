@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using FactorSeries = Qingjian.Judgement.FactorSeries;
 
 namespace Qingjian.Monitoring.Checking.Checks;

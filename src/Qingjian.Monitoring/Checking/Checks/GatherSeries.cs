@@ -4,7 +4,6 @@ using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using FactorSeries = Qingjian.Judgement.FactorSeries;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 using Medium = Qingjian.Vocabulary.Medium;

@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

@@ -1,12 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Morning;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

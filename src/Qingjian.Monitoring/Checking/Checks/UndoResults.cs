@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Devices.Laboratory;
 using Qingjian.Platform.Undo;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Exceedance;
 

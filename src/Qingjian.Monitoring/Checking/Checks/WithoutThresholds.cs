@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Rules;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 

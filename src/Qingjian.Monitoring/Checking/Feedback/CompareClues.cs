@@ -2,7 +2,6 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 
 namespace Qingjian.Monitoring.Checking.Feedback;

@@ -1,8 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Checks;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 

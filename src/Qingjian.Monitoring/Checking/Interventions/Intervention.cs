@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Checking.Interventions;
 
 /// <summary>What kind of hand was laid on data.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Checking.Interventions;
 
 /// <summary>干预留痕: every hand on data in one list, by risk. There is no act that changes a trace.</summary>

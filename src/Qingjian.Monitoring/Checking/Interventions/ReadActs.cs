@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Audit;
 using Qingjian.Registry.Contract;

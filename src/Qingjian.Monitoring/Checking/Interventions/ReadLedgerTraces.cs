@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Checking.Ledgers;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Judging.Exceedance;

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Judging.Unjudged;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;

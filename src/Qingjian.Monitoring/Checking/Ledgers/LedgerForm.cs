@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;

@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
 /// <summary>物料衡算 as a list: every balanced day with its arithmetic, whether it agrees or not.</summary>

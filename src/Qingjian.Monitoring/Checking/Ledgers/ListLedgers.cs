@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
 /// <summary>台账 as a list: the rows in force, with what their balance came to. The enterprise sees its own, officers those of their area.</summary>

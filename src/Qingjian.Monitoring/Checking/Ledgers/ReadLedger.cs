@@ -1,11 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
 /// <summary>The history of an outlet's day: what was entered and corrected, and what each balance came to.</summary>

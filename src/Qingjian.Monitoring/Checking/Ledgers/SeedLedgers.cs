@@ -1,8 +1,5 @@
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;
 

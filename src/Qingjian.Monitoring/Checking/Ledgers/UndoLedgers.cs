@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Undo;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Checking.Checks;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

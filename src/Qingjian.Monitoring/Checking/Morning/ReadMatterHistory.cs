@@ -1,8 +1,4 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

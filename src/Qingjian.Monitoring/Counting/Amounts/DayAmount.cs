@@ -1,6 +1,4 @@
-using System.Globalization;
 using Qingjian.Judgement;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 

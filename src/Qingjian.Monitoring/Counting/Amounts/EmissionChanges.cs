@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 

@@ -1,7 +1,6 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 

@@ -1,9 +1,5 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Judging.Spans;
 
 namespace Qingjian.Monitoring.Counting.Amounts;

@@ -4,7 +4,6 @@ using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,11 +1,9 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Outages;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using Rulebook = Qingjian.Judgement.Rulebook;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>What is known about an interval without hour values.</summary>

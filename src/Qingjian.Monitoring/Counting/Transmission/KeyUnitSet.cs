@@ -1,7 +1,5 @@
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

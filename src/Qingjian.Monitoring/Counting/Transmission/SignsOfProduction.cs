@@ -1,5 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Counting.Transmission;

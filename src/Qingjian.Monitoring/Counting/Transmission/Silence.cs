@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>A stretch of time in which a logger said nothing, long enough for an order.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
 /// <summary>Who had a sample taken and why.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
 /// <summary>What an enterprise had published of its own monitoring of one year, on the day on which somebody looked.</summary>

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 

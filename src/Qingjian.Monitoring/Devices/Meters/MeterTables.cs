@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Devices.Meters.Controls;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 

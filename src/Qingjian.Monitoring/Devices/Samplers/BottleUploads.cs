@@ -1,12 +1,9 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.Globalization;
-using System.Text;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Files;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>Writes who held a sample, with seal, remark and photos.</summary>

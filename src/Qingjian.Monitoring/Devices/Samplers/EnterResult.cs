@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>出具检测结果: it then shows at the verdict that led to the sample.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>交接: somebody else holds it from now on.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>自动采样器 with what is in their bottles.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>What happens to a sample that nobody takes: it is past keeping, or its bottle is filled again.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>实验室接收. A seal that is not the one put on is not refused but has to be explained: the laboratory saw what it saw.</summary>

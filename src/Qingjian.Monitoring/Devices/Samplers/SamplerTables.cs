@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Devices.Samplers;
 
 /// <summary>How the rows of automatic sampling lie in the tables.</summary>

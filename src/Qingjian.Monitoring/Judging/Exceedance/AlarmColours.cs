@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
 /// <summary>The four colours by which the rules grade an exceedance or an alarm.</summary>

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Marks;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,11 +1,9 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

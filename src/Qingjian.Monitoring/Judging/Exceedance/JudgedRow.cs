@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;
 

@@ -1,7 +1,5 @@
-using System.Globalization;
 using Qingjian.Judgement;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules;
-using Qingjian.Platform.Papers;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,14 +1,6 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Spans;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Platform.Facts;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

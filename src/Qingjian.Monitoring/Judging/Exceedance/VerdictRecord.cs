@@ -1,9 +1,6 @@
 using System.Linq.Expressions;
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 

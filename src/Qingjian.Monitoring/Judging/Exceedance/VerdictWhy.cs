@@ -1,9 +1,7 @@
-using System.Globalization;
 using System.Text.Json;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Rules;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

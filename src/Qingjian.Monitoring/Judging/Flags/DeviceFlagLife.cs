@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Monitoring.Judging.Flags.DeviceFlagState;
 
 namespace Qingjian.Monitoring.Judging.Flags;

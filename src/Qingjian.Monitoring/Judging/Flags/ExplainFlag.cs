@@ -1,7 +1,4 @@
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 

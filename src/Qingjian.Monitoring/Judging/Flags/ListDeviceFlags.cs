@@ -1,6 +1,4 @@
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 

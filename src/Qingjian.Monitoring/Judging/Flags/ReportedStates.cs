@@ -3,7 +3,6 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Flags;

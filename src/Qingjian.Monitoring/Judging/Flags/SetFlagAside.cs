@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>不予登记: the flag gets no meaning of its own, or loses the one that it had.</summary>

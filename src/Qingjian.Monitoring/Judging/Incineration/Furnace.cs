@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Judging.Incineration;
 
 /// <summary>焚烧炉: what is set for the furnace behind an outlet. Whether there is one, the standard of the outlet says.</summary>

@@ -1,7 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 

@@ -1,9 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 

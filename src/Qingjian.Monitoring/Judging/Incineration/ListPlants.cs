@@ -1,8 +1,4 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Incineration;

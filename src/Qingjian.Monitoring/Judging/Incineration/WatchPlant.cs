@@ -1,13 +1,9 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Marks;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

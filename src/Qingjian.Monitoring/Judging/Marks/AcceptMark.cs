@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>采纳: an officer accepts a mark that waits, or that the data speak against. It takes the place of the one it was made for.</summary>

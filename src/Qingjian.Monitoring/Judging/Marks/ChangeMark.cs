@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>修改 by the enterprise: a further mark in place of this one. One that comes late waits for review, and meanwhile the earlier stands.</summary>

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Schedule;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>A mark that took effect ends in favour of the one made in its place.</summary>

@@ -1,13 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>标记: the enterprise, by the desk or by its own system, says what a stretch of time was. In time and undisputed it takes effect at once.</summary>

@@ -1,7 +1,5 @@
-using System.Globalization;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

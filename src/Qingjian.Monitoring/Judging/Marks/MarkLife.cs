@@ -1,7 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Monitoring.Judging.Marks.MarkState;
 using static Qingjian.Platform.Lives.Way;
 

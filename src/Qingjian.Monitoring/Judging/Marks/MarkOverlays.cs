@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Readings;
 
 namespace Qingjian.Monitoring.Judging.Marks;

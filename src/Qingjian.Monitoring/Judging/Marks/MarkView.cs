@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>不予采纳 by an officer: the mark loses its effect, or never gets one.</summary>

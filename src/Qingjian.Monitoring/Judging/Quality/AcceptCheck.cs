@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Quality;
 
 /// <summary>采纳质控记录: what the enterprise entered takes effect.</summary>

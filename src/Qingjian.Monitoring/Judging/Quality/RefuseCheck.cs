@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Quality;
 
 /// <summary>不予采纳质控记录; one that had taken effect loses it.</summary>

@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,7 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,10 +1,5 @@
-using System.Text;
-using Microsoft.Extensions.Options;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,12 +1,9 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Law;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

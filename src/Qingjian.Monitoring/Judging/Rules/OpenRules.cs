@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,6 +1,4 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 

@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Devices.Meters.Controls;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 

@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Judging.Spans;

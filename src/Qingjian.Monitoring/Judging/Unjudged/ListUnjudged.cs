@@ -1,10 +1,5 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 using Qingjian.Platform.Overview;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;
 

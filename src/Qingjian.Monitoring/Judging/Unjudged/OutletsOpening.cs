@@ -1,9 +1,6 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Guide;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;
 

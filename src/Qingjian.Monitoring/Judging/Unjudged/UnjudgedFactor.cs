@@ -1,6 +1,5 @@
 using Qingjian.Hj212;
 using Qingjian.Judgement;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Unjudged;
 

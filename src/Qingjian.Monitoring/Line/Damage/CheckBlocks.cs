@@ -1,10 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Gateway.Seals;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Damage;
 

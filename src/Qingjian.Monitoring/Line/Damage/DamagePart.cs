@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Running;
 
 namespace Qingjian.Monitoring.Line.Damage;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Monitoring.Line.Damage;
 
 internal static class DamagedBlockLife

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Damage;
 
 /// <summary>The block can be read again, as after its file was put back from a backup.</summary>

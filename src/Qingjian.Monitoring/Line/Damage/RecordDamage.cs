@@ -1,10 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Monitoring.Line.Damage;
 

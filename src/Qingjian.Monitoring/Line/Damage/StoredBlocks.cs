@@ -1,7 +1,6 @@
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Damage;
 

@@ -1,10 +1,7 @@
 using System.Security.Cryptography;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Commands;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Enrolling;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Enrolling;
 
 /// <summary>The logger has taken its MN. The request says how that is known.</summary>

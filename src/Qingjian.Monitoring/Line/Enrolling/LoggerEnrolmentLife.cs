@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Monitoring.Line.Enrolling.LoggerEnrolmentState;
 
 namespace Qingjian.Monitoring.Line.Enrolling;

@@ -1,7 +1,5 @@
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Enrolling;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Enrolling;
 
 /// <summary>An enrolled logger asks again, from the address in the request. It was reset and may stand at another plant now, so a person

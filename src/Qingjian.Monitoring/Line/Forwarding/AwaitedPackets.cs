@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>Raw packets that a platform is still to get outlive their time.</summary>

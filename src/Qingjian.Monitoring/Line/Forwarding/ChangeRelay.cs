@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>The new terms hold for what still waits, too.</summary>

@@ -1,9 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Forwarding;
 

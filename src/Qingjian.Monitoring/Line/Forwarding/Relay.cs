@@ -1,7 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Forwarding;
 

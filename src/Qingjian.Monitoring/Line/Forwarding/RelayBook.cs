@@ -1,7 +1,4 @@
 using System.Collections.Concurrent;
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Live;
 
 namespace Qingjian.Monitoring.Line.Forwarding;
 

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Running;
 using Qingjian.Registry.Contract;

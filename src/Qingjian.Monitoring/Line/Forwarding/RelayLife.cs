@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 internal static class RelayLife

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>How the last try to reach a platform went.</summary>

@@ -1,8 +1,5 @@
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Forwarding;
 

@@ -1,11 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
 
 namespace Qingjian.Monitoring.Line.Forwarding;
 

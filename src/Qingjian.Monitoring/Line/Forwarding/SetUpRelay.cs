@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>A platform gets what arrives from now on.</summary>

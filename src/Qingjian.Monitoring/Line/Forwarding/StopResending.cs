@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>No further monitor of the span enters the queue; what is in it goes out.</summary>

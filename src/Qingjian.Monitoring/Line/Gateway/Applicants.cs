@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Hj212;
 using Qingjian.Registry.Contract;
 

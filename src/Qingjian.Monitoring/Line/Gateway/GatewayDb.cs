@@ -1,12 +1,9 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Backfill;
 using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Monitoring.Line.Gateway.Past;
 using Qingjian.Monitoring.Line.Gateway.Quarantine;
 using Qingjian.Monitoring.Line.Gateway.Seals;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway;
 

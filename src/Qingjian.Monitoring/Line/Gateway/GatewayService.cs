@@ -1,13 +1,10 @@
 using System.Diagnostics;
-using System.Text;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Gateway;

@@ -1,13 +1,7 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Sharing;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Monitoring.Line.Gateway;
 

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Monitoring.Line.Gateway;
 
 /// <summary>The count of strangers' packets that were not kept, summed over all programs of the house and over restarts.</summary>

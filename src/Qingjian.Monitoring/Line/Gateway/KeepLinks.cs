@@ -1,14 +1,10 @@
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway;
 

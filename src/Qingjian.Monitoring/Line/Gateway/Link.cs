@@ -2,7 +2,6 @@ using System.Net;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Gateway;
 

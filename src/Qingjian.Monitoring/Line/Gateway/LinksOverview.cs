@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Overview;
 
 namespace Qingjian.Monitoring.Line.Gateway;

@@ -1,16 +1,8 @@
-using System.Globalization;
 using System.Net;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Gateway.Seals;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Hj212.Medium;
 

@@ -1,16 +1,9 @@
 using System.Net;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Monitoring.Line.Keys;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Gateway;

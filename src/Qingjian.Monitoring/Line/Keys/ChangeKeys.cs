@@ -1,10 +1,8 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Registry.Contract;
 

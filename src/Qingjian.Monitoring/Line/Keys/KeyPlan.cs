@@ -1,9 +1,5 @@
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Keys;

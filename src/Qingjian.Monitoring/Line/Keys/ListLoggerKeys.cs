@@ -1,10 +1,5 @@
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Keys;
 

@@ -2,7 +2,6 @@ using System.Buffers;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Moving;
 

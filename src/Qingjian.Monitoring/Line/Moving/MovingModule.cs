@@ -1,5 +1,4 @@
 using Qingjian.Monitoring.Line.Moving;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring;
 

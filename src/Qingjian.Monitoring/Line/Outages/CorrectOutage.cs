@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>Gives an outage other times. The days of the old and of the new times are counted again.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>What was missing is there again: a gateway, or a packet.</summary>

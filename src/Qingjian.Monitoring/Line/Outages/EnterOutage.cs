@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>登记平台中断: the bureau enters an outage that the program did not notice, such as a cut of its own line.</summary>

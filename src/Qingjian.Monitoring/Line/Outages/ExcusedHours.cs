@@ -1,8 +1,6 @@
-using System.Globalization;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Outages;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>Enterprises read it too: it is what excuses them.</summary>

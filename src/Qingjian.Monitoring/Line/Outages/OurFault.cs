@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>The time that no enterprise answers for: the outages that are ours. Where they overlap, the time counts once.</summary>

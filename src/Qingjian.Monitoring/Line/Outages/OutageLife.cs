@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Monitoring.Line.Outages.OutageState;
 
 namespace Qingjian.Monitoring.Line.Outages;

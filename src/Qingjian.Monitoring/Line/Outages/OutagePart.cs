@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Running;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Outages;
 

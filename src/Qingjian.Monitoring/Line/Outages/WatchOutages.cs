@@ -1,12 +1,8 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Running;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Outages;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Outages;
 
 /// <summary>Takes back an outage that was entered by mistake.</summary>

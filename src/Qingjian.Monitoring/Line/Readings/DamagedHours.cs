@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Readings;
 

@@ -1,14 +1,11 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Monitoring.Line.Readings;

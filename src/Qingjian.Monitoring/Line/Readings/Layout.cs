@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Monitoring.Line.Readings;
 
 /// <summary>Which values a packed part holds, in order: stored once for thousands of rows. Written

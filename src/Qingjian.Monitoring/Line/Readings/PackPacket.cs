@@ -1,4 +1,3 @@
-using System.Text;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Qingjian.Monitoring.Line.Storage;
 
 namespace Qingjian.Monitoring.Line.Readings;

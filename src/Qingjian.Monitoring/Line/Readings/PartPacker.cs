@@ -1,4 +1,3 @@
-using System.Text;
 using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Line.Readings;

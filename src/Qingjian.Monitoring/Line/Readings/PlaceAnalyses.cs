@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Contract;
 

@@ -3,7 +3,6 @@ using Npgsql;
 using NpgsqlTypes;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Readings;
 

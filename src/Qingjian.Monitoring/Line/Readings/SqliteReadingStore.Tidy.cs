@@ -1,4 +1,3 @@
-using System.Text;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Storage;
 

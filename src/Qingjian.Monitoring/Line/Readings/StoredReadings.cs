@@ -1,5 +1,4 @@
 using System.Collections.ObjectModel;
-using System.Globalization;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Storage;
 

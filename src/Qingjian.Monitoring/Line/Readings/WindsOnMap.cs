@@ -1,8 +1,6 @@
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Readings;
 

@@ -5,7 +5,6 @@ using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Sharing;
 

@@ -5,8 +5,6 @@ using Npgsql;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Sharing;
 

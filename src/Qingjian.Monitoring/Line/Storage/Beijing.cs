@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Storage;
 
 /// <summary>Beijing time (UTC+8, no daylight saving) as the packets write it, and instants.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Monitoring.Line.Storage;
 
 /// <summary>Plain SQL for a row of each logger or outlet, on both engines.</summary>

@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using Npgsql;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Storage;
 

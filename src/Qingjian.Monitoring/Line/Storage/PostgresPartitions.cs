@@ -1,6 +1,4 @@
-using System.Globalization;
 using Npgsql;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Storage;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Line.Storage;
 
 /// <summary>Bytes of tables, indexes included.</summary>

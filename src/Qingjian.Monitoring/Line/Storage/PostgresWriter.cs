@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Npgsql;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Storage;
 

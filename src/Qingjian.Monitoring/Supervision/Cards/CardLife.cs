@@ -1,7 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Monitoring.Supervision.Cards.CardState;
 using static Qingjian.Platform.Lives.Way;
 

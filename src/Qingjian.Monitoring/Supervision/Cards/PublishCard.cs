@@ -1,6 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Cards;
 

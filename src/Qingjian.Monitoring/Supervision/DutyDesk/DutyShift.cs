@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Somebody on a shift.</summary>

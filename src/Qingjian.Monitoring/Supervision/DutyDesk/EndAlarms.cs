@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Makes the shifts of a stretch of days from a pattern: each day has the same shifts, and people take turns in the order given.</summary>

@@ -1,17 +1,11 @@
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 

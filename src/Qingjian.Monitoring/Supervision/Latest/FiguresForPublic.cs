@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Amounts;
@@ -8,7 +7,6 @@ using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
@@ -6,10 +5,7 @@ using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 

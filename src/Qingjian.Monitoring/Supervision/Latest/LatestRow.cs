@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 

@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Lives;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>办结: what came of the clue is fed back, or an early warning has done its work.</summary>

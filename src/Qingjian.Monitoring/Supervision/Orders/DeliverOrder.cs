@@ -1,5 +1,4 @@
 using Qingjian.Platform.OfficialSeals;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

@@ -1,7 +1,6 @@
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

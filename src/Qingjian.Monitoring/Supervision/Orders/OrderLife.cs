@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Monitoring.Supervision.Orders.OrderState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -51,19 +48,19 @@ internal static class OrderLife
         "督办单",
         refusal: "order-act-not-allowed"
     )
-        .Act<AnswerOrder, AnswerOrder.Request>("answer", "反馈", Duty.AnswerOrders, From(Reminded, Issued, SentBack).To(Answered))
-        .Act<AcceptOrder, CheckOrder.Request>("accept", "采纳", Duty.CheckOrders, From(Answered).To(Accepted))
+        .Act<AnswerOrder, AnswerOrder.Request>("answer", "反馈", Duty.AnswerOrders, From(Reminded, OrderState.Issued, SentBack).To(Answered))
+        .Act<AcceptOrder, CheckOrder.Request>("accept", "采纳", Duty.CheckOrders, From(Answered).To(OrderState.Accepted))
         .Act<SendBackOrder, CheckOrder.Request>("send-back", "退回", Duty.CheckOrders, From(Answered).To(SentBack))
-        .Act<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Duty.CheckOrders, From(Issued, SentBack, Answered).To(Upheld))
-        .Act<UrgeOrder, UrgeOrder.Request>("urge", "催办", Duty.CheckOrders, From(Issued, SentBack, Answered), closed: "nothing-to-urge")
-        .Act<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Duty.CheckOrders, From(Reminded, Issued, SentBack, Answered).To(Withdrawn))
-        .House<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(Issued, SentBack))
+        .Act<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Duty.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
+        .Act<UrgeOrder, UrgeOrder.Request>("urge", "催办", Duty.CheckOrders, From(OrderState.Issued, SentBack, Answered), closed: "nothing-to-urge")
+        .Act<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Duty.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
+        .House<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(OrderState.Issued, SentBack))
         .House<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
         .House<CloseOrder, CloseOrder.Result>("close", "办结", From(Reminded, Upheld, Closed).To(Closed));
 
     /// <summary>States that wait for the enterprise.</summary>
-    public static readonly OrderState[] Waiting = [Issued, SentBack];
+    public static readonly OrderState[] Waiting = [OrderState.Issued, SentBack];
 
     /// <summary>States in which nothing more is to be done by monitoring.</summary>
-    public static readonly OrderState[] Done = [Accepted, Upheld, Closed, Withdrawn];
+    public static readonly OrderState[] Done = [OrderState.Accepted, Upheld, Closed, Withdrawn];
 }

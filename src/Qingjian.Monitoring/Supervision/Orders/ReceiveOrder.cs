@@ -1,12 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>签收: the first opening by the enterprise or by a bureau is kept. Doing it again changes nothing.</summary>

@@ -3,7 +3,6 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Incineration;
 using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

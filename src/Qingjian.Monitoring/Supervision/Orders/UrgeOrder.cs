@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>催办: the next level urges the bureau whose check, or the enterprise whose answer, is due.</summary>

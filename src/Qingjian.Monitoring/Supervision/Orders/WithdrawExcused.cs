@@ -1,11 +1,7 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Outages;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>撤销: the order should not have been, or has lost its ground.</summary>

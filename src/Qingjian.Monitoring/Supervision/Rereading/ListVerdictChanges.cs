@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Monitoring.Supervision.Rereading;
 
 internal static class ListVerdictChanges

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Monitoring.Supervision.Rereading;
 
 /// <summary>How far the flags of stored values have been read again from the raw packets.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using static Qingjian.Monitoring.Supervision.Rereading.VerdictChangeState;
 
 namespace Qingjian.Monitoring.Supervision.Rereading;

@@ -1,13 +1,6 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
 using Qingjian.Monitoring.Supervision.Cards;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Overview;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Screen;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Incineration;
@@ -7,7 +6,6 @@ using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Monitoring.Supervision.Latest;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Screen;
 

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry.Contract;
 

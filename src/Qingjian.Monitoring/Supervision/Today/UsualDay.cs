@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Supervision.Today;
 

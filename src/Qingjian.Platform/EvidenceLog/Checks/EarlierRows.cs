@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Entries;
 using Qingjian.Platform.Storage;
 

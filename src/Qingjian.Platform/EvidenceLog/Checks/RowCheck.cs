@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.Storage;

@@ -1,5 +1,3 @@
-using System.Text;
-using Microsoft.Extensions.Options;
 using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;

@@ -1,4 +1,3 @@
-using System.Text;
 using Npgsql;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;

@@ -1,8 +1,6 @@
-using System.Globalization;
 using MetadataExtractor;
 using MetadataExtractor.Formats.Exif;
 using MetadataExtractor.IO;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Files.Containers;
 

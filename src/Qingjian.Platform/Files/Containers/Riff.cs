@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Files.Containers;
 
 /// <summary>AVI and WAV: chunks within chunks.</summary>

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Qingjian.Platform.Files.Containers;
 
 /// <summary>A file of any length read in small pieces. Whatever lies beyond its end is named as a cut file.</summary>

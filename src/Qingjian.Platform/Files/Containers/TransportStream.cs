@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Globalization;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Files.Containers;
 

@@ -3,7 +3,6 @@ using Qingjian.Platform.Files;
 using Qingjian.Platform.Signing;
 using Qingjian.Platform.Stamping;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.OfficialSeals;
 

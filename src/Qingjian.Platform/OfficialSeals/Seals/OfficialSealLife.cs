@@ -1,6 +1,5 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.OfficialSeals.OfficialSealState;
 
 namespace Qingjian.Platform.OfficialSeals;

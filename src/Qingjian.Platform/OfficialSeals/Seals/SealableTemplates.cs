@@ -1,8 +1,6 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Stamping;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.OfficialSeals;
 

@@ -1,7 +1,6 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Papers;
-using Qingjian.Vocabulary;
 using static Qingjian.Platform.OfficialSeals.CountersignatureState;
 
 namespace Qingjian.Platform.OfficialSeals;

@@ -1,7 +1,6 @@
 using PdfSharp.Pdf;
 using PdfSharp.Pdf.IO;
 using Qingjian.Platform.Files;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Papers;
 

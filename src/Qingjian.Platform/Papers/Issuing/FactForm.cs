@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>A paper that is a form of facts, one below the other.</summary>

@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>Knows the kinds of papers, <c>law/documents</c>.</summary>

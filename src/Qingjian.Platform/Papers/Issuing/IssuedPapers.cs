@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Papers;

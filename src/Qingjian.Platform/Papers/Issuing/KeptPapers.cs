@@ -1,5 +1,3 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Storage;
 

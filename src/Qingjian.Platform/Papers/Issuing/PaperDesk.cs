@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
 using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Papers;
 

@@ -1,6 +1,5 @@
 using System.Security;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 
 namespace Qingjian.Platform.Papers;
 

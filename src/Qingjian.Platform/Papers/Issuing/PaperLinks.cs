@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Storage;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>An agency may have given numbers that the restored data lack. The row stays until somebody has said where its series go on.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>How one agency writes the numbers of one series, e.g. 郑环罚决字〔2021〕019号. The count goes on whatever the form.</summary>

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using DocumentFormat.OpenXml;
-using Qingjian.Vocabulary;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Qingjian.Platform.Papers;

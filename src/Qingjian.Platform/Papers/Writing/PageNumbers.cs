@@ -1,4 +1,3 @@
-using System.Text;
 using PdfSharp.Drawing;
 using PdfSharp.Pdf;
 

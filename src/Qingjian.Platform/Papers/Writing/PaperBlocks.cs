@@ -1,7 +1,6 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
-using Qingjian.Vocabulary;
 using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Qingjian.Platform.Papers;

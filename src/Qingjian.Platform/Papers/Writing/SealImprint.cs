@@ -1,4 +1,3 @@
-using System.Text;
 using PdfSharp.Pdf;
 
 namespace Qingjian.Platform.Papers;

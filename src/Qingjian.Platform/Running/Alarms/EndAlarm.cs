@@ -1,5 +1,4 @@
 using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Running.Alarms;
 

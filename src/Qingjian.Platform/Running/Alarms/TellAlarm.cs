@@ -1,4 +1,3 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;

@@ -3,7 +3,6 @@ using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.Asn1.Cms;
 using Org.BouncyCastle.Asn1.Ess;
 using Org.BouncyCastle.X509;
-using Qingjian.Vocabulary;
 using Attribute = Org.BouncyCastle.Asn1.Cms.Attribute;
 using Pkcs = Org.BouncyCastle.Asn1.Pkcs.PkcsObjectIdentifiers;
 

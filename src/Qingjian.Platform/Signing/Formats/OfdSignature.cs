@@ -1,9 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
-using System.Text;
 using System.Xml.Linq;
 using Org.BouncyCastle.Asn1.GM;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

@@ -1,4 +1,3 @@
-using System.Text;
 using ImageMagick;
 using UglyToad.PdfPig;
 using UglyToad.PdfPig.Tokens;

@@ -1,7 +1,5 @@
-using System.Globalization;
 using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.X509;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

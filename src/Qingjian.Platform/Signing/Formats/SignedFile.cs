@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Platform.Signing;
 
 /// <summary>The visible seal. Its page counts from 0, and its place is in millimetres from the top left corner.</summary>

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Org.BouncyCastle.X509;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.HighLevelAPI;
-using Qingjian.Vocabulary;
+using ISession = Net.Pkcs11Interop.HighLevelAPI.ISession;
 
 namespace Qingjian.Platform.Signing;
 

@@ -1,9 +1,6 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Platform.Signing;
 

@@ -1,11 +1,10 @@
-using Microsoft.Extensions.Options;
 using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.HighLevelAPI;
 using Org.BouncyCastle.Asn1;
 using Org.BouncyCastle.Asn1.Nist;
 using Org.BouncyCastle.Asn1.X509;
 using Org.BouncyCastle.X509;
-using Qingjian.Vocabulary;
+using ISession = Net.Pkcs11Interop.HighLevelAPI.ISession;
 
 namespace Qingjian.Platform.Signing;
 

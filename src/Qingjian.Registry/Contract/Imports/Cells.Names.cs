@@ -1,6 +1,3 @@
-using System.Globalization;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract.Imports;
 
 // What is said of things that were looked up by a name, and of values that fill an empty cell.

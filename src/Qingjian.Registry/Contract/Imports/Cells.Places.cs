@@ -1,4 +1,3 @@
-using System.Globalization;
 using NetTopologySuite.Geometries;
 using Qingjian.Platform.Shapes;
 using Coordinates = Qingjian.Vocabulary.Coordinates;

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.Contract.Imports;
 

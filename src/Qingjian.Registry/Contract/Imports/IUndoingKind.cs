@@ -1,4 +1,3 @@
-using Qingjian.Platform.Storage;
 using Qingjian.Platform.Undo;
 
 namespace Qingjian.Registry.Contract.Imports;

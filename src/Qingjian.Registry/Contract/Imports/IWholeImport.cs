@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract.Imports;
 
 /// <summary>A kind whose rows make one thing together, such as a standard. It is taken whole or not at all.</summary>

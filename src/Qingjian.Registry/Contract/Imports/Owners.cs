@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.Contract.Imports;
 
 /// <summary>Finds the enterprise and outlet that a row speaks of: by credit code, permit or full name. Made by <see cref="ISources.Owners"/>.</summary>

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Identity;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,12 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Shows the demo city's accounts on its sign-in page. Answers 404 anywhere else.</summary>

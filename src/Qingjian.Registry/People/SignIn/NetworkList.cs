@@ -1,6 +1,4 @@
 using System.Net;
-using Qingjian.Platform.Edge;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>登录. One answer for wrong name, wrong password, locked and disabled.</summary>

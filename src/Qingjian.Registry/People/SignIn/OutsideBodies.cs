@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People.SignIn;

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>角色权限: the table that the guards ask, in words, and who holds each role today.</summary>

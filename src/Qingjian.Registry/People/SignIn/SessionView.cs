@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Who is signed in, in which post, with which duties.</summary>

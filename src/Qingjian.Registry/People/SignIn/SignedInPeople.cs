@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>The sessions and posts of many people at once.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.People.SignIn;
 
 internal sealed class Superiors(SignInDb db) : ISuperiors

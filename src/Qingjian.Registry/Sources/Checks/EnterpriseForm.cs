@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources.Checks;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources.Checks;
 

@@ -1,7 +1,5 @@
-using System.Globalization;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.Sources.Checks;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 /// <summary>认定, where the score allows it.</summary>

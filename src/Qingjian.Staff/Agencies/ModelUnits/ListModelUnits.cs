@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 internal static class ListModelUnits

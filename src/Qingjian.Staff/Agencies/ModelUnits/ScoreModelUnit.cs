@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 /// <summary>评审, item by item. The figures of the day are kept with the points, since they move on.</summary>

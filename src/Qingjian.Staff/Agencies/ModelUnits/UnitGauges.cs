@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Careers;
 using Qingjian.Staff.Equipment.Gaps;
 using Qingjian.Staff.Qualifying;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
 /// <summary>撤销称号; the agency may apply anew.</summary>

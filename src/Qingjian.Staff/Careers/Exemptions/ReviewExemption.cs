@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Careers.Exemptions;
 
 /// <summary>核查.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Careers.Mentors;
 
 /// <summary>提交总结, whether all goals were reached or not.</summary>

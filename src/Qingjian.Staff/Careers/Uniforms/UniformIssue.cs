@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Careers.Uniforms;
 
 internal enum UniformState

@@ -1,6 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Equipment.Gaps;

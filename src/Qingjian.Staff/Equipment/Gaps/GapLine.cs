@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment.Gaps;
 
 internal enum GapStanding

@@ -1,10 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Equipment.Gaps;
 
 /// <summary>The rows behind every sum: one for each organisation and kind.</summary>

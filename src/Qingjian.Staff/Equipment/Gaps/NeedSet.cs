@@ -1,6 +1,4 @@
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Edge;
 
 namespace Qingjian.Staff.Equipment.Gaps;
 

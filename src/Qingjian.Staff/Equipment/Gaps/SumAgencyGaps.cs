@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Registry.Contract;
-
 namespace Qingjian.Staff.Equipment.Gaps;
 
 /// <summary>The sums for the tree of agencies: of each organisation alone, and with all below it.</summary>

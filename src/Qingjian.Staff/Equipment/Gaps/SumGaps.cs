@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Equipment.Gaps;

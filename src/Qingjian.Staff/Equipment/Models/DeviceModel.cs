@@ -1,10 +1,6 @@
 using System.Security.Cryptography;
-using System.Text;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Library;
 using Qingjian.Staff.Standard;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Equipment.Models;
 

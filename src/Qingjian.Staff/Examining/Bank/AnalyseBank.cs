@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Staff.Examining.Bank;
 
 /// <summary>The questions of a course over all its marked papers. A question whose words or solution were changed begins anew.</summary>

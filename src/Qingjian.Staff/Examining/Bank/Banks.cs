@@ -1,7 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Training.Courses;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Bank;
 

@@ -1,6 +1,4 @@
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Training.Courses;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Bank;
 

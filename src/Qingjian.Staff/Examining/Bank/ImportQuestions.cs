@@ -1,11 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Training.Courses;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Bank;
 

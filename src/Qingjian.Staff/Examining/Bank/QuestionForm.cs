@@ -1,6 +1,3 @@
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Examining.Bank;
 
 /// <summary>What a question has to be, whether it is typed or imported. Faults are named by the fields of the page's form.</summary>

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Examining.Sittings;
 using Qingjian.Staff.Training;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Exams;
 

@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
 using Qingjian.Staff.Examining.Sittings;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Exams;
 

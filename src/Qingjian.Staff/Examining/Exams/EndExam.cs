@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Examining.Exams;
 
 /// <summary>Its time is over, and the last paper is in.</summary>

@@ -1,8 +1,5 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Examining.Bank;
 using Qingjian.Staff.Qualifying;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Exams;
 

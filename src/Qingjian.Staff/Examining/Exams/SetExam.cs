@@ -1,14 +1,7 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Examining.Bank;
 using Qingjian.Staff.Examining.Sittings;
 using Qingjian.Staff.Training.Courses;
 using Qingjian.Staff.Training.Sessions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Exams;
 

@@ -1,10 +1,4 @@
 using System.Linq.Expressions;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Examining.Sittings;
 using Qingjian.Staff.Training.Sessions;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Staff.Examining.Sittings;
 

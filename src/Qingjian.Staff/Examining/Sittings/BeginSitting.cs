@@ -1,14 +1,6 @@
 using System.Security.Cryptography;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Training;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Sittings;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>Time is up: the house hands in what was saved.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>更正评分: the points of one question. The result follows, and with it certificate and qualification.</summary>

@@ -1,12 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Qualifying;
 using Qingjian.Staff.Standard;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Sittings;
 

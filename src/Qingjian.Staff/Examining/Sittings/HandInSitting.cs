@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>交卷, by the examinee.</summary>

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>The results of the caller's area.</summary>

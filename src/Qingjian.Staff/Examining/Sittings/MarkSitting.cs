@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>阅卷: points for each case analysis.</summary>

@@ -1,7 +1,5 @@
-using Qingjian.Platform.Lives;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Training;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Sittings;
 

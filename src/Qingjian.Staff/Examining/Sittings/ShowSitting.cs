@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
 using Qingjian.Staff.Examining.Bank;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Training;

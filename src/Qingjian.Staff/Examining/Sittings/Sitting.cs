@@ -1,7 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
 using Qingjian.Staff.Examining.Bank;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Examining.Sittings;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Experts.Invitations;
 
 /// <summary>接受邀请: only together with the declaration that he has no interest in the matter.</summary>

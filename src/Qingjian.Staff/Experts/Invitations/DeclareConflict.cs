@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Experts.Invitations;
 
 /// <summary>申明回避: he is not invited to this matter again.</summary>

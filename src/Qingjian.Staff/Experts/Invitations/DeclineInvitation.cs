@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Experts.Invitations;
 
 internal sealed class DeclineInvitation : ActOn<ExpertInvitation, Reasoned>

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
-
 namespace Qingjian.Staff.Experts.Invitations;
 
 /// <summary>Who was asked about what: of all experts, or the log of one.</summary>

@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Bases;
 
 internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Request>

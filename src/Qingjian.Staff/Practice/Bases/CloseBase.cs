@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Bases;
 
 /// <summary>停用: not before every unit that counts on it has had its booking cancelled.</summary>

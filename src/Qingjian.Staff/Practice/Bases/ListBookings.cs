@@ -1,7 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Bases;
 
 internal static class ListBookings

@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Bases;
 
 /// <summary>The bases that the caller sees, each with the seats that are free on the coming days.</summary>

@@ -1,8 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Training;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Practice.Bases;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Runs;
 
 /// <summary>An answer may be changed until the end; nothing says before then whether it is right.</summary>

@@ -1,14 +1,7 @@
 using System.Security.Cryptography;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Practice.Bases;
 using Qingjian.Staff.Practice.Scenes;
 using Qingjian.Staff.Training;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Practice.Runs;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Runs;
 
 internal sealed class CollectRun : ActOn<SceneRun, Plain>

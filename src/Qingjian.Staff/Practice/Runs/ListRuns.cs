@@ -1,8 +1,4 @@
 using System.Linq.Expressions;
-using Microsoft.AspNetCore.Routing;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Staff.Practice.Runs;
 

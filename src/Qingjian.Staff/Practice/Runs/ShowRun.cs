@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
 using Qingjian.Staff.Practice.Scenes;
 
 namespace Qingjian.Staff.Practice.Runs;

@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-
 namespace Qingjian.Staff.Practice.Runs;
 
 /// <summary>Ends the runs whose time is up and whose page was closed.</summary>

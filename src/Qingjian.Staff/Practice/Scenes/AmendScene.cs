@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Scenes;
 
 internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendScene.Request>

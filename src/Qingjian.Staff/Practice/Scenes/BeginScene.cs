@@ -1,11 +1,4 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
 using Qingjian.Staff.Training;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Practice.Scenes;
 

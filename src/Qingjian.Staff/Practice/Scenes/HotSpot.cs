@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Scenes;
 
 internal enum HotSpotKind

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Practice.Scenes;
 
 /// <summary>保存热点: all of them at once, with the pictures that are kept.</summary>

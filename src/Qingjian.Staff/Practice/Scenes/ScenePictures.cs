@@ -1,9 +1,4 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Files;
 using Qingjian.Staff.Library;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Practice.Scenes;
 

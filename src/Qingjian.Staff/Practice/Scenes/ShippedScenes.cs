@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Staff.Practice.Scenes;
 

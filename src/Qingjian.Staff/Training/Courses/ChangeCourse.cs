@@ -1,7 +1,4 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Staff.Qualifying;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Training.Courses;
 

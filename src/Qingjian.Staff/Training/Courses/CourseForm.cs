@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Files;
 using Qingjian.Staff.Qualifying;
 using Qingjian.Staff.Standard;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Training.Courses;
 

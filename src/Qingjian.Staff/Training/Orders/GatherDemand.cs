@@ -1,7 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Staff.Training.Orders;
 
 /// <summary>The orders that wait for the caller's centre, by course; what most people want stands first.</summary>

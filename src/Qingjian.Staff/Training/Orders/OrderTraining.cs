@@ -1,12 +1,5 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 using Qingjian.Staff.Training.Courses;
 using Qingjian.Staff.Training.Sessions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Training.Orders;
 

@@ -1,8 +1,4 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 using Qingjian.Staff.Training.Sessions;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Training.Orders;
 

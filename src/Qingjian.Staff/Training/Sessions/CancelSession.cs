@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
 using Qingjian.Staff.Training.Orders;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Staff.Training.Sessions;
 

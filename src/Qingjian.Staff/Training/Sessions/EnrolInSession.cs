@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>报名: everybody for himself, while there are seats and the session has not ended.</summary>

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>Marks from 1 to 5.</summary>

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>另请讲师: those who enrolled keep their seats.</summary>

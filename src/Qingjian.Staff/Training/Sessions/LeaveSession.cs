@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>取消报名: the seat is free again.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 using Qingjian.Staff.Training.Orders;
 
 namespace Qingjian.Staff.Training.Sessions;

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>评价: once, by somebody who was there. The time line says that he rated, not how.</summary>

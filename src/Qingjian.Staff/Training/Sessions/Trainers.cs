@@ -1,8 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Storage;
-using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>Who gives a session: a colleague, or somebody from outside who is known by name alone.</summary>

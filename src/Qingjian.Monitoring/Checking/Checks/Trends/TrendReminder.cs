@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
 

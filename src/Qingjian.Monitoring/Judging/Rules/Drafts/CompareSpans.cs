@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Spans;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;

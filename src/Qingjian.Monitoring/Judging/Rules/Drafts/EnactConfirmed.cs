@@ -1,10 +1,6 @@
-using System.Text;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

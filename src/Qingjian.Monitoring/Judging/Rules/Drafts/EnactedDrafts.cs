@@ -1,10 +1,8 @@
-using System.Text;
 using Microsoft.Extensions.Logging;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

@@ -1,10 +1,5 @@
 using System.Linq.Expressions;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lists;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 

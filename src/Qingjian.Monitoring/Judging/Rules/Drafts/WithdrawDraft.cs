@@ -1,6 +1,3 @@
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>撤回: the draft stays on the list, to be read only.</summary>

@@ -3,7 +3,6 @@ using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;
 

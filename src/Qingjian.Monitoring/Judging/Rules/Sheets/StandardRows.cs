@@ -1,9 +1,7 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 using Sheet = Qingjian.Monitoring.Judging.Rules.Sheets.StandardSheet;
 
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;

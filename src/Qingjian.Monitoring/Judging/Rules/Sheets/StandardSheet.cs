@@ -4,7 +4,6 @@ using Qingjian.Platform.Law;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Line.Gateway.Addresses;
 
 /// <summary>An address an engineer has found to be a monitor's own.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Line.Gateway.Backfill;
 
 /// <summary>One request of the gateway for missing data, after its end. Never changed.</summary>

@@ -1,9 +1,6 @@
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Access;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Gateway.Backfill;
 

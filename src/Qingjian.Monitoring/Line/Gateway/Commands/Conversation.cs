@@ -1,6 +1,3 @@
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Gateway.Commands;
 
 /// <summary>Where a command stands.</summary>

@@ -1,21 +1,12 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Linq.Expressions;
-using System.Text;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Gateway.Commands;
 

@@ -1,15 +1,9 @@
-using System.Text;
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Sheets;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Gateway.Past;
 

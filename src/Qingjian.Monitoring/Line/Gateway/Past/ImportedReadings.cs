@@ -1,6 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Monitoring.Line.Gateway.Past;
 

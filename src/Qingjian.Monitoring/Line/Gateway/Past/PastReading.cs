@@ -1,5 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway.Past;
 

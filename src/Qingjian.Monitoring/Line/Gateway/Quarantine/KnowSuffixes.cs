@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Live;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
-
 namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 
 /// <summary>Stores the packets that were held while the passwords of their loggers could not be read, once they can.</summary>

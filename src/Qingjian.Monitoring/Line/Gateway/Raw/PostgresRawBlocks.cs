@@ -1,6 +1,5 @@
 using Npgsql;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway.Raw;
 

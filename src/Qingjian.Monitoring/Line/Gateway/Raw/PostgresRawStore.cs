@@ -3,7 +3,6 @@ using System.Data;
 using Npgsql;
 using NpgsqlTypes;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway.Raw;
 

@@ -1,7 +1,6 @@
 using System.Buffers;
 using Npgsql;
 using Qingjian.Monitoring.Line.Storage;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway.Raw;
 

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Monitoring.Line.Gateway.Raw;
 
 internal enum QuarantineState

@@ -1,8 +1,5 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Monitoring.Line.Gateway.Seals;
 

@@ -1,16 +1,7 @@
 using System.Security.Cryptography;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
 using OtpNet;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
 using QRCoder;
 
 namespace Qingjian.Registry.People.SignIn;

@@ -2,7 +2,6 @@ using Org.BouncyCastle.Crypto.Digests;
 using Org.BouncyCastle.Crypto.Macs;
 using Org.BouncyCastle.Crypto.Parameters;
 using OtpNet;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 

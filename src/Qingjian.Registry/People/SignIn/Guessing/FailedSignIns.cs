@@ -1,7 +1,5 @@
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Live;
 using Qingjian.Platform.Measuring;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.People.SignIn;
 

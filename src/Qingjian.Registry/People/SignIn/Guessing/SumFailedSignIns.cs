@@ -1,7 +1,4 @@
-using Microsoft.EntityFrameworkCore;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.People.SignIn;
 

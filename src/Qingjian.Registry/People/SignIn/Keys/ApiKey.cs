@@ -1,8 +1,5 @@
 using System.ComponentModel.DataAnnotations.Schema;
 using System.Security.Cryptography;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Lives;
-
 namespace Qingjian.Registry.People.SignIn;
 
 internal static class ApiKeyLife

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>领取密钥, once for each issue or rotation. One administrator grants the rights and another draws the secret: neither gets a key by himself.</summary>

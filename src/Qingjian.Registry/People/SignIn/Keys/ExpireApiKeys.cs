@@ -1,7 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Lives;
-using Qingjian.Platform.Schedule;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Says on a key that its last day has passed. Its calls are refused from that moment, whenever this runs.</summary>

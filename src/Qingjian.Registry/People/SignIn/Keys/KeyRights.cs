@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Qingjian.Platform.Access;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,11 +1,6 @@
 using System.Collections.Concurrent;
-using System.Globalization;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>调整限额: how often and from where a key may call.</summary>

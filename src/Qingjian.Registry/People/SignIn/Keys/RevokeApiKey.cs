@@ -1,6 +1,4 @@
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 

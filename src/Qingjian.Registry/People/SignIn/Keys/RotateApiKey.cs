@@ -1,7 +1,3 @@
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>轮换: a new secret may be drawn. The old one works on for some hours, so that the other system changes over without a gap.</summary>

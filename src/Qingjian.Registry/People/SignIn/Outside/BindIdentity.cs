@@ -1,14 +1,3 @@
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>绑定统一身份: one subject of the identity service for one account. Names are never compared, since two people may bear the same.</summary>

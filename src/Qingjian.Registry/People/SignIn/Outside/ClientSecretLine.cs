@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Text;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Qingjian.Registry.People.SignIn;

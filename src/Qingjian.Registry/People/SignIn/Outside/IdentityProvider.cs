@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 internal enum IdentityProtocol

@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Qingjian.Platform.Edge;
-using Qingjian.Platform.Storage;
 
 namespace Qingjian.Registry.People.SignIn;
 

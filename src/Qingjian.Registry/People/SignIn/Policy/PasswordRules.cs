@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Identity;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 

@@ -1,5 +1,3 @@
-using Microsoft.EntityFrameworkCore;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>The policy in force. Every request asks for it, so a program keeps it for a few seconds: that long the others lag behind a change.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Platform.Access;
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Each setting of the policy: its words, its bounds, and what level 3 asks of it.</summary>

@@ -1,9 +1,3 @@
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Options;
-using Qingjian.Platform.Access;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>The policy, held against level 3 together with what else of the house concerns signing in.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Vocabulary;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Why some access is in doubt; the gravest stands first.</summary>

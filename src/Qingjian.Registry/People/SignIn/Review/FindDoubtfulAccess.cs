@@ -1,10 +1,6 @@
-using Microsoft.EntityFrameworkCore;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Lives;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;
-using Qingjian.Vocabulary;
 
 namespace Qingjian.Registry.People.SignIn;
 
