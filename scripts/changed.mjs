@@ -42,7 +42,9 @@ function touched(file) {
   if (!source) return []
   if (source.includes('/Migrations/')) return ['MigrationTests', 'Released']
   if (!source.endsWith('.cs')) return []
-  return [...mirror(dirname(source)), `.${basename(source, '.cs')}Tests`, `.${basename(source, '.cs')}On`]
+  // The tests of Platform lie by folder, without its five groups.
+  const folder = dirname(source).replace(/^Platform\/(Core|Documents|Files|Messaging|Operations)\//, 'Platform/')
+  return [...mirror(folder), `.${basename(source, '.cs')}Tests`, `.${basename(source, '.cs')}On`]
 }
 
 if (process.argv[2] === 'server') console.log(files.filter(file => /^src\/.*\.cs$/.test(file)).join('\n'))

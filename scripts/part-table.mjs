@@ -43,7 +43,7 @@ const folders = [
   ['registry', ['Registry'], 2.5, 3],
   ['platform', ['Platform'], 3.5, 3],
   ['other-projects', ['Insight', 'Staff', 'Ambient', 'Exchange'], 2, 3],
-  ['host', ['Host', 'Simulator'], 3.5, 4, /^src\/Qingjian\.Platform\/Storage\//],
+  ['host', ['Host', 'Simulator'], 3.5, 4, /^src\/Qingjian\.Platform\/Core\/Storage\//],
   ['released', ['Released'], 3, undefined, /\/Migrations\/|^tests\/released\//],
 ]
 
@@ -129,7 +129,7 @@ export const parts = [
     run: system('system', 'run=full&run!=long'),
     long: system('system', notNamed(systemCampaigns.flatMap(([, , words]) => words))),
     minutes: 6,
-    touches: /^src\/Qingjian\.(Host|Monitoring\/Line|Platform\/(Storage|Cluster))\/|^tests\/Qingjian\.SystemTests\/|^scripts\/debian\//,
+    touches: /^src\/Qingjian\.(Host|Monitoring\/Line|Platform\/(Core\/Storage|Operations\/Cluster))\/|^tests\/Qingjian\.SystemTests\/|^scripts\/debian\//,
   },
   {
     name: 'install',

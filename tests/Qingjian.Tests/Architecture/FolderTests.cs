@@ -59,22 +59,26 @@ public sealed class FolderTests
     private static List<Arrow> Arrows(string room)
     {
         var root = Path.Combine(HostFixture.Repository, "src", $"Qingjian.{room}");
-        var folders = Directory.GetDirectories(root).Select(Path.GetFileName).ToHashSet();
+        var files = (
+            from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
+            let path = Path.GetRelativePath(root, file)
+            where path.Split(Path.DirectorySeparatorChar)[0] is not ("obj" or "bin")
+            let text = File.ReadAllText(file)
+            let own = Regex.Match(text, $@"^namespace Qingjian\.{room}\.(\w+)", RegexOptions.Multiline).Groups[1].Value
+            where own.Length > 0
+            select (Path: path, Text: text, Own: own)
+        ).ToList();
+        var folders = files.Select(file => file.Own).ToHashSet();
         return
         [
-            .. from file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories)
-            let path = Path.GetRelativePath(root, file)
-            let own = path.Split(Path.DirectorySeparatorChar)[0]
-            where
-                path.Contains(Path.DirectorySeparatorChar, StringComparison.Ordinal)
-                && own is not ("obj" or "bin")
-                && !path.EndsWith("Module.cs", StringComparison.Ordinal)
+            .. from file in files
+            where !file.Path.EndsWith("Module.cs", StringComparison.Ordinal)
             from named in Regex
-                .Matches(File.ReadAllText(file), $@"^using (?:static )?Qingjian\.{room}\.(\w+)", RegexOptions.Multiline)
+                .Matches(file.Text, $@"^using (?:static )?Qingjian\.{room}\.(\w+)", RegexOptions.Multiline)
                 .Select(match => match.Groups[1].Value)
                 .Distinct()
-            where named != own && folders.Contains(named)
-            select new Arrow(own, named, path),
+            where named != file.Own && folders.Contains(named)
+            select new Arrow(file.Own, named, file.Path),
         ];
     }
 }
