@@ -14,6 +14,9 @@ public readonly record struct Money(decimal Yuan) : IComparable<Money>
     /// <summary>From whole fen.</summary>
     public static Money FromFen(long fen) => new(fen / 100m);
 
+    /// <summary>From yuan that may be missing.</summary>
+    public static Money? Of(decimal? yuan) => yuan is { } given ? new Money(given) : null;
+
     /// <summary>No money.</summary>
     public static Money Zero => default;
 
@@ -40,6 +43,9 @@ public readonly record struct Money(decimal Yuan) : IComparable<Money>
 
     /// <summary>Subtracts amounts.</summary>
     public static Money operator -(Money a, Money b) => new(a.Yuan - b.Yuan);
+
+    /// <summary>So many times the amount.</summary>
+    public static Money operator *(Money amount, int times) => new(amount.Yuan * times);
 
     /// <inheritdoc />
     public int CompareTo(Money other) => Yuan.CompareTo(other.Yuan);

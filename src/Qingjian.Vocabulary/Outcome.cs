@@ -39,6 +39,12 @@ public abstract record Outcome<T>
     /// <summary>Wraps a refusal.</summary>
     public static implicit operator Outcome<T>(Refusal why) => new Refused(why);
 
+    /// <summary>The refusal; null when it was done.</summary>
+    public Refusal? Fault() => (this as Refused)?.Why;
+
+    /// <summary>The result, for a caller who has made sure that there is one.</summary>
+    public T Result() => ((Done)this).Value;
+
     /// <summary>True and the value when done; false and the reason when refused.</summary>
     public bool Try(out T value, out Refusal why)
     {

@@ -35,7 +35,7 @@ internal static class ChangeSite
         var whole = new RegisterSite.Request(site.Code, name, site.Kind, level, site.Division, longitude, latitude, department, lake, keeper, method, zone);
         if (whole.Fault(divisions, db.Caller.Division) is { } fault)
             return fault.ToProblem();
-        if (db.Strict && site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, stop)) is { } ranked)
+        if (site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, stop)) is { } ranked)
             return ranked.ToProblem();
         db.Expect(site, version);
         var moved = level == site.Level ? "" : $"，事权由{site.Level.InChinese()}改为{level.InChinese()}";

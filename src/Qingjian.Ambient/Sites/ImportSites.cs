@@ -120,7 +120,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
                 differences.Add(new(Texts(known).Length, known.History().On(entry.From ?? db.Today)?.InChinese() ?? "", entry.Purpose.InChinese()));
             if (differences.Count > 0 && known.NotKeptBy(db.Caller) is { } above)
                 cells.Fault(Code, above.Message);
-            else if (db.Strict && known.NotHandedOverBy(db.Caller, request.Make().Department, stored.Values.Select(site => site.Division)) is { } ranked)
+            else if (known.NotHandedOverBy(db.Caller, request.Make().Department, stored.Values.Select(site => site.Division)) is { } ranked)
                 cells.Fault(Department, ranked.Message);
             else if (!changes && differences.Count > 0)
                 cells.Fault(Code, "这个点位已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");

@@ -10,7 +10,7 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
 {
     public const string SuitOpen = "suit-open";
 
-    private const string Because = "案卷归档后不得增加材料（生态环境行政处罚办法第八十条）";
+    private const string Article = "生态环境行政处罚办法第八十条";
 
     internal sealed record Request(
         long Version,
@@ -20,21 +20,34 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
     ) : IAsk;
 
     /// <summary>What the case still waits for; null when nothing.</summary>
-    public async Task<Refusal?> Awaits(Case file, CancellationToken stop)
-    {
-        if ((await tracks.Of(file, stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open)
-            return Refusal.Of("track-open", $"{open.Kind}尚未办完，{Because}，请办完后归档。");
-        if (await db.AwaitsStampOrSignature(file.Owners(), stop) is { } waiting)
-            return waiting;
-        var clocks = await debts.ClocksOf(file, stop);
-        if (debts.BookOf(file, clocks).On(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 })
-            return Refusal.Of("unpaid", $"尚有款项没有缴清、核销或者退还，{Because}，请了结后归档。");
-        return file.Decision is { NoPenalty: false } && CourtWindow.ContestedUntil(file, clocks) is { } last && db.Today <= last
-            ? Refusal.Of(SuitOpen, $"当事人到{BeijingTime.InChinese(last)}仍可以起诉，{Because}，请在期满后归档。")
-            : null;
-    }
+    public Task<Refusal?> Awaits(Case file, CancellationToken stop) => db.Check(Waits, (file, stop));
 
-    protected override Task<Refusal?> Not(CaseWork work) => Awaits(work.Case, work.Stop);
+    private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
+        [
+            new("track-open", Lawful, "查封扣押、移送、复议等事项都已办完", Article, async it =>
+                (await tracks.Of(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
+                    ? $"{open.Kind}尚未办完，案卷归档后不得增加材料。请办完后归档。"
+                    : null
+            ),
+            new("paper-waiting", Lawful, "没有等待盖章、签名的文书", "", it => db.AwaitsStampOrSignature(it.Case.Owners(), it.Stop)),
+            new(
+                "unpaid",
+                Lawful,
+                "款项已经缴清、核销或者退还",
+                Article,
+                async it => (await debts.Book(it.Case, it.Stop)).On(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 },
+                "尚有款项没有缴清、核销或者退还，案卷归档后不得增加材料。请了结后归档。"
+            ),
+            new(SuitOpen, Lawful, "起诉期限已经届满", Article, async it =>
+                it.Case.Decision is { NoPenalty: false }
+                && CourtWindow.ContestedUntil(it.Case, await debts.ClocksOf(it.Case, it.Stop)) is { } last
+                && db.Today <= last
+                    ? $"当事人到{BeijingTime.InChinese(last)}仍可以起诉，案卷归档后不得增加材料。请在期满后归档。"
+                    : null
+            ),
+        ];
+
+    protected override Rule<CaseWork>[] Rules => [.. Waits.Select(rule => rule.For<CaseWork>(it => (it.Case, it.Stop)))];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

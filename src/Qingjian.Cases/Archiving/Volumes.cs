@@ -5,6 +5,12 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>Finds and begins volumes, and gives them their 档号.</summary>
 internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 {
+    private static readonly Rule<(Refusal? Taken, bool HasFonds)>[] Unique =
+    [
+        new("volume-number-taken", Lawful, "设置了全宗号的，档号不重复", "", it => it.HasFonds ? it.Taken : null),
+        new("volume-number-taken", AddedLater, "档号不重复", "", it => it.Taken),
+    ];
+
     public static readonly Refusal NoCase = Refusal.Of("no-case", "没有找到这卷档案的案件，或者它的执法机关已不在“机构”中，请联系系统管理员。");
 
     /// <summary>A typed code with half-width letters, digits and dashes.</summary>
@@ -66,7 +72,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
             volume.Number = await Next(fonds, volume.ClassCode, work.Stop);
         }
         // Released callers could give one number twice. Such a volume gets no package until its number is corrected.
-        if (await Claim(volume, work.Stop) is { } taken && (work.Strict || fonds is not null))
+        if (await work.Check(Unique, (await Claim(volume, work.Stop), fonds is not null)) is { } taken)
             return taken;
         volume.Term = request.Term ?? await Proposed(file, work.Stop);
         (volume.Title, volume.ArchivedOn, volume.ArchivedByName) = (file.Title, work.Today, work.Caller.Name);

@@ -62,6 +62,6 @@ internal static class TrialDecision
     {
         var kinds = OrderedPenalties.Of(law, file, null, today).Where(each => each.Penalty.By is null).Select(each => each.Penalty.Kinds[0]).ToList();
         var range = choice.Chosen.Terms().Fine is null ? null : choice.Range();
-        return new(kinds.Contains(PenaltyKinds.Warning), range?.Min > 0 ? range.Min : range?.Max, [.. kinds.Except([PenaltyKinds.Warning])]);
+        return new(kinds.Contains(PenaltyKinds.Warning), Money.Of(range?.Min > 0 ? range.Min : range?.Max), [.. kinds.Except([PenaltyKinds.Warning])]);
     }
 }

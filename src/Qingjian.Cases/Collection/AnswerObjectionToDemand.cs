@@ -11,10 +11,19 @@ internal sealed class AnswerObjectionToDemand(CaseOffice office) : ActOnCase<Ans
         [Asks("事实、理由成立，予以采纳", Optional = true, Hint = "采纳不改变应缴数额；漏登的缴款请补登，决定有误的报负责人变更或者撤销")] bool Accepted = false
     ) : IAsk, IReasoned;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.Case.Execution?.Objections is [.., { AnsweredOn: null }] ? null : Refusal.Of("no-objection", "没有等待复核的陈述申辩。"));
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-objection",
+                Lawful,
+                "有等待复核的陈述申辩",
+                "行政强制法第三十六条",
+                it => it.Case.Execution?.Objections is not [.., { AnsweredOn: null }],
+                "没有等待复核的陈述申辩。"
+            ),
+        ];
 
     protected override Task<Refusal?> Do(CaseWork work, Request request)
     {

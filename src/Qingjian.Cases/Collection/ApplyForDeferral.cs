@@ -13,22 +13,52 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
         [Asks("申请日期", Optional = true, Hint = "执法人员登记书面申请时填写；不填为今天")] DateOnly? AppliedOn = null
     ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => (await debts.Of(work.Case, work.Today, work.Stop))?.Principal.Yuan > 0;
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "nothing-owed",
+                Lawful,
+                "还有罚款没有缴纳",
+                "",
+                async it => !((await debts.Of(it.Case, it.Today, it.Stop))?.Principal.Yuan > 0),
+                "本案没有未缴的罚款，无须申请。"
+            )
+            {
+                Hides = true,
+            },
+            new("deferral-open", Lawful, "没有等待答复的申请", "", it => it.Case.Execution?.Deferral is { AnsweredOn: null }, "已经提出申请，请等待答复。"),
+            new(
+                "deferral-granted",
+                Lawful,
+                "还没有批准过延期（分期）缴纳",
+                "",
+                it => it.Case.Execution?.Deferral is { Plan.Count: > 0 },
+                "已经批准延期（分期）缴纳，请按通知书缴纳。"
+            ),
+            InTime.For<CaseWork>(it => (it, it.Today)).When(ByParty),
+        ];
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        !await Useful(work) ? Refusal.Of("nothing-owed", "本案没有未缴的罚款，无须申请。")
-        : work.Case.Execution?.Deferral is { AnsweredOn: null } ? Refusal.Of("deferral-open", "已经提出申请，请等待答复。")
-        : work.Case.Execution?.Deferral is { Plan.Count: > 0 } ? Refusal.Of("deferral-granted", "已经批准延期（分期）缴纳，请按通知书缴纳。")
-        : ByParty(work) ? await Late(work, work.Today)
-        : null;
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "deferral-day",
+                Lawful,
+                "申请日期在收到决定书之后，不晚于今天",
+                "",
+                it => AppliedOn(it.Work, it.Ask.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
+                "申请日期应在收到决定书之后、今天之前。"
+            )
+            {
+                Field = "appliedOn",
+            },
+            InTime.For<Sent<Request>>(it => (it.Work, AppliedOn(it.Work, it.Ask.AppliedOn))),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var on = ByParty(work) ? work.Today : request.AppliedOn ?? work.Today;
-        if (on < file.Decision!.ReceivedOn || on > work.Today)
-            return Refusal.OfField("deferral-day", "appliedOn", "申请日期应在收到决定书之后、今天之前。");
-        if ((await Late(work, on) ?? await files.Lacking(request.FileIds, work.Stop)) is { } why)
+        var on = AppliedOn(work, request.AppliedOn);
+        if (await files.Lacking(request.FileIds, work.Stop) is { } why)
             return why;
         file.Execution = (file.Execution ?? new([])) with { Deferral = new(on, request.Hardship.Trim(), request.Wish.Trim(), request.FileIds) };
         await work.Attach(files, request.FileIds);
@@ -38,11 +68,12 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
 
     private static bool ByParty(CaseWork work) => !work.Caller.May(Duty.ExecuteDecisions);
 
-    private async Task<Refusal?> Late(CaseWork work, DateOnly on) =>
-        Debts.PayClock(work.Case, await debts.ClocksOf(work.Case, work.Stop))?.DueOn is { } due && on > due
-            ? Refusal.Of(
-                "deferral-late",
-                $"缴纳期限已于{BeijingTime.InChinese(due)}届满，延期（分期）缴纳须在届满前书面申请（生态环境行政处罚办法第七十四条）。"
-            )
-            : null;
+    private static DateOnly AppliedOn(CaseWork work, DateOnly? typed) => ByParty(work) ? work.Today : typed ?? work.Today;
+
+    private Rule<(CaseWork Work, DateOnly On)> InTime =>
+        new("deferral-late", Lawful, "在缴纳期限届满以前申请", "生态环境行政处罚办法第七十四条", async it =>
+            Debts.PayClock(it.Work.Case, await debts.ClocksOf(it.Work.Case, it.Work.Stop))?.DueOn is { } due && it.On > due
+                ? $"缴纳期限已于{BeijingTime.InChinese(due)}届满，延期（分期）缴纳须在届满前书面申请。"
+                : null
+        );
 }

@@ -21,18 +21,50 @@ internal sealed class ApproveDeferral(CaseOffice office, Debts debts, CourtWindo
     /// <param name="Amount">Yuan.</param>
     internal sealed record Step(DateOnly On, Money Amount);
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    private sealed record Offered(IReadOnlyList<Step> Steps, Debt Debt, Deferral Asked);
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(RefuseDeferral.NotAsked(work.Case) is null);
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(RefuseDeferral.NotAsked(work.Case));
+    protected override Rule<CaseWork>[] Rules => [RefuseDeferral.Asked];
+
+    protected override IEnumerable<RuleHeading> ResultRules => PlanRules;
+
+    private static readonly Rule<Offered>[] PlanRules =
+    [
+        Plan("分期不超过六十期", "", it =>
+            it.Steps.Count is 0 or > Most || it.Steps.Any(step => step is null) ? $"请填写各期的日期和金额，最多{Most}期。" : null
+        ),
+        Plan("每期金额大于零，精确到分", "", it =>
+            it.Steps.Any(step => step.Amount <= Money.Zero || step.Amount > it.Debt.Principal || !step.Amount.IsWholeFen)
+                ? "每期金额须大于零、不超过尚欠罚款，最多两位小数。"
+                : null
+        ),
+        Plan("各期合计等于尚欠罚款", "行政处罚法第六十六条", it =>
+            it.Steps.Sum(step => step.Amount) is var sum && sum != it.Debt.Principal
+                ? $"各期合计 {sum} 元，应等于尚欠罚款 {it.Debt.Principal} 元；延期、分期不减免罚款。"
+                : null
+        ),
+        Plan("各期在申请之后，一期比一期晚", "", it =>
+            it.Steps[0].On < it.Asked.AppliedOn || it.Steps.Zip(it.Steps.Skip(1)).Any(pair => pair.Second.On <= pair.First.On)
+                ? "各期日期须在申请之后，并且一期比一期晚。"
+                : null
+        ),
+        Plan("各期都不早于决定书确定的缴纳期限", "行政处罚法第六十七条、第七十二条", it =>
+            it.Steps[0].On < it.Debt.DueOn ? "各期都不能早于决定书确定的缴纳期限，否则法定期限内就会加处罚款。" : null
+        ),
+        Plan("最后一期晚于决定书确定的缴纳期限", "", it => it.Steps[^1].On <= it.Debt.DueOn ? "最后一期应晚于决定书确定的缴纳期限，否则无须延期。" : null),
+        Plan("最后一期不超过五年", "", it => it.Steps[^1].On.Year - it.Asked.AppliedOn.Year > Most / 12 ? "最后一期的年份过远，请核对。" : null),
+    ];
+
+    private static Rule<Offered> Plan(string condition, string article, Func<Offered, string?> why) =>
+        new("deferral-plan", Lawful, condition, article, why) { Field = "instalments" };
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, steps) = (work.Case, request.Instalments);
         var (asked, debt) = (file.Execution!.Deferral!, (await debts.Of(file, work.Today, work.Stop))!);
-        if (Unfit(steps, debt, asked) is { } why)
-            return Refusal.OfField("deferral-plan", "instalments", why);
+        if (await work.Check(PlanRules, new(steps, debt, asked)) is { } why)
+            return why;
         var plan = steps
             .Select(
                 (step, at) =>
@@ -49,16 +81,4 @@ internal sealed class ApproveDeferral(CaseOffice office, Debts debts, CourtWindo
         work.Say($"同意{(plan.Count == 1 ? "延期" : $"分{plan.Count}期")}缴纳 {paper.Number}，至{BeijingTime.InChinese(plan[^1].On)}");
         return null;
     }
-
-    private static string? Unfit(IReadOnlyList<Step> steps, Debt debt, Deferral asked) =>
-        steps.Count is 0 or > Most || steps.Any(step => step is null) ? $"请填写各期的日期和金额，最多{Most}期。"
-        : steps.Any(step => step.Amount <= Money.Zero || step.Amount > debt.Principal || !step.Amount.IsWholeFen)
-            ? "每期金额须大于零、不超过尚欠罚款，最多两位小数。"
-        : steps.Sum(step => step.Amount) != debt.Principal
-            ? $"各期合计 {steps.Sum(step => step.Amount)} 元，应等于尚欠罚款 {debt.Principal} 元；延期、分期不减免罚款（行政处罚法第六十六条）。"
-        : steps[0].On < asked.AppliedOn || steps.Zip(steps.Skip(1)).Any(pair => pair.Second.On <= pair.First.On) ? "各期日期须在申请之后，并且一期比一期晚。"
-        : steps[0].On < debt.DueOn ? "各期都不能早于决定书确定的缴纳期限，否则法定期限内就会加处罚款（行政处罚法第六十七条、第七十二条）。"
-        : steps[^1].On <= debt.DueOn ? "最后一期应晚于决定书确定的缴纳期限，否则无须延期。"
-        : steps[^1].On.Year - asked.AppliedOn.Year > Most / 12 ? "最后一期的年份过远，请核对。"
-        : null;
 }

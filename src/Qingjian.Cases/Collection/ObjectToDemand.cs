@@ -12,21 +12,48 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
         [Asks("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
     ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case.Execution is not { DemandedOn: not null } execution
-            ? Refusal.Of("demand-not-served", "催告书尚未送达（行政强制法第三十六条），请先登记送达。")
-        : execution.Objections is [.., { AnsweredOn: null }] ? Refusal.Of("objection-open", "已经提出陈述申辩，请等待复核。")
-        : (await debts.Owed(work)).Yuan <= 0 ? Refusal.Of("nothing-owed", "款项已经缴清，无须陈述申辩。")
-        : null;
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "demand-not-served",
+                Lawful,
+                "催告书已经送达",
+                "行政强制法第三十六条",
+                it => it.Case.Execution?.DemandedOn is null,
+                "催告书尚未送达，请先登记送达。"
+            ),
+            new(
+                "objection-open",
+                Lawful,
+                "没有等待复核的陈述申辩",
+                "",
+                it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
+                "已经提出陈述申辩，请等待复核。"
+            ),
+            new("nothing-owed", Lawful, "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "objection-day",
+                Lawful,
+                "收到日期在催告书送达之后，不晚于今天",
+                "",
+                it => On(it.Work, it.Ask) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),
+                "收到日期应在催告书送达之后、今天之前。"
+            )
+            {
+                Field = "on",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (execution, fileIds) = (work.Case.Execution!, request.FileIds ?? []);
-        var on = work.Caller.May(Duty.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
-        if (on < execution.DemandedOn || on > work.Today)
-            return Refusal.OfField("objection-day", "on", "收到日期应在催告书送达之后、今天之前。");
+        var on = On(work, request);
         if (await files.Lacking(fileIds, work.Stop) is { } why)
             return why;
         work.Case.Execution = execution with { Objections = [.. execution.Objections, new(on, request.Text.Trim(), fileIds)] };
@@ -34,4 +61,6 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
         work.Say("当事人收到催告书后陈述申辩", request.Text.Trim());
         return null;
     }
+
+    private static DateOnly On(CaseWork work, Request request) => work.Caller.May(Duty.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
 }

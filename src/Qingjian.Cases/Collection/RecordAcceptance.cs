@@ -13,22 +13,40 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
         [Asks("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
     ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Execution?.CourtAcceptedOn is not null ? Refusal.Of("court-accepted", "已经登记法院受理。")
-            : work.Case.Execution?.AppliedToCourtOn is null && !CourtWindow.OfReviewBody(work.Case)
-                ? Refusal.Of("court-not-asked", "尚未申请强制执行，不能登记受理（行政强制法第五十五条、第五十六条）。")
-            : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("court-accepted", Lawful, "还没有登记法院受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "已经登记法院受理。"),
+            new(
+                "court-not-asked",
+                Lawful,
+                "已经申请强制执行",
+                "行政强制法第五十五条、第五十六条",
+                it => it.Case.Execution?.AppliedToCourtOn is null && !CourtWindow.OfReviewBody(it.Case),
+                "尚未申请强制执行，不能登记受理。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "court-day",
+                Lawful,
+                "受理日期在申请之后",
+                "",
+                it => it.Ask.On < (it.Case.Execution!.AppliedToCourtOn ?? it.Case.Decision!.On),
+                "受理日期应在申请之后、今天之前。"
+            )
+            {
+                Field = "on",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (request.On < (file.Execution!.AppliedToCourtOn ?? file.Decision!.On))
-            return Refusal.OfField("court-day", "on", "受理日期应在申请之后、今天之前。");
-        file.Execution = file.Execution with { CourtAcceptedOn = request.On, CourtNumber = request.Number.Trim() };
+        file.Execution = file.Execution! with { CourtAcceptedOn = request.On, CourtNumber = request.Number.Trim() };
         await work.End("court_accept", "已受理", request.On);
         await work.Start("court_ruling", request.On);
         if (request.HearsOpinions && await work.Clocks.Extend(file.Id, "court_ruling", "人民法院", "法院听取意见", work.Today, work.Stop) is { } why)

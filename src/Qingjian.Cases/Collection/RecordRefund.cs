@@ -18,14 +18,32 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
     protected override async Task<bool> Useful(CaseWork work) =>
         (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.Book(work.Case, work.Stop)).On(work.Today).ToRefund > Money.Zero;
 
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "nothing-to-refund",
+                Lawful,
+                "有应当退还的款项",
+                "",
+                async it => (await debts.Book(it.Case, it.Work.Stop)).On(it.Today).ToRefund == Money.Zero,
+                "没有应当退还的款项。"
+            ),
+            new(
+                "refund-day",
+                Lawful,
+                "退款日期在应退之日以后",
+                "",
+                async it => await debts.Book(it.Case, it.Work.Stop) is var book && book.On(it.Ask.On).ToRefund < book.On(it.Today).ToRefund,
+                "退款日期应在应退之日以后、今天之前。"
+            )
+            {
+                Field = "on",
+            },
+        ];
+
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var book = await debts.Book(work.Case, work.Stop);
-        var amount = book.On(work.Today).ToRefund;
-        if (amount == Money.Zero)
-            return Refusal.Of("nothing-to-refund", "没有应当退还的款项。");
-        if (book.On(request.On).ToRefund < amount)
-            return Refusal.OfField("refund-day", "on", "退款日期应在应退之日以后、今天之前。");
+        var amount = (await debts.Book(work.Case, work.Stop)).On(work.Today).ToRefund;
         var refund = new Refund(request.On, amount, request.VoucherNo.Trim(), work.Caller.Name);
         work.Case.Refunds = [.. work.Case.Refunds, refund];
         await debts.Settle(work);

@@ -11,17 +11,23 @@ internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCas
         [Asks("不予受理的理由", Most = 1000)] string Reason
     ) : IAsk, IReasoned;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.Case.Execution?.CourtAcceptedOn is null ? null : Refusal.Of("court-accepted", "法院已经受理，请登记法院的裁定。"));
+    protected override Rule<CaseWork>[] Rules =>
+        [new("court-accepted", Lawful, "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("court-day", Lawful, "裁定日期在申请之后", "", it => it.Ask.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期应在申请之后、今天之前。")
+            {
+                Field = "on",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (request.On < file.Execution!.AppliedToCourtOn)
-            return Refusal.OfField("court-day", "on", "裁定日期应在申请之后、今天之前。");
-        file.Execution = file.Execution with { AppliedToCourtOn = null, CourtPaperId = null };
+        file.Execution = file.Execution! with { AppliedToCourtOn = null, CourtPaperId = null };
         await work.End("court_accept", "不予受理", request.On);
         await debts.Settle(work);
         work.Say("法院不予受理强制执行申请");

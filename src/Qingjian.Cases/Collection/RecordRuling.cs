@@ -16,28 +16,42 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
         [Asks("裁定书")] IReadOnlyList<string> FileIds
     ) : IAsk, IReasoned;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case.Execution is not { CourtAcceptedOn: not null } execution
-            ? Refusal.Of("court-not-accepted", "请先登记法院受理（行政强制法第五十六条、第五十七条）。")
-        : execution.Rulings.Count > 0 && (await debts.Owed(work)).Yuan == 0 ? Refusal.Of("nothing-owed", "款项已经缴清或者核销，没有需要登记的裁定。")
-        : null;
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "court-not-accepted",
+                Lawful,
+                "已经登记法院受理",
+                "行政强制法第五十六条、第五十七条",
+                it => it.Case.Execution?.CourtAcceptedOn is null,
+                "请先登记法院受理。"
+            ),
+            new(
+                "nothing-owed",
+                Lawful,
+                "还有款项没有缴清或者核销",
+                "",
+                async it => it.Case.Execution!.Rulings.Count > 0 && (await debts.Owed(it)).Yuan == 0,
+                "款项已经缴清或者核销，没有需要登记的裁定。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [new("ruling-order", Lawful, "先有是否准予执行的裁定，再有终结执行的裁定", "行政强制法第五十七条、第五十八条", it => (
+                    it.Case.Execution!.Rulings.Count == 0
+                )
+                    is var first
+                && first == it.Ask.Result is RulingResult.Resting or RulingResult.Ended
+                    ? first
+                        ? "请先登记是否准予执行的裁定。"
+                        : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
+                    : null) { Field = "result" }, new("court-day", Lawful, "裁定日期在受理和前一份裁定之后", "", it => it.Ask.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, execution) = (work.Case, work.Case.Execution!);
-        var first = execution.Rulings.Count == 0;
-        if (first == request.Result is RulingResult.Resting or RulingResult.Ended)
-            return Refusal.OfField(
-                "ruling-order",
-                "result",
-                first
-                    ? "请先登记是否准予执行的裁定（行政强制法第五十七条、第五十八条）。"
-                    : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
-            );
-        if (request.On < (first ? execution.CourtAcceptedOn : execution.Rulings[^1].On))
-            return Refusal.OfField("court-day", "on", "裁定日期应在受理和前一份裁定之后、今天之前。");
         if (await files.Lacking(request.FileIds, work.Stop) is { } why)
             return why;
         file.Execution = execution with

@@ -7,16 +7,21 @@ namespace Qingjian.Cases.Collection;
 [Issues("DOC38")]
 internal sealed class RefuseDeferral(CaseOffice office, Debts debts) : ActOnCase<Ticked>(office)
 {
-    public static Refusal? NotAsked(Case file) =>
-        file.Execution?.Deferral is { AnsweredOn: null }
-            ? null
-            : Refusal.Of("deferral-not-asked", "没有待答复的申请。延期、分期缴纳须经当事人申请（行政处罚法第六十六条）。");
+    public static readonly Rule<CaseWork> Asked = new(
+        "deferral-not-asked",
+        Lawful,
+        "有等待答复的申请",
+        "行政处罚法第六十六条",
+        it => it.Case.Execution?.Deferral is not { AnsweredOn: null },
+        "没有待答复的申请。延期、分期缴纳须经当事人申请。"
+    )
+    {
+        Hides = true,
+    };
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(NotAsked(work.Case) is null);
-
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(NotAsked(work.Case));
+    protected override Rule<CaseWork>[] Rules => [Asked];
 
     protected override async Task<Refusal?> Do(CaseWork work, Ticked request)
     {

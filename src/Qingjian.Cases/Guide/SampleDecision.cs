@@ -54,7 +54,7 @@ internal static class SampleDecision
             Bank = real.Bank ?? "【缴款银行】",
         };
         var series = (await numbers.Of(db, marked, stop)).First(each => each.Kind == Series);
-        var penalty = new Penalty(false, Fine, []);
+        var penalty = new Penalty(false, new Money(Fine), []);
         var blocks = PenaltyDecision.Blocks(Invented(marked, penalty, law, db), [], penalty, "", [Heard], clocks.Limits(db.Today), db.Today);
         return TypedResults.Ok(
             new Sample(

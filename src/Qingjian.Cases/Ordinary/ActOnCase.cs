@@ -1,53 +1,84 @@
-using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.Approving;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>One act on a case. What it is given and what it leaves behind is the same for all: papers, clocks, roles, evidence.</summary>
-internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>
+/// <summary>A step of a case with its conditions, for the page that lists them and for the check of the file.</summary>
+internal interface ICaseStep
+{
+    /// <summary>All its rules, in the order in which they are tested.</summary>
+    IEnumerable<RuleHeading> Conditions { get; }
+
+    /// <summary>Whether the step, once taken, still stands in the file. A case that was sent back has lost its report.</summary>
+    bool Stands(Case file) => true;
+}
+
+/// <summary>A request on a case, as its rules see it.</summary>
+internal sealed record Sent<TAsk>(CaseWork Work, TAsk Ask)
+{
+    public Case Case => Work.Case;
+    public Caller Caller => Work.Caller;
+    public DateOnly Today => Work.Today;
+}
+
+/// <summary>One act on a case. What it is given and what it leaves behind is the same for all: rules, papers, clocks, roles, evidence.</summary>
+internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, ICaseStep
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not (办法30 arts 38, 47).</summary>
-    protected virtual CaseRoleKind? Role(Case file) => null;
+    protected virtual CaseRoleKind? Role => null;
+
+    /// <summary>The same where it depends on the state.</summary>
+    protected virtual CaseRoleKind? RoleIn(Case file) => Role;
 
     /// <summary>The archive (办法30 art 80) does not bar it: it leaves the file as it is, or the law allows it at any time.</summary>
     protected virtual bool AfterArchive => false;
 
+    /// <summary>What must be true of the case and the caller, whatever is asked. The button, the preview, the act and the check of the file read it.</summary>
+    protected virtual Rule<CaseWork>[] Rules => [];
+
+    /// <summary>What must be true of the request. It is tested after <see cref="Rules"/> and before anything is changed.</summary>
+    protected virtual Rule<Sent<TAsk>>[] RequestRules => [];
+
+    /// <summary>The lists that <see cref="Do(CaseWork, TAsk)"/> tests itself, on what it has worked out.</summary>
+    protected virtual IEnumerable<RuleHeading> ResultRules => [];
+
+    public IEnumerable<RuleHeading> Conditions =>
+        [.. AllRules, .. typeof(TAsk).IsAssignableTo(typeof(ITicked)) ? Approvals.Rules : [], .. RequestRules, .. ResultRules];
+
+    public virtual bool Stands(Case file) => true;
+
     /// <summary>Whether there is anything to do it to yet.</summary>
     protected virtual Task<bool> Useful(CaseWork work) => Task.FromResult(true);
 
-    /// <summary>Why it cannot be done now, whatever is asked.</summary>
-    protected virtual Task<Refusal?> Not(CaseWork work) => Task.FromResult<Refusal?>(null);
+    /// <summary>Whether its own rules hold, for an act that is offered only then.</summary>
+    protected async Task<bool> Allowed(CaseWork work) => await work.Check(Rules) is null;
 
-    /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Do(CaseWork work, TAsk request);
+    /// <summary>Does it. It refuses only what it cannot find or read, and what breaks its <see cref="ResultRules"/>.</summary>
+    protected virtual Task<Refusal?> Do(CaseWork work, TAsk request) => Task.FromResult<Refusal?>(null);
 
-    public sealed override Task<bool> Useful(Case thing, Work work) =>
-        (Sealed(thing) ?? DailyFine.Forbids(thing, work.Act) ?? LinkedCases.Forbids(thing, work.Act)) is null
-            ? Useful(new CaseWork(office, thing, work))
-            : Task.FromResult(false);
+    private Rule<CaseWork>[] AllRules =>
+        [
+            CaseRules.NotClosedElsewhere,
+            .. AfterArchive ? [] : new[] { CaseRules.NotArchived },
+            .. Role is { } role ? [CaseSeparation.Rule(role, RoleIn)] : Array.Empty<Rule<CaseWork>>(),
+            .. Rules,
+            .. PaperHeading.RulesFor(GetType()),
+        ];
 
-    public sealed override async Task<Refusal?> Not(Case thing, Work work) =>
-        Sealed(thing)
-        ?? (Role(thing) is { } role ? CaseSeparation.Check(thing.Roles, work.Caller, role) : null)
-        ?? DailyFine.Forbids(thing, work.Act)
-        ?? LinkedCases.Forbids(thing, work.Act)
-        ?? PartyChange.Forbids(thing, work.Act)
-        ?? await ImportedCase.Lacks(new CaseWork(office, thing, work))
-        ?? await Not(new CaseWork(office, thing, work))
-        ?? (ChangedLaw.Holds(work) ? office.Outdated(thing) : null)
-        ?? await office.BeforePapers(GetType(), thing, work.Stop);
+    public sealed override async Task<bool> Useful(Case thing, Work work)
+    {
+        var onCase = new CaseWork(office, thing, work);
+        return await onCase.Check(AllRules.Where(rule => rule.Hides)) is null && await Useful(onCase);
+    }
 
-    private Refusal? Sealed(Case file) =>
-        file.ClosedElsewhere() ? Refusal.Of("past-closed", "历史导入的已办结案件只能更正或者撤回。还要在本系统办理的，请撤回后按“在办案件”导入。")
-        : file.Closing?.Archived is null || AfterArchive ? null
-        : Refusal.Of("case-archived", "案卷已经归档，不得修改、增加、抽取案卷材料（生态环境行政处罚办法第八十条）。");
+    public sealed override Task<Refusal?> Not(Case thing, Work work) => new CaseWork(office, thing, work).Check(AllRules);
 
     public sealed override async Task<Refusal?> Do(Case thing, TAsk ask, Work work)
     {
         var onCase = new CaseWork(office, thing, work);
-        if (Role(thing) is { } role && onCase.Enter(role) is { } same)
+        if (RoleIn(thing) is { } role && onCase.Enter(role) is { } same)
             return same;
         office.Name(thing);
-        if ((await onCase.Tick(ask) ?? await Do(onCase, ask)) is { } why)
+        if ((await onCase.Tick(ask) ?? await work.Check(RequestRules, new(onCase, ask)) ?? await Do(onCase, ask)) is { } why)
             return why;
         await office.UnitHeads.AskForNew(work);
         if (office.Clocks.LateNow(thing.Id) is { } late)

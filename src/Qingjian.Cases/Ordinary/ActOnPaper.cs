@@ -6,16 +6,16 @@ internal abstract class ActOnPaper<TAsk>(CaseOffice office) : ActOnCase<TAsk>(of
     /// <summary>Whether it is the act for this kind of paper.</summary>
     protected virtual bool Fits(Paper paper) => true;
 
-    /// <summary>Why it cannot be done to this paper, whatever is asked.</summary>
-    protected abstract Refusal? Not(CaseWork work, Paper paper);
+    /// <summary>What must be true of the paper, whatever is asked.</summary>
+    protected abstract Rule<CaseWork>[] PaperRules { get; }
 
     /// <summary>Does it, or says why not.</summary>
     protected abstract Task<Refusal?> Do(CaseWork work, Paper paper, TAsk request);
 
-    protected sealed override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Part is Paper paper && Fits(paper) && Not(work, paper) is null);
+    protected sealed override async Task<bool> Useful(CaseWork work) => work.Part is Paper paper && Fits(paper) && await Allowed(work);
 
-    protected sealed override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.Part is Paper paper ? Not(work, paper) : Refusal.Of("no-paper", "没有找到这份文书，请刷新后再试。"));
+    protected sealed override Rule<CaseWork>[] Rules =>
+        [new("no-paper", Lawful, "文书属于本案", "", it => it.Part is not Paper, "没有找到这份文书，请刷新后再试。"), .. PaperRules];
 
     protected sealed override Task<Refusal?> Do(CaseWork work, TAsk request) => Do(work, (Paper)work.Part!, request);
 }

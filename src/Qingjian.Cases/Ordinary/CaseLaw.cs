@@ -44,31 +44,20 @@ internal sealed class CaseLaw(Rulebook book)
     public LawComparison? Compared(Case file, Violation one, DateOnly today) =>
         one.Law is { } basis && file.Daily is null ? OldOrLighter.Compare(basis, Candidates(file, one, today), file.Party, file.Defied(), today) : null;
 
-    /// <summary>Why a penalty may not rest on the chosen tiers, or null: one is not for this party, or a fine lies above the lighter law's highest.</summary>
-    public Refusal? Unlawful(Case file, Penalty penalty, bool strict, string field, DateOnly today) =>
-        file.RefusedForOne(one =>
-            one.Law is null || file.Daily is not null || penalty.IsNone() || penalty.PardonOf(one.Number) is not null
-                ? null
-                : BasisChoosing.Unfitting(one.Law.Chosen, file.Party, strict)
-                    ?? (strict ? NotOurs(one.Law.Chosen, file.Agency.Division, field, today) : null)
-                    ?? (strict ? TierAmounts.Outside(one.Law, file.Further.Count == 0 ? penalty.Confiscated : null, field) : null)
-                    ?? Compared(file, one, today)?.Refuse(penalty.FineFor(one.Number), field)
-        );
+    /// <summary>The basis of a violation as its rules see it on a Beijing day.</summary>
+    public AppliedBasis Applied(Case file, Violation one, DateOnly day) =>
+        new(one.Law!, file.Party, Compared(file, one, day), NotOurs(one.Law!.Chosen, file.Agency.Division, day));
 
     /// <summary>Why an agency may not punish under a basis in its own name, or null. A provincial department may where the article names its level.</summary>
-    public Refusal? NotOurs(LawCandidate chosen, string agencyDivision, string field, DateOnly today)
+    public string? NotOurs(LawCandidate chosen, string agencyDivision, DateOnly today)
     {
         if (book.Causes(today).Of(chosen.Code).FirstOrDefault(row => row.Key == chosen.Row()) is not { Basis.HigherLevel: true } listed)
             return null;
         var who = listed.Basis.Authority?.Split('，', '；')[0] ?? "其他机关";
         return who.StartsWith("省级", StringComparison.Ordinal) && agencyDivision.EndsWith("0000", StringComparison.Ordinal)
             ? null
-            : Refusal.OfField(
-                "not-our-power",
-                field,
-                $"{chosen.PenaltyLaw}的处罚由{who}决定，本机关不能以自己的名义作出（行政处罚法第十七条）。请查明事实后“移送其他机关”；"
-                    + "已依法取得处罚权的，请法制人员先在案由库中更正。"
-            );
+            : $"{chosen.PenaltyLaw}的处罚由{who}决定，本机关不能以自己的名义作出（行政处罚法第十七条）。请查明事实后“移送其他机关”；"
+                + "已依法取得处罚权的，请法制人员先在案由库中更正。";
     }
 
     /// <summary>The kinds that the bureau may impose under the chosen tier as the case stands: their condition holds, and no other body decides.</summary>

@@ -108,6 +108,7 @@ internal static class CaseLife
             .InOrder(CaseOrder.Why)
             // 立案 (arts 18-20)
             .Act<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Duty.DispatchTasks, From(CaseState.Filing))
+            .AlsoWhile(UnitOpinion.IsOwedAfterFiling, "endorse-filing")
             .Act<ReturnFiling, Reasoned>("return-filing", "退回承办人", Duty.DispatchTasks, From(CaseState.Filing))
             .Act<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Duty.InvestigateCases, From(CaseState.Filing))
             .Act<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Duty.ApproveFiling, From(CaseState.Filing).To(Filed))

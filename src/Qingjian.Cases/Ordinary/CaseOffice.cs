@@ -33,6 +33,7 @@ internal sealed class CaseOffice(
     private readonly Dictionary<string, Refusal?> unfitAgencies = [];
 
     public MattersDb Db => db;
+    public CaseLaw Law => law;
     public Clocks Clocks => clocks;
 
     public SideTracks Tracks => tracks;
@@ -57,24 +58,15 @@ internal sealed class CaseOffice(
         file.Agency = await Present(file.Agency, stop);
     }
 
-    /// <summary>Why no notice or decision can go out on a case as its party and agency stand; nothing where one can, or the caller is not bound.</summary>
+    /// <summary>What party and agency of a case lack before a notice or decision can go out.</summary>
     public async Task<IReadOnlyList<Refusal>> Incomplete(Case file, CancellationToken stop) =>
-        !db.Strict || file.OnTheSpot
-            ? []
-            :
-            [
-                .. new[]
-                {
-                    PaperHeading.Of(file.Party, Correct, $"/cases/{file.Id}#correct-party")
-                        ?? Unconfirmed(file)
-                        ?? (
-                            file is { Decision: null, Daily: null }
-                                ? await OnlyPlant(file.Party, file.EnterpriseId, Correct, $"/cases/{file.Id}#correct-party", stop)
-                                : null
-                        ),
-                    await Unfit(file.Agency, stop),
-                }.OfType<Refusal>(),
-            ];
+        file.OnTheSpot ? [] : [.. new[] { await Unnamed(file, stop), await Unfit(file.Agency, stop) }.OfType<Refusal>()];
+
+    /// <summary>Why no notice or decision can name the party of a case.</summary>
+    public async Task<Refusal?> Unnamed(Case file, CancellationToken stop) =>
+        PaperHeading.Of(file.Party, Correct, $"/cases/{file.Id}#correct-party")
+        ?? Unconfirmed(file)
+        ?? (file is { Decision: null, Daily: null } ? await OnlyPlant(file.Party, file.EnterpriseId, Correct, $"/cases/{file.Id}#correct-party", stop) : null);
 
     private static Refusal? Unconfirmed(Case file) =>
         file is { Decision: null, Daily: null } && file.Party.Doubtful()
@@ -98,10 +90,6 @@ internal sealed class CaseOffice(
             }
             : null;
 
-    /// <summary>The first of these reasons, for an act that issues such a paper.</summary>
-    public async Task<Refusal?> BeforePapers(Type act, Case file, CancellationToken stop) =>
-        PaperHeading.Binds(act) && await Incomplete(file, stop) is [var first, ..] ? first : null;
-
     /// <summary>Why no notice or decision can go out in the name of an agency. Looked up once, for the page asks it for several buttons.</summary>
     public async Task<Refusal?> Unfit(Agency agency, CancellationToken stop)
     {
@@ -121,9 +109,6 @@ internal sealed class CaseOffice(
                 Division = agency.Division,
             }
             : agency;
-
-    /// <summary>Why the basis of a case has to be chosen again, or null.</summary>
-    public Refusal? Outdated(Case file) => law.Outdated(file, db.Today);
 
     /// <summary>Whether a person has left the bureau, or leaves so soon that the heads are asked to hand his work over.</summary>
     public async Task<bool> Leaves(string personId, string division, CancellationToken stop) =>

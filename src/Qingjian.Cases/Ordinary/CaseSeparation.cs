@@ -37,6 +37,17 @@ internal static class CaseSeparation
     public static Refusal? Check(IReadOnlyList<CaseRole> roles, Caller caller, CaseRoleKind wanted) =>
         Check(roles, caller.PersonId, wanted) ?? (caller.FormerPersonId is { } former ? Check(roles, former, wanted) : null);
 
+    /// <summary>The rule of a step whose doer takes a role.</summary>
+    /// <param name="usual">The role as the list of conditions names it.</param>
+    /// <param name="role">The role in one case.</param>
+    public static Rule<CaseWork> Rule(CaseRoleKind usual, Func<Case, CaseRoleKind?> role)
+    {
+        var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => WordOf(pair.A == usual ? pair.B : pair.A));
+        return new("same-person", WhoActs, $"办理人不是本案的{string.Join('、', others)}", "生态环境行政处罚办法第三十八条、第四十七条", it =>
+            Check(it.Case.Roles, it.Caller, role(it.Case)!.Value)
+        );
+    }
+
     private static CaseRoleKind As(CaseRole held) => held.Role == FormerInvestigator ? Investigator : held.Role;
 
     /// <summary>Everybody who may not take the role on this case.</summary>

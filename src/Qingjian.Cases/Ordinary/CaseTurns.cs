@@ -7,8 +7,6 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Whose turn a case is. Whoever fits two turns finds the first.</summary>
 internal static class CaseTurns
 {
-    private const string Notify = "制作并送达事先告知书";
-
     /// <summary>The violation, and what is outstanding where the state alone says that.</summary>
     public static string Matter(Case file) =>
         Headline.Of(file.Filing.ActTitle ?? file.CauseName)
@@ -54,6 +52,8 @@ internal static class CaseTurns
             {
                 Box = InboxBox.Returned,
             };
+        if (UnitOpinion.IsOwedAfterFiling(file))
+            yield return file.By(Duty.DispatchTasks, null, "补签机构意见");
         if (file.LacksPaperFile())
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
         foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
@@ -107,7 +107,7 @@ internal static class CaseTurns
                 break;
             case CaseState.UnderReview:
                 yield return file.Stands(file.Review)
-                    ? file.ByOfficers(file.AwaitsConfirmation() ? "提请法制审核（自填依据）" : Notify)
+                    ? file.ByOfficers(file.AwaitsConfirmation() ? "提请法制审核（自填依据）" : HearingRules.NoticeServed.Todo!)
                     : file.By(Duty.ReviewCases, CaseRoleKind.Reviewer, "案件审查");
                 break;
             case CaseState.Notified or CaseState.Hearing:
@@ -180,28 +180,22 @@ internal static class CaseTurns
         file.TakesPaperFile() && file is { Law: null } or { Assessment: null, Report.Proposed.Fine: not null };
 
     // What the officers still have to do so that the party is heard.
-    private static string? ToHear(Case file) =>
-        file switch
-        {
-            { Notice: null or { ReceivedOn: null } } => Notify,
-            { Defence.HearingAskedAt: not null, Hearing: null } => "通知听证",
-            { Defence.HearingAskedAt: not null, Hearing.RecordedAt: null } => "举行听证",
-            _ => null,
-        };
+    private static string? ToHear(Case file) => HearingRules.Hearing.Prepend(HearingRules.NoticeServed).FirstBroken(file)?.Todo;
 
     // The review that they still have to ask for. A notice offers the hearing for the same heavy penalties that need a discussion.
     private static string? ToSubmit(Case file)
     {
-        if (CaseGuards.LegalReviewNeeded(file) is not null && !file.LegalReviewStands())
-            return "提请法制审核";
-        var needed = file.Notice is { } notice && (notice.HearingOffered || CaseGuards.DiscussionNeededAnyway(file, notice.Penalty) is not null);
-        return needed && !file.DiscussionStands() ? "提请集体讨论" : null;
+        var heavy =
+            file.Notice is not { } notice ? null
+            : notice.HearingOffered ? notice.HearingReason
+            : CaseGuards.DiscussionNeededAnyway(file, notice.Penalty);
+        return HearingRules.LegallyReviewed.WhyNow(file) is null ? HearingRules.Discussed.FirstBroken((file, heavy))?.Todo : HearingRules.LegallyReviewed.Todo;
     }
 
     // Whether the officers have done their part before the decision. A report that proposes no penalty needs no notice.
     private static bool IsPrepared(Case file) =>
         !file.LacksPaperFile()
-        && file.Defence?.Unanswered != true
+        && HearingRules.Answered.WhyNow(file) is null
         && (file.Notice is null ? file.Report?.Proposed.IsNone() == true : (ToHear(file) ?? ToSubmit(file)) is null);
 
     private static Turn DecidesAfterWindow(this Case file, string step) =>

@@ -15,10 +15,13 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     // The papers that impose something on the party, or say what will be imposed.
     private static readonly string[] Titled = ["DOC15", "DOC16", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28"];
 
+    private readonly Dictionary<Type, object?> read = [];
+
     public MattersDb Db => office.Db;
     public Case Case => file;
     public Caller Caller => work.Caller;
-    public bool Strict => work.Strict;
+    public CaseLaw Law => office.Law;
+    public CaseOffice Office => office;
     public DateTimeOffset Now => work.Now;
     public DateOnly Today => work.Today;
     public Clocks Clocks => office.Clocks;
@@ -34,6 +37,9 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
 
     /// <summary>The paper or piece of evidence that is acted on; null for the case itself.</summary>
     public object? Part => work.Part;
+
+    /// <summary>The same in an act on a paper.</summary>
+    public Paper Sheet => (Paper)Part!;
 
     /// <summary>The unit of work, for what moves along with the case.</summary>
     public Work Unit => work;
@@ -75,9 +81,23 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         where TOther : class, ILiving
         where TAct : ActOn<TOther, TAsk> => work.Along<TOther, TAct, TAsk>(other, ask);
 
+    /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
+    public Task<Refusal?> Check(IEnumerable<Rule<CaseWork>> rules) => work.Check(rules, this);
+
+    /// <summary>The same for rules about something that the act has worked out.</summary>
+    public Task<Refusal?> Check<T>(IEnumerable<Rule<T>> rules, T subject) => work.Check(rules, subject);
+
+    /// <summary>Reads something once for all the rules that look at it. It is told apart by its type.</summary>
+    public async Task<T> Once<T>(Func<Task<T>> reading)
+    {
+        if (!read.TryGetValue(typeof(T), out var value))
+            read[typeof(T)] = value = await reading();
+        return (T)value!;
+    }
+
     /// <summary>The evidence on the file in its order, without what was excluded.</summary>
     public async Task<IReadOnlyList<CaseEvidence>> Evidence() =>
-        await Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Stop);
+        await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Stop));
 
     /// <summary>Keeps the ticks of a request that has some, or says which item stands in the way.</summary>
     public async Task<Refusal?> Tick(object? ask)
@@ -175,21 +195,13 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         return null;
     }
 
-    /// <summary>Refuses a caller who is no officer of the case, in these words.</summary>
-    public Refusal? OnlyHandlers(string message) => ByHandler ? null : Refusal.Of("not-handler", message);
+    /// <summary>For the acts of side tracks: the caller is an officer of the case, and both officers may enforce today.</summary>
+    public Task<Refusal?> Uncertified() => Check(CaseRules.Officers);
 
-    /// <summary>Refuses a strict caller who is no officer of the case; released programs could set basis and fine under any officer's name.</summary>
-    public Refusal? MayNotWeigh() => Strict ? OnlyHandlers("法律依据和罚款数额由本案的承办人提出，请联系承办人。") : null;
-
-    /// <summary>Refuses unless the caller is an officer of the case and both officers may enforce in its division today (办法30 art 6; 处罚法 art 42).</summary>
-    public async Task<Refusal?> Uncertified()
+    /// <summary>Why an officer of the case may not enforce in its division today, or null.</summary>
+    public async Task<Refusal?> UnfitOfficer()
     {
-        var pair = file.Investigators.ToList();
-        if (pair.Count < 2)
-            return Refusal.Of("two-officers", "调查须由两名以上具有执法资格的人员进行，本案承办人不足两名（行政处罚法第四十二条）。");
-        if (OnlyHandlers("您不是本案的承办人，不能办理调查事项。请联系承办人或由负责人调整。") is { } stranger)
-            return stranger;
-        foreach (var officer in pair)
+        foreach (var officer in file.Investigators)
             if (await office.Uncertified(officer.PersonId, file.Division, Stop) is { } why)
                 return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };
         return null;

@@ -5,19 +5,6 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>What follows for an undecided case when the law or the discretion table changes after its basis was chosen or its fine was weighed.</summary>
 internal static class ChangedLaw
 {
-    // All of these would have to be done again on the new basis.
-    private static readonly string[] Held =
-    [
-        "case.submit-report",
-        "case.pass-review",
-        "case.issue-notice",
-        "case.submit-to-legal-review",
-        "case.pass-legal-review",
-        "case.submit-to-discussion",
-        "case.discuss",
-        "case.decide",
-    ];
-
     /// <summary>Why the basis of a violation has to be chosen again, or null.</summary>
     public static Refusal? Outdated(this CaseLaw law, Case file, Violation one, DateOnly today)
     {
@@ -45,9 +32,6 @@ internal static class ChangedLaw
             .Where(one => law.Outdated(file, one, today) is not null)
             .SelectMany(one => law.Candidates(file, one, today))
             .Max(each => each.ValidTo < today ? each.ValidTo?.AddDays(1) : each.ValidFrom);
-
-    /// <summary>Whether an act waits for the new choice. Only strict callers are bound.</summary>
-    public static bool Holds(Work work) => work.Strict && Held.Contains(work.Act.Kind);
 
     /// <summary>Whether the officers can choose a basis without the case being sent back.</summary>
     public static bool ChoosesBasis(this Case file) => file.State == CaseState.Investigating || file.TakesPaperFile();

@@ -20,27 +20,83 @@ internal static class ClosingGrounds
 
     public static readonly IReadOnlyList<string> All = [.. Table.Select(each => each.Word)];
 
-    /// <summary>Why the case cannot be closed, or null.</summary>
-    /// <param name="work">The act.</param>
-    /// <param name="debts">Knows its money.</param>
-    /// <param name="ground">One of <see cref="All"/>; null asks only what every ground needs.</param>
-    public static async Task<Refusal?> Unfit(CaseWork work, Debts debts, string? ground)
-    {
-        var it = new Standing(work.Case, (await debts.Book(work.Case, work.Stop)).On(work.Today), await work.Tracks());
-        if (CaseGuards.Closing(it.File, it.Balance.Outstanding, it.Tracks) is { } why)
-            return why;
-        if (it.Balance.ToRefund > Money.Zero)
-            return Refusal.Of("refund-open", $"尚有 {it.Balance.ToRefund} 元应当退还当事人（行政处罚法第七十四条），请退还并登记后再结案。");
-        if (
-            it.File is { State: CaseState.Revoked, Undone: [.., { PaperId: { } id }] }
-            && (await work.Db.Set<Paper>().SingleAsync(paper => paper.Id == id, work.Stop)).Service is null
-        )
-            return Refusal.Of("revocation-not-served", "撤销决定书尚未送达，请送达后再结案（生态环境行政处罚办法第七十七条第六项）。");
-        if (ground is null || Table.Single(each => each.Word == ground).Lacks(it) is not { } lack)
-            return null;
-        var fitting = string.Join("；", Fitting(it.File, it.Balance, it.Tracks));
-        return Refusal.OfField("closing-ground", "ground", $"{lack}，不能以“{ground}”结案（生态环境行政处罚办法第七十七条）。与案卷相符的理由：{fitting}。");
-    }
+    private const string Article = "生态环境行政处罚办法第七十七条";
+
+    /// <summary>Before a case may be closed: paid, written off or with the court, and the rectification checked.</summary>
+    public static Rule<CaseWork>[] Rules(Debts debts) =>
+        [
+            new("track-open", Lawful, "查封扣押、移送等事项都已办完", "", async it =>
+                (await it.Tracks()).Select(track => track.BeforeClosing()).OfType<string>().FirstOrDefault() is { } open ? $"结案以前须先{open}。" : null
+            ),
+            .. Executed(debts).Select(rule => rule.When(it => it.Case.State is not (CaseState.Terminated or CaseState.Transferred or CaseState.Revoked))),
+            new("refund-open", Lawful, "应当退还的款项已经退还", "行政处罚法第七十四条", async it =>
+                (await Balance(it, debts)).ToRefund is { Yuan: > 0 } owed ? $"尚有 {owed} 元应当退还当事人，请退还并登记后再结案。" : null
+            ),
+            new(
+                "revocation-not-served",
+                Lawful,
+                "撤销决定书已经送达",
+                $"{Article}第六项",
+                async it =>
+                    it.Case is { State: CaseState.Revoked, Undone: [.., { PaperId: { } id }] }
+                    && (await it.Db.Set<Paper>().SingleAsync(paper => paper.Id == id, it.Stop)).Service is null,
+                "撤销决定书尚未送达，请送达后再结案。"
+            ),
+        ];
+
+    /// <summary>The file bears out the ground.</summary>
+    public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", Lawful, "结案理由与案卷相符", Article, async it =>
+        {
+            var standing = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.Tracks());
+            return !All.Contains(it.Ground) ? "请从列表中选择结案理由。"
+                : Table.Single(each => each.Word == it.Ground).Lacks(standing) is { } lack
+                    ? $"{lack}，不能以“{it.Ground}”结案。与案卷相符的理由：{string.Join("；", Fitting(standing.File, standing.Balance, standing.Tracks))}。"
+                : null;
+        }) { Field = "ground" };
+
+    private static Rule<CaseWork>[] Executed(Debts debts) =>
+        [
+            new("no-decision", Lawful, "已经作出决定", Article, it => it.Case.Decision is null, "案件尚未作出决定，不能结案。"),
+            new("unpaid", Lawful, "款项已经缴清，或者法院已经受理强制执行申请", Article, async it =>
+                (await Balance(it, debts)).Outstanding is { Yuan: > 0 } owed && it.Case.Execution?.CourtAcceptedOn is null
+                    ? $"罚款（含加处罚款）尚有 {owed} 元未缴清，法院也没有受理强制执行申请，不能结案。"
+                    : null
+            ),
+            new(
+                "curb-not-ordered",
+                Lawful,
+                "决定限产、停产的，已经制作责令决定书",
+                "限制生产停产整治办法第十三条",
+                it => PenaltyKinds.CurbDue(it.Case),
+                "处罚决定含限制生产或者停产整治，尚未制作责令决定书。请负责人“责令限产停产”。"
+            ),
+            new(
+                "not-reinspected",
+                Lawful,
+                "责令改正已经复查",
+                $"{Article}第一项",
+                it => it.Case.Rectification is { ReinspectedOn: null },
+                "责令改正尚未复查，请先登记复查结果。"
+            ),
+            new(
+                "not-corrected",
+                Lawful,
+                "违法行为已经改正",
+                $"{Article}第一项",
+                it => it.Case.Rectification is { Finding: ReinspectionFinding.Continuing or ReinspectionFinding.Refused },
+                "复查发现违法行为尚未改正，请再次责令改正并复查。"
+            ),
+            new(
+                "not-published",
+                Lawful,
+                "处罚决定已经公开，或者经批准不予公开",
+                "生态环境行政处罚办法第六十一条、第六十三条、第六十五条",
+                it => it.Case.AwaitsPublication(),
+                "处罚决定尚未公开。请先在“处罚公示”中核对脱敏文本并公开，或者经批准不予公开。"
+            ),
+        ];
+
+    private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Stop)).On(work.Today));
 
     /// <summary>Those that the file bears out, in their order.</summary>
     public static IReadOnlyList<string> Fitting(Case file, FineBalance balance, IReadOnlyList<SideTrack> tracks) =>

@@ -23,66 +23,37 @@ internal sealed record DailyStretch(string PaperId, string Number, DateOnly Serv
 internal sealed record DailyFine(
     string OriginalNumber,
     DateOnly OriginalOn,
-    decimal PerDay,
+    Money PerDay,
     IReadOnlyList<DailyStretch> Stretches,
     IReadOnlyList<string> Working,
     string Basis,
     DateOnly? StoppedOn
 )
 {
-    // Acts that would set by hand what the first case fixes, or that belong to it.
-    private static readonly string[] Fixed =
-    [
-        "case.record-facts",
-        "case.choose-basis",
-        "case.assess-fine",
-        "case.order-rectification",
-        "case.claim-ground",
-        "case.add-violation",
-    ];
-
     /// <summary>Number of the violation that goes on, in the case of the first fine.</summary>
     public int Violation { get; init; } = 1;
 
     public int Days => Stretches.Sum(stretch => stretch.Days);
 
     /// <summary>Yuan, without the first fine.</summary>
-    public decimal Total => PerDay * Days;
+    public Money Total => PerDay * Days;
 
-    private static Refusal NotByHand =>
-        Refusal.Of(
-            "daily-fixed",
-            "按日连续处罚的事实和数额由原罚款数额和各轮复查确定（按日连续处罚办法第十七条、第十九条）。"
-                + "请在原案中责令改正、登记复查，再在本案“重新计罚”；调查已经终结的，先“退回补充调查”。"
-        );
+    public const string NotByHand =
+        "按日连续处罚的事实和数额由原罚款数额和各轮复查确定。" + "请在原案中责令改正、登记复查，再在本案“重新计罚”；调查已经终结的，先“退回补充调查”。";
 
-    /// <summary>Why an act is not taken on a daily case, or null.</summary>
-    public static Refusal? Forbids(Case file, Act act) => file.Daily is not null && Fixed.Contains(act.Kind) ? NotByHand : null;
-
-    /// <summary>Why a daily case cannot go to review, or null.</summary>
-    public static Refusal? Unproven(Case file, IReadOnlyList<CaseEvidence> evidence) =>
-        file.Daily is not null && evidence.All(one => one.Origin == "paper")
-            ? Refusal.Of("daily-unproven", "按日连续处罚须有拒不改正的证据（按日连续处罚办法第十六条），请登记复查笔录、监测报告等证据。")
-            : null;
-
-    /// <summary>Why this daily fine cannot be decided at this amount, or null: the first decision must stand as it was counted from.</summary>
-    public async Task<Refusal?> Undecidable(CaseWork work, decimal? fine)
+    /// <summary>Whether the first decision still stands as this fine was counted from it.</summary>
+    public async Task<bool> IsFounded(CaseWork work)
     {
         var id = work.Case.OriginalId;
         var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(one => one.Id == id, work.Stop);
         var first = original.State == CaseState.Revoked ? null : original.Decision;
-        if (first?.Number != OriginalNumber || first.Penalty.FineFor(Violation) != PerDay)
-            return Refusal.Of(
-                "no-original-fine",
-                "原罚款决定已被撤销或者变更，按日连续处罚须在其后、按其数额作出（按日连续处罚办法第七条、第十九条）。请退回调查，重新计罚。"
-            );
-        return fine == Total ? null : NotByHand;
+        return first?.Number == OriginalNumber && first.Penalty.FineFor(Violation) == PerDay;
     }
 
     /// <summary>The table of days below notice and decision.</summary>
     public IReadOnlyList<Block> Annex() =>
         [
-            new Paragraph($"附：按日连续处罚计罚明细（每日{PaperWords.Figures(new Money(PerDay))}元）", ParagraphKind.Caption),
+            new Paragraph($"附：按日连续处罚计罚明细（每日{PaperWords.Figures(PerDay)}元）", ParagraphKind.Caption),
             new DataTable(
                 [34, 19, 19, 10, 18],
                 [
@@ -97,5 +68,5 @@ internal sealed record DailyFine(
     // Written out, a day breaks in its cell; the text above has it in full.
     private static string Short(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-    private string[] Line(string order, string from, string to, int days) => [order, from, to, $"{days}", PaperWords.Figures(new Money(PerDay * days))];
+    private string[] Line(string order, string from, string to, int days) => [order, from, to, $"{days}", PaperWords.Figures(PerDay * days)];
 }

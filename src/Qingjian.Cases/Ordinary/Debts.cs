@@ -125,14 +125,14 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         var plan = execution.Deferral?.Plan ?? [];
         FineDue[] dues =
         [
-            new(new Money(decision.Penalty.Fine ?? 0) - plan.Sum(each => each.Amount), PayClock(file, all)?.DueOn),
+            new(decision.Penalty.Fine ?? Money.Zero - plan.Sum(each => each.Amount), PayClock(file, all)?.DueOn),
             .. plan.Select(each => new FineDue(each.Amount, all.Single(clock => clock.Id == each.ClockId).DueOn)),
         ];
         return new(
             decision.Number,
             from,
             [.. dues.Where(due => due.Amount > Money.Zero)],
-            new(decision.Penalty.Confiscated ?? 0),
+            decision.Penalty.Confiscated ?? Money.Zero,
             clocks.Limits(decision.On)["late_fee"].Limit,
             execution.Payments
         )

@@ -8,9 +8,9 @@ internal sealed record FineAssessment(
     bool ExampleOnly,
     IReadOnlyList<FactorChoice> Choices,
     IReadOnlyList<string> Working,
-    decimal? Suggested,
+    Money? Suggested,
     string Adjustment,
-    decimal Confirmed,
+    Money Confirmed,
     string Reason,
     string ByName,
     DateTimeOffset At

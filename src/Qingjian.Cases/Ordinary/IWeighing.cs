@@ -22,7 +22,7 @@ internal interface IWeighing
     Task<IReadOnlyList<Known>> Known(Case file, Violation one, bool fromAct, CancellationToken stop);
 
     /// <summary>How a fine in yuan stands out from those of like cases, in a sentence; null where it does not, or there are too few.</summary>
-    Task<string?> Outlier(Case file, Violation one, decimal yuan, CancellationToken stop);
+    Task<string?> Outlier(Case file, Violation one, Money yuan, CancellationToken stop);
 }
 
 /// <summary>A circumstance that need not be asked for.</summary>

@@ -20,9 +20,9 @@ internal sealed record Mandate(string Step, string Article, string? Act, string 
     [JsonIgnore]
     public bool Later { get; init; }
 
-    /// <summary>It came after the field <c>strict</c> of requests was released, so it binds only a caller who asks for all guards.</summary>
+    /// <summary>The released field <c>strict</c> of a request asks for it.</summary>
     [JsonIgnore]
-    public bool StrictOnly { get; init; }
+    public bool BoundByField { get; init; }
 
     /// <summary>It has an act of its own, and is due before the penalty is proposed all the same.</summary>
     [JsonIgnore]
@@ -31,8 +31,6 @@ internal sealed record Mandate(string Step, string Article, string? Act, string 
     public bool IsForgone(Case file) => file.Forgone.Exists(each => (each.Step, each.Article) == (Step, Article));
 
     public string Why => $"{Article}规定应当{Step}。{How}";
-
-    public Refusal Refuse() => Refusal.Of("ordered-by-law", Why);
 }
 
 /// <summary>Why a step that an article orders is not taken.</summary>
@@ -70,16 +68,6 @@ internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
         var proposed = file.State is CaseState.Investigating or CaseState.Suspended ? null : file.Notice?.Penalty ?? file.Report?.Proposed;
         return Ahead(file, file.Decision?.Penalty ?? proposed, tracks, today);
     }
-
-    /// <summary>Why the case may not be closed, or null.</summary>
-    public async Task<Refusal?> Unmet(CaseWork work) =>
-        Open(work.Case, await work.Tracks(), work.Today).FirstOrDefault(each => work.Strict || !each.StrictOnly)?.Refuse();
-
-    /// <summary>Why this penalty may not be proposed or imposed, or null.</summary>
-    public async Task<Refusal?> Unmet(CaseWork work, Penalty penalty) =>
-        Ahead(work.Case, penalty, await work.Tracks(), work.Today)
-            .FirstOrDefault(each => (each.Act is null || each.Early) && (work.Strict || !each.StrictOnly))
-            ?.Refuse();
 
     /// <summary>The penalties that are open. Before the report that is all which are ordered, the fine included.</summary>
     public IReadOnlyList<Mandate> Penalties(Case file, IReadOnlyList<SideTrack> tracks, DateOnly today)

@@ -51,10 +51,11 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
             var candidates = law.Candidates(one.CauseCode, one.ActTo, db.Today);
             if (candidates.FirstOrDefault(each => each.Key == ask.BasisKey) is not { } chosen)
                 return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于这个案由，或者在行为终了日不适用，请重新选择。");
-            if (BasisChoosing.Unfitting(chosen, file.Party, db.Strict) is { } unfitting)
-                return Refusal.OfField(unfitting.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
             var basis = new LawChoice(chosen, candidates, "立案时对照条文选定，适用行为发生时的法律。", db.Caller.Name, db.Now);
-            left = law.NotOurs(chosen, file.Agency.Division, "basisKey", db.Today)?.Message ?? Left(basis, file.Party);
+            var applied = law.Applied(file, one with { Law = basis }, db.Today);
+            if (BasisRules.FitsParty.WhyNow(applied) is { } unfitting)
+                return Refusal.OfField(unfitting.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
+            left = applied.Foreign ?? Left(applied);
             one = one with { CauseKey = chosen.Row(), Title = law.OtherTitle(one) ?? chosen.Title ?? one.Title, Law = left.Length == 0 ? basis : null };
         }
         file.Put(one);
@@ -62,15 +63,15 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
         return left;
     }
 
-    private string Left(LawChoice basis, Party party)
+    private string Left(AppliedBasis applied)
     {
-        var chosen = basis.Chosen;
+        var (basis, chosen) = (applied.Choice, applied.Chosen);
         var why =
             chosen.ValidTo < db.Today || basis.Candidates.Any(each => !each.InForceOnActDay) ? "行为终了后法律有修改，须比较新旧法（从旧兼从轻）"
             : chosen.Counts() is { } counted ? $"罚款按{counted}计算，须先查明"
             : chosen.ViolatedLaw.Length == 0 ? "目录没有写明违反的条款，须查对原文"
-            : BasisChoosing.Unsaid(basis, null) is not null ? $"“{basis.Conditions()}”须先查明"
-            : BasisChoosing.Refuse(basis, party, false, db.Strict)?.Message.TrimEnd('。');
+            : BasisRules.Reasons.WhyNow(applied with { Compared = null }) is not null ? $"“{basis.Conditions()}”须先查明"
+            : BasisRules.Choice.WhyNow(applied)?.Message.TrimEnd('。');
         return why is null ? "" : $"{why}，法律依据留待调查中选定。";
     }
 }

@@ -28,15 +28,11 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     /// <summary>Conditions that would bring further tiers of the other law among the options.</summary>
     public IReadOnlyList<Aggravation> Conditions { get; init; } = [];
 
-    /// <summary>Why a fine may not be so high, or null.</summary>
-    public Refusal? Refuse(decimal? fine, string field) =>
-        fine > Ceiling
-            ? Refusal.OfField(
-                "fine-over-lighter",
-                field,
-                (Ceiling == 0 ? Said : $"罚款数额超过较轻的{Other!.PenaltyLaw}规定的最高额 {Ceiling:#,0.##} 元。")
-                    + $"新旧法不同的，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
-            )
+    /// <summary>Why a fine is more than the lighter law allows, or null.</summary>
+    public string? Exceeded(Money? fine) =>
+        fine?.Yuan > Ceiling
+            ? (Ceiling == 0 ? Said : $"罚款{fine}元高于较轻的{Other!.PenaltyLaw}所允许的数额。它规定的最高额 {Ceiling:#,0.##} 元。")
+                + $"新旧法不同的，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
             : null;
 }
 

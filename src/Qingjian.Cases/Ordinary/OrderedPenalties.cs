@@ -36,13 +36,13 @@ internal static class OrderedPenalties
             {
                 Kinds = kinds,
                 Instead = other,
-                StrictOnly = !curb,
+                BoundByField = curb,
             };
         }
         if (penalty is not { Fine: null } || fineBarred)
             yield break;
         foreach (var one in file.Punished(penalty).Where(one => one.Law is not null && law.Terms(one, today).Fine is { Order: Ordered.Shall }))
-            yield return new(Fine, CaseText.Basis([one]), null, $"{how}；依法减轻而不罚款的，由承办人写明理由。") { Kinds = [Fine], StrictOnly = true };
+            yield return new(Fine, CaseText.Basis([one]), null, $"{how}；依法减轻而不罚款的，由承办人写明理由。") { Kinds = [Fine] };
     }
 
     /// <summary>Each further penalty that a tier orders and whose condition holds, whoever decides it. Of two alternatives, the chosen one.</summary>
@@ -56,24 +56,15 @@ internal static class OrderedPenalties
         where one.Law!.Holds(further, file.Defied())
         select (one, further);
 
-    /// <summary>Why a penalty cannot take the other body's alternative: no article leaves that choice, or it holds the bureau's own order too.</summary>
-    public static Refusal? Misplaced(CaseLaw law, Case file, Penalty penalty, DateOnly today)
-    {
-        if (!penalty.Instead)
-            return null;
-        var replaced = (
-            from each in Of(law, file, penalty, today)
+    /// <summary>The kinds of the bureau's own that a penalty gives up for the other body's alternative.</summary>
+    public static List<string> Replaced(CaseLaw law, Case file, Penalty penalty, DateOnly today) =>
+        [
+            .. from each in Of(law, file, penalty, today)
             from own in law.Terms(each.One, today).Further
             where each.Penalty.Replaces(own)
             from kind in own.Kinds
-            select kind
-        ).ToList();
-        if (replaced.Count == 0 || penalty.IsNone())
-            return Refusal.OfField("no-alternative", "instead", "所选依据和已认定的情形下，没有可以择一改报其他机关的处罚，请取消勾选。");
-        return replaced.Find(penalty.Has) is { } both
-            ? Refusal.OfField("either-or", "instead", $"条文规定二者择一：改报其他机关的，不能同时建议{both}。请取消其中一项。")
-            : null;
-    }
+            select kind,
+        ];
 
     /// <summary>The reasons that were given for what this penalty lacks.</summary>
     public static List<Forgone> Spared(CaseLaw law, Case file, Penalty penalty, DateOnly today)

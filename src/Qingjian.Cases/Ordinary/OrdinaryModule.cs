@@ -40,7 +40,8 @@ internal static class OrdinaryModule
         services.AddScoped<CausePicks>().AddScoped<NewCase>().AddScoped<PreviewFiling>().AddScoped<UnitHeads>();
         services.AddRecurring<MissedSearches>(TimeSpan.FromHours(24));
         services.AddScoped<LinkedCases>().AddScoped<IMandate, ResponsibleMandate>().AddScoped<IAfterEachAct<Case>, KeepInStep>();
-        services.AddScoped<Mandates>().AddScoped<IAdvisable, AdvisedCases>();
+        services.AddScoped<Mandates>().AddScoped<PenaltyRules>().AddScoped<CaseSteps>().AddScoped<IAdvisable, AdvisedCases>();
+        services.AddSingleton(new FirstStep("case.propose-filing", "提请立案", typeof(ProposeFiling)));
         services.AddSingleton<ApprovalLaw>().AddScoped<Approvals>().AddScoped<FileMaterials>();
         services.AddSingleton<Heads>().AddScoped<HeadsMeeting>();
         services.AddSingleton<IssuingPowers>().AddScoped<Successor>().AddScoped<IAfterVisit, ReturnToCase>();
@@ -66,6 +67,7 @@ internal static class OrdinaryModule
         ProposeFiling.Map(clues);
         PreviewFiling.Map(clues);
         ListUndecided.Map(app);
+        CaseSteps.Map(app);
         var search = app.MapGroup("/api/cause-search").WithTags("cases");
         FindCauses.Map(search);
         MissedSearches.Map(search);

@@ -9,11 +9,22 @@ internal static class PaperHeading
     /// <summary>The word for the series of numbers that nobody has checked.</summary>
     public const string UsedNumbers = "今年已用的文号";
 
+    public const string PartyNamed = "当事人的类别、名称、地址和负责人齐全",
+        AgencyNamed = "本机关的地址、电话、复议机关、法院、银行和已用文号已经登记",
+        Article = "行政处罚法第五十九条";
+
     private static readonly string[] Papers = ["DOC15", "DOC18", "DOC18H", "DOC25", "DOC26", "DOC28", "DOC30", "DOC34", "DOC35"];
     private static readonly ConcurrentDictionary<Type, bool> Acts = new();
 
-    /// <summary>Whether an act issues a notice or decision.</summary>
-    public static bool Binds(Type act) => Acts.GetOrAdd(act, type => type.GetCustomAttribute<IssuesAttribute>()?.Codes.Any(Papers.Contains) == true);
+    public static readonly Rule<CaseWork>[] Rules =
+    [
+        new("party-incomplete", AddedLater, PartyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unnamed(it.Case, it.Stop)),
+        new("agency-incomplete", AddedLater, AgencyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unfit(it.Case.Agency, it.Stop)),
+    ];
+
+    /// <summary>The rules for an act that issues a notice or decision; none for another.</summary>
+    public static Rule<CaseWork>[] RulesFor(Type act) =>
+        Acts.GetOrAdd(act, type => type.GetCustomAttribute<IssuesAttribute>()?.Codes.Any(Papers.Contains) == true) ? Rules : [];
 
     /// <summary>What papers say of an agency: the field of its form, its word, and what stands there.</summary>
     public static (string Field, string Word, string? Value)[] Fields(Agency agency) =>

@@ -7,19 +7,23 @@ namespace Qingjian.Cases.Ordinary;
 /// broken.</summary>
 internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations confirmations, IOrders orders)
 {
-    /// <summary>Why a paper of this case cannot go out yet, or null.</summary>
-    public async Task<Refusal?> Unconfirmed(Case file, CancellationToken stop)
-    {
-        if (file.Violations().Any(one => law.Basis(one) is { Chosen.ViolatedLaw.Length: 0 }))
-            return Refusal.Of("no-duty", "所选依据没有写明违反的条款，不能制作文书。请退回调查，重新选定法律依据并填写违反的条款。");
-        var missing = await Missing(file, stop);
-        return missing.Count == 0
-            ? null
-            : Refusal.Of(
-                "rule-unconfirmed",
-                $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}系凭记忆录入或者默认设定，尚未经法制人员确认，不能制作文书。请法制审核人员在“规则确认”中确认。"
-            );
-    }
+    /// <summary>Before a notice or decision.</summary>
+    public Rule<Case>[] Rules(CancellationToken stop = default) =>
+        [
+            new(
+                "no-duty",
+                Lawful,
+                "违反的条款已经写明",
+                "行政处罚法第五十九条",
+                it => it.Violations().Any(one => law.Basis(one) is { Chosen.ViolatedLaw.Length: 0 }),
+                "所选依据没有写明违反的条款，不能制作文书。请退回调查，重新选定法律依据并填写违反的条款。"
+            ),
+            new("rule-unconfirmed", Lawful, "凭记忆录入或者默认设定的规则已经法制人员确认", "", async it =>
+                await Missing(it, stop) is [_, ..] missing
+                    ? $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}系凭记忆录入或者默认设定，尚未经法制人员确认，不能制作文书。请法制审核人员在“规则确认”中确认。"
+                    : null
+            ),
+        ];
 
     /// <summary>The rules under this case that nobody has confirmed.</summary>
     public async Task<IReadOnlyList<UnconfirmedRule>> Missing(Case file, CancellationToken stop)

@@ -38,7 +38,15 @@ internal static class PartRoutes
         MattersDb db,
         Desk<Case> desk,
         CancellationToken stop
-    ) => Serve(id, paper, new(ServiceMethod.Electronic, "", null, "", db.Today, null, null, null, request.Version) { ByPortal = true }, db, desk, stop);
+    ) =>
+        Serve(
+            id,
+            paper,
+            new(ServiceMethod.Electronic, "当事人", null, "企业端", db.Today, null, null, null, request.Version) { ByPortal = true },
+            db,
+            desk,
+            stop
+        );
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Serve(
         string id,

@@ -8,14 +8,6 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
     /// <summary>Where it can be proposed and decided.</summary>
     public static readonly CaseState[] Open = [.. CaseLife.Undecided, CaseState.Suspended];
 
-    private static readonly string[] Waiting = ["case.submit-report", "case.issue-notice", "case.decide", "case.decide-no-penalty"];
-
-    /// <summary>Why an act has to wait until it is known who the party is, or null.</summary>
-    public static Refusal? Forbids(Case file, Act act) =>
-        file.PartyChange is not null && Waiting.Contains(act.Kind)
-            ? Refusal.Of("party-pending", "更正当事人的申请还没有审批。请局领导先“批准更正当事人”或者“不同意更正”。")
-            : null;
-
     /// <summary>What differs, for the time line. It does not repeat a person's number, address or telephone.</summary>
     public static List<(string Said, bool Replaces, bool OnPaper)> Between(Party was, Party now)
     {

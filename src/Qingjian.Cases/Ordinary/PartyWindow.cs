@@ -9,58 +9,97 @@ namespace Qingjian.Cases.Ordinary;
 /// <param name="Statement">Latest clock of the statement, running or ended; null before any notice was served.</param>
 /// <param name="Hearing">Latest clock of the hearing request; null where none was offered.</param>
 /// <param name="Today">Beijing day.</param>
-internal sealed record PartyWindow(DeadlineInstance? Statement, DeadlineInstance? Hearing, DateOnly Today)
+internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, DeadlineInstance? Hearing, DateOnly Today)
 {
+    public const string AlreadyStated = "已提交陈述申辩，不能再登记放弃。";
+    private const string Article = "生态环境行政处罚办法第四十四条";
+
     public static async Task<PartyWindow> Of(CaseWork work) =>
-        new(await work.Clocks.Latest(work.Case.Id, "statement", work.Stop), await work.Clocks.Latest(work.Case.Id, "hearing_request", work.Stop), work.Today);
+        new(
+            work.Case,
+            await work.Clocks.Latest(work.Case.Id, "statement", work.Stop),
+            await work.Clocks.Latest(work.Case.Id, "hearing_request", work.Stop),
+            work.Today
+        );
 
     /// <summary>The window for whoever enters something. A letter may arrive after the last day, so it stays open for an officer.</summary>
-    public static async Task<PartyWindow> ToEnter(CaseWork work) => (await Of(work)) with { OnPaper = work.Caller.EnterpriseId is null };
+    public static async Task<PartyWindow> ToEnter(CaseWork work) => (await work.Once(() => Of(work))) with { OnPaper = work.Caller.EnterpriseId is null };
 
     private bool OnPaper { get; init; }
 
-    /// <summary>The Beijing day on which the party handed in or posted what is entered now. Only an officer can name an earlier one.</summary>
-    public Outcome<DateOnly> MadeOn(DateOnly? typed)
+    public static readonly Rule<PartyWindow>[] ToState =
+    [
+        Served("陈述申辩"),
+        new("window-closed", Lawful, "当事人在陈述申辩期限内提出", "", it => it.OnPaper ? null : Ended(it.Statement!, "陈述申辩", it.Today)),
+    ];
+
+    public static readonly Rule<PartyWindow>[] ToAskHearing =
+    [
+        Served("申请听证"),
+        new(
+            "no-hearing-right",
+            Lawful,
+            "拟作的处罚达到听证门槛",
+            "生态环境行政处罚办法第四十六条",
+            it => it.Hearing is null || it.Case.Notice is { ReceivedOn: not null, HearingOffered: false },
+            "本案拟作的处罚未达到听证门槛，没有听证程序；可以提出陈述申辩。"
+        ),
+        new("hearing-waived", Lawful, "当事人没有放弃听证", "", it => it.Case.Defence?.HearingWaived == true, "已书面放弃听证，不能再申请。"),
+        new("hearing-asked", Lawful, "还没有申请过听证", "", it => it.Case.Defence?.HearingAskedAt is not null, "已经申请听证，请等待听证通知。"),
+        new("window-closed", Lawful, "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : Ended(it.Hearing!, "申请听证", it.Today)),
+    ];
+
+    /// <summary>Only a notice that stands can be waived, and who has stated his case has only the hearing left to waive.</summary>
+    public static readonly Rule<Case>[] ToWaive =
+    [
+        new(
+            "case-state",
+            Lawful,
+            "事先告知书已经送达",
+            Article,
+            it => it.Notice?.ReceivedOn is null,
+            "事先告知书尚未送达，不能放弃陈述申辩。请在告知书送达后办理。"
+        ),
+        new(
+            "already-stated",
+            Lawful,
+            "还有可以放弃的权利",
+            "",
+            it => it.Defence?.Statement is not null && (!it.Notice!.HearingOffered || it.Defence.HearingWaived),
+            AlreadyStated
+        ),
+    ];
+
+    public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> DayFits = new(
+        "made-on",
+        Lawful,
+        "提出日期在告知书送达之日到今天之间",
+        "",
+        it => it.Window.MadeOn(it.Typed) is var day && day != it.Window.Today && (day > it.Window.Today || day < it.Window.Statement?.StartOn),
+        "提出日期应在告知书送达之日到今天之间，请核对。"
+    )
     {
-        if (!OnPaper || typed is not { } day || day == Today)
-            return Today;
-        if (day > Today || day < Statement?.StartOn)
-            return Refusal.OfField("made-on", "on", "提出日期应在告知书送达之日到今天之间，请核对。");
-        return day;
-    }
+        Field = "on",
+    };
 
-    /// <summary>Why a request for a hearing that was made on a Beijing day is too late; null when it is in time.</summary>
-    public Refusal? AskedLate(DateOnly day) =>
-        Ended(Hearing!, "申请听证", day) is { } late
-            ? Refusal.OfField(late.Code, "on", $"{late.Message}期满前交邮的，请填写邮戳日期；逾期提出的意见可以登记为陈述申辩。")
-            : null;
+    public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> AskedInTime = new(
+        "window-closed",
+        Lawful,
+        "书面的听证申请在期限内提出或者交邮",
+        "",
+        it => Ended(it.Window.Hearing!, "申请听证", it.Window.MadeOn(it.Typed))
+    )
+    {
+        Field = "on",
+        Advice = "期满前交邮的，请填写邮戳日期；逾期提出的意见可以登记为陈述申辩。",
+    };
 
-    /// <summary>Why a statement is not taken now; null when it is.</summary>
-    public Refusal? ToState() => Statement is null ? NotServed("陈述申辩") : Over(Statement, "陈述申辩");
+    /// <summary>The Beijing day on which the party handed in or posted what is entered now. Only an officer can name an earlier one.</summary>
+    public DateOnly MadeOn(DateOnly? typed) => OnPaper ? typed ?? Today : Today;
 
-    /// <summary>Why a request for a hearing is not taken now; null when it is.</summary>
-    public Refusal? ToAskHearing(Case file) =>
-        Statement is null ? NotServed("申请听证")
-        : Hearing is null || file.Notice is { ReceivedOn: not null, HearingOffered: false }
-            ? Refusal.Of("no-hearing-right", "本案拟作的处罚未达到听证门槛，没有听证程序；可以提出陈述申辩（生态环境行政处罚办法第四十六条）。")
-        : file.Defence?.HearingWaived == true ? Refusal.Of("hearing-waived", "已书面放弃听证，不能再申请。")
-        : file.Defence?.HearingAskedAt is not null ? Refusal.Of("hearing-asked", "已经申请听证，请等待听证通知。")
-        : Over(Hearing, "申请听证");
+    private static Rule<PartyWindow> Served(string what) =>
+        new("case-state", Lawful, "事先告知书已经送达", Article, it => it.Statement is null, $"事先告知书尚未送达，不能{what}。请在告知书送达后办理。");
 
-    /// <summary>Why a waiver is not taken now; null when it is. Only a notice that stands can be waived.</summary>
-    public static Refusal? ToWaive(Case file) =>
-        file.Notice?.ReceivedOn is null ? NotServed("放弃陈述申辩")
-        : file.Defence?.Statement is not null && (!file.Notice.HearingOffered || file.Defence.HearingWaived) ? AlreadyStated
-        : null;
-
-    /// <summary>Who has stated his case has only the hearing left to waive.</summary>
-    public static Refusal AlreadyStated => Refusal.Of("already-stated", "已提交陈述申辩，不能再登记放弃。");
-
-    private static Refusal NotServed(string what) =>
-        Refusal.Of("case-state", $"事先告知书尚未送达，不能{what}（生态环境行政处罚办法第四十四条）。请在告知书送达后办理。");
-
-    private Refusal? Over(DeadlineInstance clock, string what) => OnPaper ? null : Ended(clock, what, Today);
-
-    private static Refusal? Ended(DeadlineInstance clock, string what, DateOnly day) =>
-        clock.DueOn is { } due && day > due ? Refusal.Of("window-closed", $"{what}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。") : null;
+    private static string? Ended(DeadlineInstance clock, string what, DateOnly day) =>
+        clock.DueOn is { } due && day > due ? $"{what}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。" : null;
 }

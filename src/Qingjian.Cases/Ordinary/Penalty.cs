@@ -2,13 +2,12 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A penalty: a warning, a fine, other kinds, or several of them.</summary>
 /// <param name="Warning">警告.</param>
-/// <param name="Fine">Yuan.</param>
 /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
 /// <param name="OtherBasis">The article that provides for the kinds which the basis of the case does not know.</param>
-internal sealed record Penalty(bool Warning, decimal? Fine, IReadOnlyList<string> Other, string? OtherBasis = null)
+internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> Other, string? OtherBasis = null)
 {
     /// <summary>没收违法所得, yuan; null where nothing is confiscated.</summary>
-    public decimal? Confiscated { get; init; }
+    public Money? Confiscated { get; init; }
 
     /// <summary>没收非法财物: which goods, and how many; null where none are named.</summary>
     public string? Goods { get; init; }
@@ -28,7 +27,8 @@ internal sealed record Penalty(bool Warning, decimal? Fine, IReadOnlyList<string
     /// <summary>What falls on each violation, in their order, where there are several; null for one.</summary>
     public IReadOnlyList<PenaltyPart>? Parts { get; init; }
 
-    public Money? Amount => Fine is { } yuan ? new Money(yuan) : null;
+    /// <summary>The fine under the name that released programs read too.</summary>
+    public Money? Amount => Fine;
 
     /// <summary>不予处罚.</summary>
     public bool IsNone() => this is { Warning: false, Fine: null, Other.Count: 0 };
@@ -37,7 +37,7 @@ internal sealed record Penalty(bool Warning, decimal? Fine, IReadOnlyList<string
     public bool Has(string kind) => kind == PenaltyKinds.Warning ? Warning : Other.Contains(kind);
 
     /// <summary>Yuan for one violation; null where it has no fine, or a change of the decision has named the sum alone.</summary>
-    public decimal? FineFor(int violation) => Parts is null ? (violation == 1 ? Fine : null) : Parts.ElementAtOrDefault(violation - 1)?.Fine;
+    public Money? FineFor(int violation) => Parts is null ? (violation == 1 ? Fine : null) : Parts.ElementAtOrDefault(violation - 1)?.Fine;
 
     /// <summary>Why one of several violations is not punished, as a paper says it; null where it is.</summary>
     public string? PardonOf(int violation) => Parts?.ElementAtOrDefault(violation - 1)?.Pardon;
@@ -51,7 +51,7 @@ internal sealed record ReferredPenalty(string Step, string Article, string? When
 
 /// <param name="Fine">Yuan; the fine of the penalty is their sum.</param>
 /// <param name="Pardon">Why it is not punished.</param>
-internal sealed record PenaltyPart(decimal? Fine, string? Pardon)
+internal sealed record PenaltyPart(Money? Fine, string? Pardon)
 {
     /// <summary>Those other kinds of the penalty, the warning included, that its article provides for.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];

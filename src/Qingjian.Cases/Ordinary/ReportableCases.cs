@@ -36,7 +36,7 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
         ["决定日期"] = (file, _) => file.Decision?.On,
         ["处罚内容"] = (file, _) => file.Decision is { NoPenalty: false } decision ? CaseText.PenaltyLine(decision.Penalty) : null,
         ["罚款（元）"] = (file, _) => file.Decision?.Penalty.Fine,
-        ["罚款（万元）"] = (file, _) => file.Decision?.Penalty.Fine / 10_000,
+        ["罚款（万元）"] = (file, _) => file.Decision?.Penalty.Fine?.Yuan / 10_000,
         ["结案日期"] = (file, _) => file.Closing?.On,
     };
 

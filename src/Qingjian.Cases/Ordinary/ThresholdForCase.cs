@@ -10,14 +10,14 @@ internal sealed record ThresholdForCase(decimal Person, decimal Organisation, bo
     public decimal For(PartyKind kind) => kind == PartyKind.Person ? Person : Organisation;
 
     /// <summary>Whether one amount in yuan reaches it. Fine and confiscation are looked at separately, per decision item (ruling U7).</summary>
-    public bool Reached(PartyKind kind, decimal yuan) => Inclusive ? yuan >= For(kind) : yuan > For(kind);
+    public bool Reached(PartyKind kind, Money amount) => Inclusive ? amount.Yuan >= For(kind) : amount.Yuan > For(kind);
 
     /// <summary>What makes a penalty a heavy one (办法30 art 46), or null. A confiscation whose amount nobody gave may be large, and counts as such.</summary>
     public string? Heavy(PartyKind kind, Penalty penalty) =>
         penalty.Other.Where(other => other != PenaltyKinds.Confiscation || penalty.Confiscated is null).ToList() is [_, ..] kinds
             ? $"拟{string.Join("、", kinds)}"
-        : penalty.Fine is { } fine && Reached(kind, fine) ? $"较大数额罚款：{new Money(fine)} 元，门槛为{Said(kind)}"
-        : penalty.Confiscated is { } gains && Reached(kind, gains) ? $"没收较大数额违法所得：{new Money(gains)} 元，门槛为{Said(kind)}"
+        : penalty.Fine is { } fine && Reached(kind, fine) ? $"较大数额罚款：{fine} 元，门槛为{Said(kind)}"
+        : penalty.Confiscated is { } gains && Reached(kind, gains) ? $"没收较大数额违法所得：{gains} 元，门槛为{Said(kind)}"
         : penalty.Referred is { Count: > 0 } referred ? $"拟{string.Join("、", referred.Select(each => each.Step))}"
         : null;
 

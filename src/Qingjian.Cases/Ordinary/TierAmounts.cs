@@ -18,8 +18,7 @@ internal static partial class TierAmounts
     /// <summary>Why the amount of a case lies outside the chosen tier, or null.</summary>
     /// <param name="basis">The choice, with the base of its fine.</param>
     /// <param name="confiscated">The gains that are confiscated for this violation, yuan; null where that is not known.</param>
-    /// <param name="field">Of the request.</param>
-    public static Refusal? Outside(LawChoice basis, decimal? confiscated, string field)
+    public static string? Outside(LawChoice basis, Money? confiscated)
     {
         var tier = basis.Chosen.Terms();
         var found = Parting.Match(tier.When ?? "").Groups;
@@ -31,10 +30,10 @@ internal static partial class TierAmounts
             : ChineseNumber.Read(found["words"].Value);
         var amount =
             tier.Fine?.BaseName() == of ? basis.Counted
-            : of == Gains ? confiscated
+            : of == Gains ? confiscated?.Yuan
             : null;
         return amount is { } yuan && (side == "不足" ? yuan >= limit : yuan < limit)
-            ? Refusal.OfField("tier-amount", field, $"本案{of}为 {new Money(yuan)} 元，不属于“{tier.When}”一档。请核对金额，或者在“选定法律依据”中改选档次。")
+            ? $"本案{of}为 {new Money(yuan)} 元，不属于“{tier.When}”一档。请核对金额，或者在“选定法律依据”中改选档次。"
             : null;
     }
 }

@@ -14,6 +14,9 @@ internal sealed record UnitOpinion(UnitStanding Standing)
 
     /// <summary>It is due and not given.</summary>
     public bool Lacking() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
+
+    /// <summary>A released program had the filing approved without it, and the case is not decided yet.</summary>
+    public static bool IsOwedAfterFiling(Case file) => file.Filing.Unit?.Lacking() == true && CaseLife.Undecided.Contains(file.State);
 }
 
 internal enum UnitStanding
@@ -33,10 +36,10 @@ internal enum UnitStanding
 }
 
 /// <summary>Knows whether a filing has a head of the unit to wait for. Whoever dispatches the tasks of a place is one.</summary>
-internal sealed class UnitHeads(IPostHolders holders)
+internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
 {
     /// <summary>With a proposal, and with one that is made again.</summary>
-    public async Task Ask(Case file, Caller proposer, bool strict, CancellationToken stop)
+    public async Task Ask(Case file, Caller proposer, CancellationToken stop)
     {
         var heads = await holders.HoldingIn(Duty.DispatchTasks, file.Division, stop);
         var unit =
@@ -48,7 +51,7 @@ internal sealed class UnitHeads(IPostHolders holders)
                     ByName = proposer.Name,
                     At = file.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked) { Holds = strict && !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop)) };
+            : new UnitOpinion(UnitStanding.Asked) { Holds = db.Strict && !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop)) };
         file.Filing = file.Filing with { Unit = unit };
     }
 
@@ -56,7 +59,7 @@ internal sealed class UnitHeads(IPostHolders holders)
     public async Task AskForNew(Work work)
     {
         foreach (var file in work.Born.OfType<Case>().Where(each => each is { State: CaseState.Filing, Filing.Unit: null }).ToList())
-            await Ask(file, work.Caller, work.Strict, work.Stop);
+            await Ask(file, work.Caller, work.Stop);
     }
 
     /// <summary>The step as it stands for the caller who decides on the filing now: posts may have changed since the proposal.</summary>
@@ -76,14 +79,32 @@ internal sealed class UnitHeads(IPostHolders holders)
             : unit;
     }
 
-    /// <summary>Why the caller may not approve yet, or null.</summary>
-    public async Task<Refusal?> Awaited(CaseWork work) =>
-        !work.Strict
-            ? null
-            : (await AtDecision(work))?.Standing switch
-            {
-                UnitStanding.Asked => Refusal.Of("unit-opinion", "承办机构负责人还没有签署意见，案件已在他的待办中。签署后才能批准立案。"),
-                UnitStanding.SentBack => Refusal.Of("unit-opinion", "承办机构负责人已退回本案，须由承办人修改后重新提请。"),
-                _ => null,
-            };
+    /// <summary>Nobody approves a filing that was sent back.</summary>
+    public Rule<CaseWork> NotSentBack =>
+        new(
+            "unit-opinion",
+            WhoActs,
+            "承办机构负责人没有退回本案",
+            "",
+            async it => await AtDecision(it) is { Standing: UnitStanding.SentBack },
+            "承办机构负责人已退回本案，须由承办人修改后重新提请。"
+        );
+
+    /// <summary>The opinion can be given after the approval too, so the decision asks for it again.</summary>
+    public Rule<CaseWork> Endorsed =>
+        new(
+            "unit-opinion",
+            AddedLater,
+            "承办机构负责人已经对立案签署意见",
+            "",
+            async it => it.Case.Decision is null ? (await Asked(it))?.Lacking() == true : it.Case.Filing.Unit?.Lacking() == true,
+            "承办机构负责人还没有对立案签署意见。案件已在他的待办中，签署后才能继续办理。"
+        )
+        {
+            Lasts = true,
+        };
+
+    // Whoever approves the filing and heads the unit stands for both. Later only the absence of the post excuses it.
+    private async Task<UnitOpinion?> Asked(CaseWork work) =>
+        await AtDecision(work) is var now && now is { Standing: UnitStanding.Approver } && work.Case.State != CaseState.Filing ? work.Case.Filing.Unit : now;
 }

@@ -111,6 +111,9 @@ internal static class CaseViolations
     /// <summary>A sentence that says which violation it is about, where there are several.</summary>
     public static string About(this Case file, int number, string said) => file.Further.Count == 0 ? said : $"{file.Which(number)}：{said}";
 
+    /// <summary>Each violation with the words that a message about it begins with.</summary>
+    public static IEnumerable<(Violation, string)> EachViolation(this Case file) => file.Violations().Select(one => (one, file.About(one.Number, "")));
+
     /// <summary>The first refusal that one of the violations meets, saying which.</summary>
     public static Refusal? RefusedForOne(this Case file, Func<Violation, Refusal?> why) =>
         file.Violations()

@@ -190,7 +190,16 @@ internal sealed class ImportOldDecisions(
                 Roles = officers.ConvertAll(each => new CaseRole(each.Id, each.Name, CaseRoleKind.Investigator, null, "", filed ?? found)),
                 Filing = FilingElsewhere(filed ?? found),
                 FiledOn = filed,
-                Decision = new(new(false, fine, imposed is null ? [] : [imposed]), pardoned, "", number!.Written, Elsewhere.Id, decided.Value, "", at),
+                Decision = new(
+                    new(false, Money.Of(fine), imposed is null ? [] : [imposed]),
+                    pardoned,
+                    "",
+                    number!.Written,
+                    Elsewhere.Id,
+                    decided.Value,
+                    "",
+                    at
+                ),
                 Closing = new("历史导入", "执行和结案情况见原案卷", "", "", at) { PaperId = Elsewhere.Id, On = closed },
                 CreatedAt = at,
                 ActedAt = BeijingTime.StartOf(closed ?? decided.Value),

@@ -159,10 +159,10 @@ internal sealed partial class ImportOpenCases
             TooEarly(cells, state, Applied);
         var served = Reader.Day(cells, Served, required: state != CaseState.Decided, (Decided, decided));
         var (paid, applied) = (cells.Number(Paid), Reader.Day(cells, Applied, required: state == CaseState.Court, (Served, served)));
-        if (paid < 0 || paid > (penalty.Fine ?? 0))
+        if (paid < 0 || paid > (penalty.Fine?.Yuan ?? 0))
             cells.Fault(Paid, "已缴罚款不能是负数，也不能多于罚款；加处罚款请导入后在案件页登记。");
         List<Payment> payments =
-            paid > 0 && paid <= penalty.Fine && Reader.Day(cells, PaidOn, required: true, (Served, served)) is { } on
+            paid > 0 && paid <= penalty.Fine?.Yuan && Reader.Day(cells, PaidOn, required: true, (Served, served)) is { } on
                 ? [new(on, new(paid.Value), Money.Zero, "见原案卷", "历史导入", "")]
                 : [];
         var now = state switch
@@ -198,7 +198,7 @@ internal sealed partial class ImportOpenCases
             cells.Fault(Confiscated, "没收的数额不合理，请核对。");
         decimal? taken = gains is > 0 and <= 10_000_000_000 ? new Money(gains.Value).Yuan : null;
         var others = kinds.Where(kind => kind != PenaltyKinds.Warning).Union(taken is null ? [] : [PenaltyKinds.Confiscation]);
-        var penalty = new Penalty(kinds.Contains(PenaltyKinds.Warning), fine, [.. others]) { Confiscated = taken };
+        var penalty = new Penalty(kinds.Contains(PenaltyKinds.Warning), Money.Of(fine), [.. others]) { Confiscated = Money.Of(taken) };
         if (penalty.IsNone() != noPenalty)
             cells.Fault(
                 Yuan,

@@ -14,7 +14,7 @@ internal static class ListOldDecisions
         string Facts,
         DateOnly DecidedOn,
         bool NoPenalty,
-        decimal? Fine,
+        Money? Fine,
         string Division,
         string ImportedByName,
         string? Basis
@@ -22,7 +22,7 @@ internal static class ListOldDecisions
 
     /// <summary>A decision that an earlier release imported and that did not become a case, so that nothing counts it.</summary>
     /// <param name="Why">What stands in the way.</param>
-    internal sealed record Left(string Id, string Number, string Party, string? CreditCode, string Facts, DateOnly DecidedOn, decimal? Fine, string Why);
+    internal sealed record Left(string Id, string Number, string Party, string? CreditCode, string Facts, DateOnly DecidedOn, Money? Fine, string Why);
 
     internal sealed record Removal([Asks("删除的理由", Most = 200)] string Reason);
 
@@ -103,7 +103,7 @@ internal static class ListOldDecisions
                 each.Old.CreditCode,
                 each.Old.Facts,
                 each.Old.DecidedOn,
-                each.Old.Fine?.Yuan,
+                each.Old.Fine,
                 each.Why
             ))
         );

@@ -8,16 +8,27 @@ internal sealed class RecordService(CaseOffice office, Debts debts) : ActOnCase<
     internal sealed record Request(long Version, [Asks("送达日期", Past = true, Hint = "按送达回证填写；缴款、复议和起诉的期限从这天起算")] DateOnly ReceivedOn)
         : IAsk;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.DecidedElsewhere());
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("paper-here", Lawful, "决定是导入以前作出的", "", it => !it.Case.DecidedElsewhere(), "决定书是本系统制作的，请在文书上登记送达。")
+            {
+                Hides = true,
+            },
+        ];
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.Case.DecidedElsewhere() ? null : Refusal.Of("paper-here", "决定书是本系统制作的，请在文书上登记送达。"));
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("received-day", Lawful, "送达日期不早于决定日期", "", it =>
+                it.Case.Decision!.On is var decided && it.Ask.ReceivedOn < decided ? $"送达日期不能早于决定日期（{BeijingTime.InChinese(decided)}）。" : null
+            )
+            {
+                Field = "receivedOn",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var decided = work.Case.Decision!.On;
-        if (request.ReceivedOn < decided)
-            return Refusal.OfField("received-day", "receivedOn", $"送达日期不能早于决定日期（{BeijingTime.InChinese(decided)}）。");
         await debts.Served(work, request.ReceivedOn, Elsewhere.Id, decided);
         work.Say($"登记{work.Case.Decision.Number}于{BeijingTime.InChinese(request.ReceivedOn)}送达");
         return null;

@@ -34,35 +34,55 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
     protected static DateOnly? DueOf(Case file, IReadOnlyList<DeadlineInstance> clocks, string key) =>
         clocks.LastOrDefault(clock => clock.Key == key && clock.PaperId == file.Decision!.PaperId)?.DueOn;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Decision?.ReceivedOn is not null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("not-served", Lawful, "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议、诉讼。")
+            {
+                Hides = true,
+            },
+            new("remedy-open", Lawful, "没有正在进行的复议、诉讼", "行政复议法第三十条、行政诉讼法第四十五条", it =>
+                CourtWindow.Running(it.Case) is { } open ? $"{open.Word}尚未结束，不能同时进行另一项复议或者诉讼。请先登记它的结果。" : null
+            ),
+        ];
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Decision?.ReceivedOn is null ? Refusal.Of("not-served", "本案没有已经送达的决定，不能登记复议、诉讼。")
-            : CourtWindow.Running(work.Case) is { } open
-                ? Refusal.Of(
-                    "remedy-open",
-                    $"{open.Word}尚未结束，不能同时进行另一项复议或者诉讼（行政复议法第三十条、行政诉讼法第四十五条）。请先登记它的结果。"
-                )
-            : null
-        );
+    protected override Rule<Sent<TAsk>>[] RequestRules =>
+        [
+            new("remedy-day", Lawful, "申请日期在决定和前一次复议、诉讼以后，不晚于今天", "", it =>
+                (it.Case.Execution?.Contests.Max(each => each.Until) ?? it.Case.Decision!.On) is var earliest
+                && (it.Ask.AppliedOn < earliest || it.Ask.AppliedOn > it.Today)
+                    ? $"申请日期应在{BeijingTime.InChinese(earliest)}以后、今天之前。"
+                    : null
+            )
+            {
+                Field = "appliedOn",
+            },
+            new(
+                "remedy-day",
+                Lawful,
+                "收到副本的日期在申请之后，不晚于今天",
+                "",
+                it => it.Ask.CopyReceivedOn < it.Ask.AppliedOn || it.Ask.CopyReceivedOn > it.Today,
+                "收到副本的日期应在申请之后、今天之前。"
+            )
+            {
+                Field = "copyReceivedOn",
+            },
+            new("remedy-late", Lawful, "逾期申请而被受理的，写明理由", "", async it =>
+                LastDay(it.Case, await debts.ClocksOf(it.Case, it.Work.Stop)) is var (last, article)
+                && it.Ask.AppliedOn > last
+                && string.IsNullOrWhiteSpace(it.Ask.LateReason)
+                    ? $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；确已受理的，写明逾期受理的理由，答复时可以提出异议。"
+                    : null
+            )
+            {
+                Field = "lateReason",
+            },
+        ];
 
     protected sealed override async Task<Refusal?> Do(CaseWork work, TAsk request)
     {
         var (file, decision) = (work.Case, work.Case.Decision!);
-        var earliest = file.Execution?.Contests.Max(each => each.Until) ?? decision.On;
-        if (request.AppliedOn < earliest || request.AppliedOn > work.Today)
-            return Refusal.OfField("remedy-day", "appliedOn", $"申请日期应在{BeijingTime.InChinese(earliest)}以后、今天之前。");
-        if (request.CopyReceivedOn < request.AppliedOn || request.CopyReceivedOn > work.Today)
-            return Refusal.OfField("remedy-day", "copyReceivedOn", "收到副本的日期应在申请之后、今天之前。");
-        var (last, article) = LastDay(file, await debts.ClocksOf(file, work.Stop));
-        var late = request.AppliedOn > last;
-        if (late && string.IsNullOrWhiteSpace(request.LateReason))
-            return Refusal.OfField(
-                "remedy-late",
-                "lateReason",
-                $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；确已受理的，写明逾期受理的理由，答复时可以提出异议。"
-            );
+        var late = request.AppliedOn > LastDay(file, await debts.ClocksOf(file, work.Stop)).Day;
         if (await files.Lacking(request.FileIds ?? [], work.Stop) is { } why)
             return why;
         var remedy = new Remedy

@@ -14,36 +14,51 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
         long Version,
         [Asks("纠错原因")] UndoneGround Ground,
         [Asks("变更的事实和理由", Most = 2000)] string Reason,
-        [Asks("变更后的罚款（元）", Optional = true, Hint = "不变的不填；不再罚款的填0")] decimal? Fine = null,
-        [Asks("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] decimal? Confiscated = null,
+        [Asks("变更后的罚款（元）", Optional = true, Hint = "不变的不填；不再罚款的填0")] Money? Fine = null,
+        [Asks("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null,
         [Asks("减轻处罚的法定情形", Optional = true, Most = 500, Hint = "罚款低于法定最低额的填写，写入变更决定书")] string? Mitigation = null,
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked, IReasoned;
 
     protected override bool AfterArchive => true;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Decision?.Penalty is { Fine: not null } or { Confiscated: not null });
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PastBasisEntered,
+            new(
+                "no-fine",
+                Lawful,
+                "决定有罚款或者没收款",
+                "",
+                it => it.Case.Decision?.Penalty is not ({ Fine: not null } or { Confiscated: not null }),
+                "本案没有可以变更的罚款、没收款。"
+            )
+            {
+                Hides = true,
+            },
+        ];
 
-    protected override async Task<Refusal?> Not(CaseWork work) => await Useful(work) ? null : Refusal.Of("no-fine", "本案没有可以变更的罚款、没收款。");
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("not-lighter", Lawful, "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Ask.Fine, it.Ask.Confiscated).Fault()),
+            new("fine-under", Lawful, "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
+                Undercut(it.Case, it.Ask) is { } least && string.IsNullOrWhiteSpace(it.Ask.Mitigation)
+                    ? $"罚款低于法定最低额 {least} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
+                    : null
+            )
+            {
+                Field = "mitigation",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, decision) = (work.Case, work.Case.Decision!);
-        if (!Undoing.Lighter(decision, request.Fine, request.Confiscated).Try(out var penalty, out var why))
-            return why;
-        var (reason, least) = (request.Reason.Trim(), Least(file, decision.Penalty, dropped: request.Fine == 0));
-        if (request.Fine < least && request.Fine < decision.Penalty.Fine)
-        {
-            if (string.IsNullOrWhiteSpace(request.Mitigation))
-                return Refusal.OfField(
-                    "fine-under",
-                    "mitigation",
-                    $"罚款低于法定最低额 {new Money(least)} 元的属于减轻处罚，请写明法定的减轻情形（行政处罚法第三十二条）；不应处罚的，请按撤销办理。"
-                );
-            reason = $"{Passages.Ended(reason)}依照《行政处罚法》第三十二条的规定减轻处罚：{request.Mitigation.Trim()}";
-        }
+        var (penalty, reason) = (Undoing.Lighter(decision, request.Fine, request.Confiscated).Result(), request.Reason.Trim());
+        if (Undercut(file, request) is not null)
+            reason = $"{Passages.Ended(reason)}依照《行政处罚法》第三十二条的规定减轻处罚：{request.Mitigation!.Trim()}";
         var undone = new UndoneDecision(work.Today, UndoneHow.Changed, UndoneBy.Agency, file.Agency.Name, request.Ground, "", reason, decision);
         var paid = await undoing.Paid(work);
         var paper = await work.Issue("AMEND", _ => RemedyPapers.Change(file, undone, penalty, paid, work.Limits, work.Today));
@@ -52,12 +67,20 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
         return null;
     }
 
-    // Yuan: the lower ends of the ranges, or a fine that was mitigated already. The range of a daily fine is that of one day.
+    // The least fine of the law, where the new one lies below it.
+    private static Money? Undercut(Case file, Request request) =>
+        Least(file, file.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var least
+        && request.Fine < least
+        && request.Fine < file.Decision.Penalty.Fine
+            ? least
+            : null;
+
+    // The lower ends of the ranges, or a fine that was mitigated already. The range of a daily fine is that of one day.
     // To drop a fine that the article leaves to the bureau (可以) is no mitigation.
-    private static decimal Least(Case file, Penalty penalty, bool dropped) =>
+    private static Money Least(Case file, Penalty penalty, bool dropped) =>
         file.Daily is not null
-            ? 0
+            ? Money.Zero
             : file.Punished(penalty)
                 .Where(one => !dropped || one.Law?.Chosen.Terms().Fine?.Order != Ordered.May)
-                .Sum(one => one.Assessment is { } weighed ? Math.Min(one.Law?.Range()?.Min ?? 0, weighed.Confirmed) : 0);
+                .Sum(one => one.Assessment is { } weighed ? Money.Min(new(one.Law?.Range()?.Min ?? 0), weighed.Confirmed) : Money.Zero);
 }

@@ -10,7 +10,7 @@ internal sealed class FollowOutcome(CaseOffice office, Undoing undoing) : ActOnC
     /// <param name="Remedy">With its outcome.</param>
     /// <param name="Fine">For a change: the new fine in yuan; null keeps it.</param>
     /// <param name="Confiscated">The same for confiscated gains.</param>
-    internal sealed record Told(Remedy Remedy, decimal? Fine, decimal? Confiscated);
+    internal sealed record Told(Remedy Remedy, Money? Fine, Money? Confiscated);
 
     protected override bool AfterArchive => true;
 

@@ -16,19 +16,35 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
 
     protected override bool AfterArchive => true;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Decision?.ReceivedOn is not null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("not-served", Lawful, "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议申请。")
+            {
+                Hides = true,
+            },
+            new(
+                "remedy-open",
+                Lawful,
+                "前一份复议申请已经处理",
+                "",
+                async it => (await it.Tracks()).Any(track => track is ReviewApplication { State: ReviewApplicationState.Received }),
+                "已有一份复议申请没有处理，请先处理。"
+            ),
+        ];
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case.Decision?.ReceivedOn is null ? Refusal.Of("not-served", "本案没有已经送达的决定，不能登记复议申请。")
-        : (await work.Tracks()).Any(track => track is ReviewApplication { State: ReviewApplicationState.Received })
-            ? Refusal.Of("remedy-open", "已有一份复议申请没有处理，请先处理。")
-        : null;
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("remedy-day", Lawful, "收到申请的日期不早于作出决定", "", it =>
+                it.Case.Decision is { } decision && it.Ask.On < decision.On ? $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。" : null
+            )
+            {
+                Field = "on",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var decision = work.Case.Decision!;
-        if (request.On < decision.On)
-            return Refusal.OfField("remedy-day", "on", $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。");
         if (await work.Files.Lacking(request.FileIds ?? [], work.Stop) is { } why)
             return why;
         var application = new ReviewApplication

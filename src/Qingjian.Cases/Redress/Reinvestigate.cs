@@ -14,7 +14,7 @@ internal sealed class Reinvestigate(CaseOffice office) : ActOnCase<Reasoned>(off
         return work.Start("decision", work.Today);
     }
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

@@ -60,7 +60,7 @@ internal static class RemedyPapers
         DateOnly decidedOn,
         UndoneGround ground,
         string reason,
-        decimal paid,
+        Money paid,
         PaperHead head,
         DeadlineTable limits
     ) =>
@@ -68,17 +68,17 @@ internal static class RemedyPapers
             .. PartyLines(party),
             Body($"我局于{PaperWords.Of(decidedOn)}对你（单位）作出决定（{number}）。经复查，该决定{ground.InChinese()}：{Ended(reason)}"),
             Body($"{OwnCorrection}我局决定撤销上述决定，不再执行。需要重新处理的，我局另行调查并告知你（单位）。"),
-            .. paid > 0 ? [Body($"你（单位）已经缴纳的{PaperWords.Of(new Money(paid))}予以退还，请持缴款凭证到我局办理。")] : Array.Empty<Block>(),
+            .. paid > Money.Zero ? [Body($"你（单位）已经缴纳的{PaperWords.Of(paid)}予以退还，请持缴款凭证到我局办理。")] : Array.Empty<Block>(),
             Body(Remedies(head.Agency, limits)),
             head.Sign,
         ];
 
     /// <summary>变更行政处罚决定书, or the notice of what a review body or court changed it to; <paramref name="paid"/> in yuan.</summary>
-    public static IReadOnlyList<Block> Change(Case file, UndoneDecision undone, Penalty penalty, decimal paid, DeadlineTable limits, DateOnly on)
+    public static IReadOnlyList<Block> Change(Case file, UndoneDecision undone, Penalty penalty, Money paid, DeadlineTable limits, DateOnly on)
     {
         var (own, was) = (undone.By == UndoneBy.Agency, undone.Decision);
-        var left = (penalty.Fine ?? 0) + (penalty.Confiscated ?? 0) - paid;
-        var credited = paid > 0 ? $"你（单位）已经缴纳{PaperWords.Of(new Money(paid))}，予以抵缴。" : "";
+        var left = (penalty.Fine ?? Money.Zero) + (penalty.Confiscated ?? Money.Zero) - paid;
+        var credited = paid > Money.Zero ? $"你（单位）已经缴纳{PaperWords.Of(paid)}，予以抵缴。" : "";
         return
         [
             .. PartyLines(file.Party),
@@ -90,11 +90,11 @@ internal static class RemedyPapers
             ),
             .. PenaltyLines(penalty, file),
             Body(
-                left > 0
+                left > Money.Zero
                     ? $"{credited}请于收到本文书之日起{limits["pay_fine"].LimitOnPaper}内，到{file.Agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳"
-                        + $"{PaperWords.Of(new Money(left))}。到期不缴纳罚款的，依据{Cited(limits["late_fee"])}的规定，每日按罚款数额的"
+                        + $"{PaperWords.Of(left)}。到期不缴纳罚款的，依据{Cited(limits["late_fee"])}的规定，每日按罚款数额的"
                         + $"{limits["late_fee"].LimitOnPaper}加处罚款，加处罚款的数额不超过罚款的数额。"
-                : left < 0 ? $"{credited}多缴的{PaperWords.Of(new Money(-left))}予以退还，请持缴款凭证到我局办理。"
+                : left < Money.Zero ? $"{credited}多缴的{PaperWords.Of(Money.Zero - left)}予以退还，请持缴款凭证到我局办理。"
                 : $"{credited}你（单位）无须再缴纳。"
             ),
             .. was is { Penalty.Fine: not null, ReceivedOn: not null } ? [Body("原决定已经产生加处罚款的，不再收取。")] : Array.Empty<Block>(),

@@ -17,12 +17,10 @@ internal sealed class RevokeDecision(CaseOffice office, Undoing undoing) : ActOn
 
     protected override bool AfterArchive => true;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Decision is not null);
-
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.Case.Decision is null ? Refusal.Of("no-decision", "本案没有可以撤销的决定。") : null);
+    protected override Rule<CaseWork>[] Rules =>
+        [new("no-decision", Lawful, "有可以撤销的决定", "", it => it.Case.Decision is null, "本案没有可以撤销的决定。") { Hides = true }];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -24,26 +24,31 @@ internal sealed class Undoing(Debts debts)
     private static readonly string[] PapersOfDecision = ["DOC25", "DOC28", "AMEND", "AMEND-PAY", "DOC38", "DOC39"];
 
     /// <summary>The penalty with other amounts, or why it cannot be changed so; null keeps an amount, nought drops it.</summary>
-    public static Outcome<Penalty> Lighter(Decision decision, decimal? fine, decimal? confiscated)
+    public static Outcome<Penalty> Lighter(Decision decision, Money? fine, Money? confiscated)
     {
         var was = decision.Penalty;
-        var (fined, taken) = (fine ?? was.Fine ?? 0, confiscated ?? was.Confiscated ?? 0);
-        if (fined > (was.Fine ?? 0) || taken > (was.Confiscated ?? 0))
+        var (fined, taken) = (fine ?? was.Fine ?? Money.Zero, confiscated ?? was.Confiscated ?? Money.Zero);
+        if (fined > (was.Fine ?? Money.Zero) || taken > (was.Confiscated ?? Money.Zero))
             return Refusal.OfField(
                 "heavier-than-decision",
                 "fine",
                 "变更不得加重处罚（行政复议法第六十三条、行政诉讼法第七十七条）。确需加重的，应撤销后重新调查、重新告知（行政处罚法第四十四条）。"
             );
-        if (new[] { fined, taken }.Any(yuan => yuan < 0 || !new Money(yuan).IsWholeFen) || fined + taken == (was.Fine ?? 0) + (was.Confiscated ?? 0))
+        if (
+            new[] { fined, taken }.Any(amount => amount < Money.Zero || !amount.IsWholeFen)
+            || fined + taken == (was.Fine ?? Money.Zero) + (was.Confiscated ?? Money.Zero)
+        )
             return Refusal.OfField("not-changed", "fine", "请填写变更后的数额：低于原数额，不小于零，最多两位小数。");
-        var other = was.Other.Where(kind => kind != PenaltyKinds.Confiscation || taken > 0 || was.Confiscated is null).ToList();
-        if (fined + taken == 0 && !was.Warning && other.Count == 0)
+        var other = was.Other.Where(kind => kind != PenaltyKinds.Confiscation || taken > Money.Zero || was.Confiscated is null).ToList();
+        if (fined + taken == Money.Zero && !was.Warning && other.Count == 0)
             return Refusal.OfField("nothing-left", "fine", "变更后不再有任何处罚的，请按撤销办理。");
         // A change names the sum; what of it falls on each of several violations is known only where one alone was fined.
-        var alone = was.Parts?.Count(part => part.Fine is not null) == 1 && fined > 0;
+        var alone = was.Parts?.Count(part => part.Fine is not null) == 1 && fined > Money.Zero;
         var parts =
-            fined == (was.Fine ?? 0) ? was.Parts : was.Parts?.Select(part => part with { Fine = alone && part.Fine is not null ? fined : null }).ToList();
-        return was with { Fine = fined > 0 ? fined : null, Confiscated = taken > 0 ? taken : null, Other = other, Parts = parts };
+            fined == (was.Fine ?? Money.Zero)
+                ? was.Parts
+                : was.Parts?.Select(part => part with { Fine = alone && part.Fine is not null ? fined : null }).ToList();
+        return was with { Fine = fined > Money.Zero ? fined : null, Confiscated = taken > Money.Zero ? taken : null, Other = other, Parts = parts };
     }
 
     /// <summary>The result of the clocks that end with the decision.</summary>
@@ -53,7 +58,7 @@ internal sealed class Undoing(Debts debts)
     public static string VoidedFor(UndoneDecision undone) => $"{undone.Decision.Number}已{undone.How.InChinese()}";
 
     /// <summary>Yuan that the party has paid under the decision that stands.</summary>
-    public async Task<decimal> Paid(CaseWork work) => (await debts.Book(work.Case, work.Stop)).On(work.Today).Paid.Yuan;
+    public async Task<Money> Paid(CaseWork work) => (await debts.Book(work.Case, work.Stop)).On(work.Today).Paid;
 
     /// <summary>It stays in force and is still owed; only its publication goes.</summary>
     public async Task HoldUnlawful(CaseWork work, UndoneDecision undone)
@@ -66,7 +71,7 @@ internal sealed class Undoing(Debts debts)
     public async Task Revoke(CaseWork work, UndoneDecision undone)
     {
         var file = work.Case;
-        await End(work, undone, 0);
+        await End(work, undone, Money.Zero);
         (file.Decision, file.Execution) = (null, null);
         if (!file.OnTheSpot && file.Undone.Exists(each => each.ClosedOn is not null))
             await work.Ends($"案件{file.Number}的{undone.Decision.Number}不再有效（{undone.How.InChinese()}）");
@@ -77,20 +82,14 @@ internal sealed class Undoing(Debts debts)
     public async Task Change(CaseWork work, UndoneDecision undone, Penalty penalty, Paper paper)
     {
         var (file, paid) = (work.Case, await Paid(work));
-        var (fine, confiscated) = (penalty.Fine ?? 0, penalty.Confiscated ?? 0);
+        var (fine, confiscated) = (penalty.Fine ?? Money.Zero, penalty.Confiscated ?? Money.Zero);
         var former = await End(work, undone, fine + confiscated);
-        var credit = Math.Min(paid, fine + confiscated);
+        var credit = Money.Min(paid, fine + confiscated);
         // What was paid in as confiscated stays that; only what one kind no longer needs goes to the other.
-        var taken = Math.Max(credit - fine, Math.Min(Math.Min(confiscated, credit), former?.Payments.Sum(each => each.Confiscated.Yuan) ?? 0));
+        var taken = Money.Max(credit - fine, Money.Min(Money.Min(confiscated, credit), former?.Payments.Sum(each => each.Confiscated) ?? Money.Zero));
         Payment[] credited =
-            credit > 0
-                ?
-                [
-                    new(former!.EndedOn!.Value, new(credit - taken), Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name)
-                    {
-                        Confiscated = new(taken),
-                    },
-                ]
+            credit > Money.Zero
+                ? [new(former!.EndedOn!.Value, credit - taken, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name) { Confiscated = taken }]
                 : [];
         // The agency's own change can be contested afresh; what a review body or court decided, only within their time.
         file.Execution = new(credited) { Contests = [.. (file.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)] };
@@ -116,7 +115,7 @@ internal sealed class Undoing(Debts debts)
         );
     }
 
-    private async Task<FineAccount?> End(CaseWork work, UndoneDecision undone, decimal remains)
+    private async Task<FineAccount?> End(CaseWork work, UndoneDecision undone, Money remains)
     {
         var file = work.Case;
         var account = await debts.Account(file, work.Stop);
@@ -124,7 +123,7 @@ internal sealed class Undoing(Debts debts)
         {
             // Money may have moved before the agency heard of it: the account ends with the last that did.
             var last = account.Payments.Select(each => each.On).Concat(file.Refunds.Select(each => each.On)).Concat([account.From, undone.On]).Max();
-            account = account with { EndedOn = last, Remains = new(remains) };
+            account = account with { EndedOn = last, Remains = remains };
         }
         await Keep(work, undone with { Account = account, ClosedOn = file.Closing?.On, Archived = file.Closing?.Archived });
         (file.Closing, file.PublishedOn) = (null, null);

@@ -12,15 +12,29 @@ internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpeci
         [Asks("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")] bool Sealed
     ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        (await work.Tracks()).Any(track => track is SpecialCase { State: SpecialState.Working }) ? Refusal.Of("special-open", "本案已有专案组。") : null;
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "special-open",
+                Lawful,
+                "还没有专案组",
+                "",
+                async it => (await it.Tracks()).Any(track => track is SpecialCase { State: SpecialState.Working }),
+                "本案已有专案组。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("seal-barred", WhoActs, "保密的，案件可以保密，组长与当事人没有利害关系", "", async it =>
+                it.Ask.Sealed ? Sealing.Forbids(it.Case) ?? await it.Work.NoStake() : null
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        if (request.Sealed && (Sealing.Forbids(work.Case) ?? await work.NoStake()) is { } own)
-            return own;
         SpecialMember[] members =
         [
             new(work.Caller.PersonId, work.Caller.Name, "组长"),

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
@@ -6,7 +5,6 @@ using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Handbook;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Summary;
 
@@ -23,10 +21,8 @@ internal sealed class DecideOnSpot(
     CaseOffice office,
     Rulebook book,
     Statutes statutes
-)
+) : ICaseStep
 {
-    private const string Steps = "生态环境行政处罚办法第六十八条";
-
     // A visit late in the evening may be decided after midnight. This project set the number.
     private const int NightHours = 6;
 
@@ -55,7 +51,7 @@ internal sealed class DecideOnSpot(
         string Finding,
         [Asks("签收人", Most = 50)] string Receiver,
         bool RefusedToSign,
-        decimal? Fine = null,
+        Money? Fine = null,
         string? BasisKey = null,
         string? Violated = null,
         string? Basis = null,
@@ -94,6 +90,21 @@ internal sealed class DecideOnSpot(
     );
 
     internal sealed record Decided(string Id, string Number);
+
+    public IEnumerable<RuleHeading> Conditions => [.. Rules, .. SpotRules.OfBasis, .. NamedOfficers.Rules];
+
+    private Rule<SpotDraft>[] Rules =>
+        [
+            new("spot-late", Lawful, "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => VisitOver(it.Draft, it.Stop)),
+            .. SpotRules.OfRequest,
+            new("party-incomplete", AddedLater, PaperHeading.PartyNamed, PaperHeading.Article, it => Nameless(it.Party, it.SourceId, it.Stop)),
+            new("agency-incomplete", AddedLater, PaperHeading.AgencyNamed, PaperHeading.Article, it => office.Unfit(it.Draft.Agency!, it.Stop)),
+            new("limitation", Lawful, "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.Lapsed(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
+                    is not { } lapsed
+                    ? null
+                : it.Ask.ActTo is null ? lapsed
+                : Refusal.OfField(lapsed.Code, "actTo", $"{lapsed.Message}危害后果须回到线索，在“提出立案”时注明。")),
+        ];
 
     public static void Map(RouteGroupBuilder clues)
     {
@@ -164,27 +175,15 @@ internal sealed class DecideOnSpot(
         draft
             .Causes.SelectMany(cause => Unaggravated(law.Candidates(cause.Code, draft.ActTo, db.Today, db.Caller.Division)))
             .Where(each => each.Trust != "memory" && each.ViolatedLaw.Length > 0 && each.Range(null) is not null)
-            .Where(each => each.Terms().Fine is not null || Warning(each) is not null)
+            .Where(each => each.Terms().Fine is not null || SpotRules.Warning(each) is not null)
             .DistinctBy(each => each.Key);
 
     /// <summary>The tiers that ask no more than the first of their article, such as that for a citizen beside that for a unit.</summary>
     internal static IEnumerable<LawCandidate> Unaggravated(IReadOnlyList<LawCandidate> all) =>
         all.Where(each => each.Tier?.If is not { } asked || all.Any(first => first.Key == each.Row() && first.Tier?.If == asked));
 
-    /// <summary>Why a basis needs an ordinary case, or null. The form takes neither a reason for keeping the old law nor a confiscation.</summary>
-    internal static Refusal? NeedsCase(LawCandidate basis, LawComparison? compared)
-    {
-        if (compared is { NeedsReason: true })
-            return Refusal.OfField("spot-lighter", "basisKey", $"{compared.Said}请提请立案，比较新旧法后选定依据（{OldOrLighter.Rule}）。");
-        if (basis.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Goods)))
-            return Refusal.OfField("ordered-by-law", "basisKey", "这一档规定应当没收非法财物，不能当场作出（行政处罚法第五十一条）。请提请立案。");
-        return null;
-    }
-
     private LawChoice Choice(LawCandidate basis, CaseDraft draft) =>
         new(basis, law.Candidates(basis.Code, draft.ActTo, db.Today), "", "", db.Now) { NamesEarlierDuty = !basis.InForceOnActDay };
-
-    private static FurtherPenalty? Warning(LawCandidate basis) => basis.Terms().Further.FirstOrDefault(each => each.Kinds.Contains(PenaltyKinds.Warning));
 
     private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken stop)
     {
@@ -198,16 +197,14 @@ internal sealed class DecideOnSpot(
         var limits = summary.On(today);
         if (draft.Agency is null)
             return SpotCases.NoAgency;
-        if (db.Strict && await VisitOver(draft, stop) is { } over)
-            return over;
-        if ((AskedFields.Fault(ask) ?? TooHeavy(ask, party, limits) ?? StepMissing(ask) ?? CashBarred(ask, limits, today)) is { } unfit)
+        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, ask.SecondOfficerId], clue.Division, clue.EnterpriseId, stop);
+        var spot = new SpotDraft(ask, draft, party, source, limits, today, stop);
+        if ((AskedFields.Fault(ask) ?? await db.Check(Rules, spot)) is { } unfit)
             return unfit;
-        if (db.Strict && (await Nameless(party, source, stop) ?? await office.Unfit(draft.Agency, stop)) is { } incomplete)
-            return incomplete;
-        if (law.Lapsed(draft.ActTo, draft.FoundOn, HarmDone.None) is { } lapsed)
-            return ask.ActTo is null ? lapsed : Refusal.OfField(lapsed.Code, "actTo", $"{lapsed.Message}危害后果须回到线索，在“提出立案”时注明。");
-        if (!Articles(ask, draft, party).Try(out var articles, out var why) || !(await Pair(ask, clue, stop)).Try(out var pair, out why))
+        if (!Articles(ask, draft, party).Try(out var articles, out var why))
             return why;
+        if (await db.Check(NamedOfficers.Rules, pair) is { } barred)
+            return barred;
         return new SpotPenalty
         {
             Id = NewId.Make(),
@@ -223,12 +220,12 @@ internal sealed class DecideOnSpot(
             Basis = articles.Basis,
             CauseName = Bases(draft).FirstOrDefault(each => each.Key == ask.BasisKey)?.Name,
             Warning = ask.Warning,
-            Fine = ask.Fine,
-            Officers = pair,
+            Fine = ask.Fine?.Yuan,
+            Officers = await pair.Roles(),
             Statement = $"{Passages.Ended(ask.Statement)}复核意见：{Passages.Ended(ask.Finding)}",
             DecidedAt = db.Now,
             Cash = ask.Cash is { } cash ? new(cash.Ground, cash.Note?.Trim() ?? "", cash.ReceiptNo.Trim()) { LandsOn = cash.LandsOn } : null,
-            Payments = ask.Cash is { } paid ? [new(today, new(ask.Fine!.Value), Money.Zero, paid.ReceiptNo.Trim(), "当场收缴", db.Caller.Name)] : [],
+            Payments = ask.Cash is { } paid ? [new(today, ask.Fine!.Value, Money.Zero, paid.ReceiptNo.Trim(), "当场收缴", db.Caller.Name)] : [],
         };
     }
 
@@ -288,85 +285,16 @@ internal sealed class DecideOnSpot(
         : PaperHeading.Of(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
             ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", stop);
 
-    private static Refusal? TooHeavy(Request ask, Party party, SummaryLimits limits)
-    {
-        if (ask.Person is { } one && new[] { one.Name, one.IdNumber, one.Address }.Any(text => string.IsNullOrWhiteSpace(text) || text.Length > 200))
-            return Refusal.OfField("required", "person", "请填写当事人的姓名、身份证件号码和住址。");
-        if (ask.Fine is { } yuan ? yuan <= 0 || !new Money(yuan).IsWholeFen : !ask.Warning)
-            return Refusal.OfField("spot-penalty", "fine", "请选择警告，或者填写罚款数额：大于零，最多两位小数。");
-        var (most, whom) = party.CountsAs() == PartyKind.Person ? (limits.Person, "公民") : (limits.Organisation, "法人或者其他组织");
-        return ask.Fine > most
-            ? Refusal.OfField("spot-limit", "fine", $"对{whom}当场罚款不得超过 {new Money(most)} 元（行政处罚法第五十一条）。请提请立案，按普通程序办理。")
-            : null;
-    }
-
-    private static Refusal? StepMissing(Request ask) =>
-        !ask.CertificatesShown ? Refusal.OfField("spot-step", "certificatesShown", $"须先向当事人出示执法证件（{Steps}第一项）。")
-        : !ask.RightsTold ? Refusal.OfField("spot-step", "rightsTold", $"须先说明违法事实、拟作的处罚和依据，并告知陈述、申辩权利（{Steps}第三项）。")
-        : ask.Statement.Trim().Length is 0 or > 2000
-            ? Refusal.OfField("spot-step", "statement", $"须听取并记录当事人的陈述、申辩，不超过2000个字（{Steps}第四项）。")
-        : ask.Finding.Trim().Length is 0 or > 2000 ? Refusal.OfField("spot-step", "finding", $"须写明对陈述、申辩是否采纳，不超过2000个字（{Steps}第四项）。")
-        : null;
-
-    private static Refusal? CashBarred(Request ask, SummaryLimits limits, DateOnly today) =>
-        ask.Cash is not { } cash ? null
-        : ask.Fine is null ? Refusal.OfField("cash-barred", "cash", "没有罚款，不能当场收缴。")
-        : cash.Ground == CashGround.Small && ask.Fine > limits.Cash
-            ? Refusal.OfField(
-                "cash-barred",
-                "cash",
-                $"罚款超过 {new Money(limits.Cash)} 元，不能以小额为由当场收缴，请当事人到银行缴纳（行政处罚法第六十七条、第六十八条）。"
-            )
-        : cash.Ground != CashGround.Small && string.IsNullOrWhiteSpace(cash.Note)
-            ? Refusal.OfField("cash-barred", "cash", "请写明可以当场收缴的具体情形（行政处罚法第六十八条、第六十九条）。")
-        : string.IsNullOrWhiteSpace(cash.ReceiptNo)
-            ? Refusal.OfField("cash-receipt", "cash", "当场收缴必须出具财政部门统一制发的专用票据，请填写票据号（行政处罚法第七十条）。")
-        : cash.LandsOn is { } landing && (cash.Ground != CashGround.Remote || landing < today || landing > today.AddMonths(1))
-            ? Refusal.OfField("cash-barred", "cash", "只有在水上收缴的才填写抵岸日期，请核对（行政处罚法第七十一条）。")
-        : null;
-
     private Outcome<(string Violated, string Basis)> Articles(Request ask, CaseDraft draft, Party party)
     {
         if (ask.BasisKey is null)
-        {
-            if (db.Strict)
-                return TypedArticles(ask, draft.ActTo);
-            if (Cites(ask.Violated) && Cites(ask.Basis))
-                return (ask.Violated!.Trim(), ask.Basis!.Trim());
-            return Refusal.OfField(
-                "no-basis",
-                "basis",
-                "当场处罚须有法定依据（行政处罚法第五十一条）。请选择依据，或者写明违反的条款和处罚的条款，例如“某条例第10条”。"
-            );
-        }
+            return TypedArticles(ask, draft.ActTo);
         if (Bases(draft).FirstOrDefault(each => each.Key == ask.BasisKey) is not { } basis)
             return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
-        if (BasisChoosing.Unfitting(basis, party, db.Strict) is { } unfitting)
-            return Refusal.OfField(unfitting.Code, "basisKey", $"{CaseText.Article(basis.PenaltyLaw)}的这一档不适用于这一类当事人，请重新选择。");
         var choice = Choice(basis, draft);
         var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today);
-        if (compared?.Refuse(ask.Fine, "fine") is { } heavier)
-            return heavier;
-        if (!basis.InForceOnActDay && compared is { OtherIsLighter: true } && (db.Strict || compared.Other is null))
-            return Refusal.OfField("newer-heavier", "basisKey", $"{compared.Said}不能适用行为以后施行的法律（{OldOrLighter.Rule}）。");
-        if (db.Strict && NeedsCase(basis, compared) is { } ordinary)
-            return ordinary;
-        if (db.Strict && !ask.Warning && Warning(basis) is { Order: Ordered.Shall, If: null })
-            return Refusal.OfField("ordered-by-law", "warning", $"{CaseText.Article(basis.PenaltyLaw)}规定应当给予警告，请一并勾选。");
-        var (fine, range) = (basis.Terms().Fine, basis.Range(null)!);
-        var outside = ask.Fine is { } yuan ? fine is null || yuan < range.Min || yuan > range.Max : fine is { Order: Ordered.Shall } && range.Min > 0;
-        if (outside || (ask.Warning && Warning(basis) is null))
-            return Refusal.OfField(
-                "spot-range",
-                "fine",
-                $"{CaseText.Article(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
-                    + "请核对；不能当场处罚的按普通程序办理（行政处罚法第五十一条）。"
-            );
-        if (db.Strict && BasisChoosing.LaterDuty(choice, written: false) is { } later)
-            return Refusal.OfField(later.Code, "basisKey", "目录不能确定行为违反了当时的哪一条。请改选行为发生时的依据，或者按“其他依据”自行填写条款。");
-        return (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
-
-        static bool Cites(string? text) => text is { Length: <= 200 } && Regex.IsMatch(text, @"^\s*\S.*第.+条") && !Regex.IsMatch(text, "[0-9]{5}");
+        var applied = new AppliedBasis(choice, party, compared, law.NotOurs(basis, draft.Agency!.Division, db.Today)) { Fine = ask.Fine };
+        return db.CheckNow(SpotRules.OfBasis, (applied, ask.Warning)) is { } unlawful ? unlawful : (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
     }
 
     // The form shows both articles in one field.
@@ -378,21 +306,5 @@ internal sealed class DecideOnSpot(
         if (!check.IsGood)
             return check.ToRefusal() with { Code = "no-basis" };
         return (TypedBasis.Written(duty), TypedBasis.Written(penalty));
-    }
-
-    private async Task<Outcome<IReadOnlyList<CaseRole>>> Pair(Request ask, Clue clue, CancellationToken stop)
-    {
-        if (string.IsNullOrEmpty(ask.SecondOfficerId) || db.Caller.Is(ask.SecondOfficerId))
-            return Refusal.OfField("two-officers", "secondOfficerId", "执法人员不得少于两人，请选择另一名具有执法资格的人员（行政处罚法第四十二条）。");
-        var (pair, recused) = (new List<CaseRole>(), await db.Recused(clue.EnterpriseId, stop));
-        foreach (var id in new[] { db.Caller.PersonId, ask.SecondOfficerId })
-        {
-            if (!(await officers.MayEnforceAt(id, db.Now, clue.Division, stop)).Try(out var officer, out var why))
-                return why with { Message = $"{why.Message}（行政处罚法第四十二条）" };
-            if (recused.ContainsKey(id))
-                return Refusal.OfField("withdrawal", "secondOfficerId", $"{officer.Name}已申报对当事人回避，不能作出处罚（行政处罚法第四十三条）。");
-            pair.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, db.Today));
-        }
-        return pair;
     }
 }

@@ -35,7 +35,7 @@ internal static class ListSpotPenalties
         Numbers = [each => each.Number, each => each.ClueNumber],
         ["number"] = new("决定书文号", 26),
         ["partyName"] = new("当事人", 29),
-        ["penalty"] = new("处罚", row => CaseText.PenaltyLine(new(row.Warning, row.Fine, [])), 21),
+        ["penalty"] = new("处罚", row => CaseText.PenaltyLine(new(row.Warning, Money.Of(row.Fine), [])), 21),
         ["state"] = new("状态"),
         ["dueAt"] = new("当前期限") { Runs = row => row.DueAt is not null },
         ["officers"] = new("执法人员", row => string.Join('、', row.Officers.Select(each => each.Name)), 20),

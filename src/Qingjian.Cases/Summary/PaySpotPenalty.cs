@@ -11,9 +11,9 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
     internal sealed record Request(
         long Version,
         [Asks("缴款日期")] DateOnly On,
-        [Asks("罚款（元）")] decimal Principal,
+        [Asks("罚款（元）")] Money Principal,
         [Asks("票据号", Most = 60)] string ReceiptNo,
-        [Asks("加处罚款（元）", Optional = true)] decimal? LateFee = null,
+        [Asks("加处罚款（元）", Optional = true)] Money? LateFee = null,
         [Asks("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
     ) : IAsk;
 
@@ -21,7 +21,7 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         thing.Unsettled ? await base.Not(thing, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
 
     protected override RecordPayment.Request Asked(Request ask) =>
-        new(ask.On, ask.Principal, ask.LateFee ?? 0, ask.ReceiptNo, ask.Channel ?? "银行", ask.Version);
+        new(ask.On, ask.Principal, ask.LateFee ?? Money.Zero, ask.ReceiptNo, ask.Channel ?? "银行", ask.Version);
 }
 
 /// <summary>Penalties on the spot as they take the payments of a list.</summary>
@@ -36,7 +36,7 @@ internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts 
         var spot = await db.Set<SpotPenalty>().SingleAsync(each => each.Id == id, stop);
         return await desk.Take<PaySpotPenalty, PaySpotPenalty.Request>(
             spot,
-            new(spot.Version, payment.On, payment.Principal.Yuan, payment.ReceiptNo, payment.LateFee.Yuan, payment.Channel),
+            new(spot.Version, payment.On, payment.Principal, payment.ReceiptNo, payment.LateFee, payment.Channel),
             stop
         );
     }

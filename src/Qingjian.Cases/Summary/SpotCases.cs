@@ -71,7 +71,7 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
         spot.Execution = standIn.Execution is { } execution ? execution with { Payments = [] } : null;
         spot.Amended = standIn.Decision?.PaperId == spot.PaperId ? null : standIn.Decision;
         if (standIn.Decision is { } decision)
-            (spot.Fine, spot.Payments) = (decision.Penalty.Fine, [.. standIn.Execution?.Payments ?? []]);
+            (spot.Fine, spot.Payments) = (decision.Penalty.Fine?.Yuan, [.. standIn.Execution?.Payments ?? []]);
         else
             (spot.RevokedOn, spot.Ground) = (standIn.Undone[^1].On, standIn.Undone[^1].Ground);
         var balance = (await debts.Book(standIn, stop)).On(db.Today);

@@ -81,7 +81,7 @@ internal sealed class SpotPenalty : ILiving<SpotState>, IOfEnterprise, IAccompan
     /// <summary>Last instant of its clock that ends first; null while none runs.</summary>
     public DateTimeOffset? DueAt { get; set; }
 
-    public Penalty Penalty() => new(Warning, Fine, []);
+    public Penalty Penalty() => new(Warning, Money.Of(Fine), []);
 
     /// <summary>The review or suit that runs now, or null.</summary>
     public Contest? Contested() => Execution?.Contests.FirstOrDefault(each => each.Until is null);

@@ -9,14 +9,21 @@ internal sealed class EndByTransfer(CaseOffice office) : ActOnCase<Ticked>(offic
 {
     public const string Name = "end-by-transfer";
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override async Task<bool> Useful(CaseWork work) => (await work.Tracks()).Any(track => track is Transfer { DeliveredAt: not null });
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        (await work.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver())
-            ? null
-            : Refusal.Of("not-taken-over", $"公安机关立案，或者受移送的机关接收以后，才能以移送结束本案（{TransferLaw.Penalties}第七十七条第五项）。");
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "not-taken-over",
+                Lawful,
+                "公安机关已经立案，或者受移送的机关已经接收",
+                $"{TransferLaw.Penalties}第七十七条第五项",
+                async it => !(await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
+                "公安机关立案，或者受移送的机关接收以后，才能以移送结束本案。"
+            ),
+        ];
 
     // While the police have it, the time to decide stands still instead of ending: the case may come back until it is closed.
     protected override async Task<Refusal?> Do(CaseWork work, Ticked request)

@@ -5,14 +5,21 @@ namespace Qingjian.Cases.Transfers;
 /// <summary>恢复办理 (衔接办法 arts 16, 17): the case came back before it was closed, and goes on where it stood.</summary>
 internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        (await work.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver())
-            ? Refusal.Of("still-taken-over", $"案件仍由受移送的机关办理，退回以后才能恢复办理（{TransferLaw.Link}第十六条）。")
-            : null;
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "still-taken-over",
+                Lawful,
+                "案件已经退回",
+                $"{TransferLaw.Link}第十六条",
+                async it => (await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
+                "案件仍由受移送的机关办理，退回以后才能恢复办理。"
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

@@ -5,14 +5,12 @@ namespace Qingjian.Cases.Weighing;
 /// <summary>不批准偏离: the fine is weighed anew. What was refused stays in the time line.</summary>
 internal sealed class RefuseDeviation(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Deviating() is not null);
-
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(ApproveDeviation.NotHis(work));
+    protected override Rule<CaseWork>[] Rules => [.. ApproveDeviation.Answerable];
 
     protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
     {
         var one = work.Case.Deviating()!;
-        work.Say(work.Case.About(one.Number, $"不批准偏离裁量表的 {new Money(one.Assessment!.Confirmed)} 元，须重新裁量"));
+        work.Say(work.Case.About(one.Number, $"不批准偏离裁量表的 {one.Assessment!.Confirmed} 元，须重新裁量"));
         work.Case.Put(one with { Assessment = null });
         return Task.FromResult<Refusal?>(null);
     }

@@ -92,7 +92,7 @@ internal static class BackupEndpoints
 
     public static void MapBackups(this IEndpointRouteBuilder app)
     {
-        var backups = app.MapGroup("/api/backups").WithTags("running").ForWholeInstallation(released: true);
+        var backups = app.MapGroup("/api/backups").WithTags("running").ForWholeInstallation();
         backups.MapGet("/", List).Requires(Duty.ManageSettings);
         backups.MapPost("/", Make).Requires(Duty.ManageSettings);
         backups.MapPost("/{id}/check", Check).Requires(Duty.ManageSettings);

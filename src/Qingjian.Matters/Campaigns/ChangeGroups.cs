@@ -11,10 +11,17 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         [Asks("参加的外部门", Most = 500, Optional = true, Picks = Picker.Units)] string? Partners = null
     ) : IAsk;
 
+    private static readonly Rule<string?> Members = new("campaign-member", AddedLater, "成员都在人员名录里", "", stranger =>
+        stranger is null ? null : $"人员名录里没有“{stranger}”，请从列表中选择；外单位的，选在“参加的外部门”里。"
+    )
+    {
+        Field = "members",
+    };
+
     public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
     {
-        if (work.Strict && await Stranger(thing, ask.Members, work.Stop) is { } stranger)
-            return Refusal.OfField("campaign-member", "members", $"人员名录里没有“{stranger}”，请从列表中选择；外单位的，选在“参加的外部门”里。");
+        if (await work.Check([Members], await Stranger(thing, ask.Members, work.Stop)) is { } stranger)
+            return stranger;
         var book = await units.Book(work.Stop);
         if (
             Names(ask.Partners).Select(partner => book.Unknown("partners", partner, thing.Division, work)).FirstOrDefault(why => why is not null) is { } unknown

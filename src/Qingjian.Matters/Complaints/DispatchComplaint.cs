@@ -69,10 +69,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             return null;
         }
         work.Say(fresh ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
-        return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(
-            task,
-            new(task.Version, ask.Lead, ask.Second, ask.VisitOn, instruction, Strict: true)
-        );
+        return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, ask.Lead, ask.Second, ask.VisitOn, instruction));
     }
 
     private Refusal? Fault(Complaint thing, Request ask, Work work) =>

@@ -69,6 +69,18 @@ internal static class PrepareDraw
         IReadOnlyList<JointPartner> Partners
     );
 
+    private static readonly Rule<(DateOnly? By, DateOnly Today)> NotFarOff = new(
+        "draw-publish-by",
+        AddedLater,
+        "公开的期限不过远",
+        "",
+        it => it.By > it.Today.AddYears(Years),
+        "期限太远，请核对年份。"
+    )
+    {
+        Field = "publishBy",
+    };
+
     public static void Map(RouteGroupBuilder draws)
     {
         draws.MapGet("/proposal", Propose).Requires(Duty.DispatchTasks);
@@ -161,8 +173,8 @@ internal static class PrepareDraw
             return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。").ToProblem();
         if (request.VisitBy < request.ValueOn || request.VisitBy > request.PublishBy)
             return Refusal.OfField("draw-visit-by", "visitBy", "查完的期限应在抽取的日期和公开的期限之间，请改正。").ToProblem();
-        if (db.Strict && request.PublishBy > today.AddYears(Years))
-            return Refusal.OfField("draw-publish-by", "publishBy", "期限太远，请核对年份。").ToProblem();
+        if (db.CheckNow([NotFarOff], (request.PublishBy, today)) is { } far)
+            return far.ToProblem();
         if (request.Percents?.Values.Any(percent => percent is < 0 or > 100) == true)
             return Refusal.OfField("draw-count", "counts", "比例应在0到100之间，请改正。").ToProblem();
         var matters = inquiry.Matters(today).Body.Of(request.Matters ?? []).ToList();

@@ -60,7 +60,7 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
 }
 
 /// <summary>录入监测结果 of a round, as laboratories read them out: a line for each value.</summary>
-internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, EnterRound.Request>
+internal sealed class EnterRound(EmergencyLimits limits, MattersDb db) : ActOn<Emergency, EnterRound.Request>
 {
     internal sealed record Request(
         long Version,
@@ -86,9 +86,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
             var point = thing.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
             var cells = Cells(line[(point?.Name.Length ?? 0)..]);
             // The page offers a line for each factor of the plan; what was not measured stays without a value.
-            if (work.Strict && point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
+            if (db.Strict && point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
                 continue;
-            if (point is null || cells.Count < 2 || (work.Strict && !Typed.Reading(cells[1]).Try(out _, out _)))
+            if (point is null || cells.Count < 2 || (db.Strict && !Typed.Reading(cells[1]).Try(out _, out _)))
                 return Task.FromResult<Refusal?>(
                     Refusal.OfField(
                         "watch-line",

@@ -13,14 +13,19 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
     ) : IAsk;
 
     // The clock used to summon by itself, so a released program records its talk without having sent a notice.
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.State is ProblemState.Summoned or ProblemState.HandedOver);
+    private static readonly Rule<(Problem Thing, DateOnly Today)>[] Rules =
+    [
+        new("act-not-allowed", Lawful, "已经通知约谈，或者整改已经逾期", "", it => !Summoned(it.Thing) && !(it.Thing.MendBy < it.Today), NoNotice),
+        new("act-not-allowed", AddedLater, "已经通知约谈", "", it => !Summoned(it.Thing), NoNotice),
+    ];
 
-    public override Task<Refusal?> Not(Problem thing, Work work) =>
-        Task.FromResult(
-            thing.State is ProblemState.Summoned or ProblemState.HandedOver || (!work.Strict && thing.MendBy < work.Today)
-                ? null
-                : Refusal.Of("act-not-allowed", "还没有通知约谈，不能记录约谈。")
-        );
+    private const string NoNotice = "还没有通知约谈，不能记录约谈。";
+
+    private static bool Summoned(Problem thing) => thing.State is ProblemState.Summoned or ProblemState.HandedOver;
+
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(Summoned(thing));
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work.Today));
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {

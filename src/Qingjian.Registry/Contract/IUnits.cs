@@ -84,12 +84,21 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
         bool Meant(NamedUnit unit) => unit.Own || Covers(unit) || key.StartsWith(unit.Name[..Math.Min(2, unit.Name.Length)], StringComparison.Ordinal);
     }
 
-    /// <summary>Refuses a name that is not in the register, to a caller who asked for the guards and may add it; else null.</summary>
+    /// <summary>Refuses a name that is not in the register, to a caller who may add it; else null.</summary>
     public Refusal? Unknown(string field, string? text, string division, Work work)
     {
         ArgumentNullException.ThrowIfNull(work);
-        return work.Strict && work.Caller.May(Duty.CheckOrders) && Find(text, division) is null
-            ? Refusal.OfField("unit-unknown", field, $"部门名录里没有“{Typed.Text(text)}”，请从列表中选择，或者先把它加入名录。")
-            : null;
+        Rule<string?> known = new(
+            "unit-unknown",
+            AddedLater,
+            "部门在部门名录里",
+            "",
+            name => Find(name, division) is null,
+            $"部门名录里没有“{Typed.Text(text)}”，请从列表中选择，或者先把它加入名录。"
+        )
+        {
+            Field = field,
+        };
+        return work.Caller.May(Duty.CheckOrders) ? work.CheckNow([known], text) : null;
     }
 }

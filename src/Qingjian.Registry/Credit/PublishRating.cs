@@ -3,13 +3,24 @@ namespace Qingjian.Registry.Credit;
 /// <summary>公布, after the time for objections.</summary>
 internal sealed class PublishRating : ActOn<CreditRating, Plain>
 {
-    public override Task<Refusal?> Not(CreditRating thing, Work work) =>
-        Task.FromResult(
-            work.Strict && thing.Untold ? Refusal.Of("rating-untold", "企业初评时没有账号，异议期还没有起算。请监管科室或者监控中心先登记书面告知。")
-            : thing.State == RatingState.Told && work.Today <= thing.ObjectUntil
-                ? Refusal.Of("rating-objection-runs", $"企业在{thing.ObjectUntil:yyyy年M月d日}以前可以提出异议，请于次日起公布。")
-            : null
-        );
+    private static readonly Rule<(CreditRating Thing, DateOnly Today)>[] Rules =
+    [
+        new(
+            "rating-untold",
+            AddedLater,
+            "初评结果已经告知企业",
+            "",
+            it => it.Thing.Untold,
+            "企业初评时没有账号，异议期还没有起算。请监管科室或者监控中心先登记书面告知。"
+        ),
+        new("rating-objection-runs", Lawful, "异议期已经届满", "", it =>
+            it.Thing is { State: RatingState.Told } thing && it.Today <= thing.ObjectUntil
+                ? $"企业在{thing.ObjectUntil:yyyy年M月d日}以前可以提出异议，请于次日起公布。"
+                : null
+        ),
+    ];
+
+    public override Task<Refusal?> Not(CreditRating thing, Work work) => work.Check(Rules, (thing, work.Today));
 
     public override Task<Refusal?> Do(CreditRating thing, Plain ask, Work work)
     {

@@ -49,7 +49,7 @@ internal static class JoinAccount
         if (account.FormerPersonId is not { } former)
             return Refusal.Of("join-none", "这个账号不是后来关联的，没有可以撤销的关联。");
         // What it submitted stays written under the person's id, so it could approve that itself afterwards.
-        if (registry.Strict && await registry.AwaitsAnotherThan(account.PersonId, stop))
+        if (await registry.AwaitsAnotherThan(account.PersonId, stop))
             return Refusal.Of(
                 "join-submitted",
                 $"这个账号以{account.DisplayName}的名义办的事还在等别人审批。请使用人在“已办”里找到并取回，或者等审批完再撤销关联；其间可以停用账号。"

@@ -17,8 +17,7 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
         foreach (var (person, last) in await Overdue(day, personIds, stop))
             if (last is { } trained)
                 barred[person] = $"最近一次岗位培训在{BeijingTime.InChinese(trained)}，已超过{law.YearsOn(day)}年";
-            // Programs written before this demand go on sending them.
-            else if (db.Strict)
+            else
                 barred[person] = $"没有{law.YearsOn(day)}年内的岗位培训记录（{Enter}）";
         var lent = await db.CareerNotes.AsNoTracking().SecondedOn(day).Where(note => note.Kind == CareerNoteKind.Lent).ToListAsync(stop);
         foreach (var note in lent.IntersectBy(personIds, note => note.PersonId))

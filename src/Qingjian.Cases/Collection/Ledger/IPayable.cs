@@ -34,7 +34,7 @@ internal sealed class PayableCases(MattersDb db, Debts debts, Desk<Case> desk) :
         var file = await db.Set<Case>().SingleAsync(each => each.Id == id, stop);
         return await desk.Take<RecordPayment, RecordPayment.Request>(
             file,
-            new(payment.On, payment.Principal.Yuan, payment.LateFee.Yuan, payment.ReceiptNo, payment.Channel, file.Version, payment.Confiscated.Yuan),
+            new(payment.On, payment.Principal, payment.LateFee, payment.ReceiptNo, payment.Channel, file.Version, payment.Confiscated),
             stop
         );
     }

@@ -70,7 +70,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
         return Task.FromResult<CheckRow>(async row =>
         {
             var cells = new Cells(columns, row);
-            var (on, amount, fee, receipt) = (cells.Day(Day), InYuan(cells.Number(Amount)), InYuan(cells.Number(Fee)), cells.Text(Receipt));
+            var (on, amount, fee, receipt) = (cells.Day(Day), Money.Of(cells.Number(Amount)), Money.Of(cells.Number(Fee)), cells.Text(Receipt));
             if (on is null || on > today)
                 cells.Fault(Day, on is null ? "请填写缴款日期。" : "缴款日期不能晚于今天。");
             if (amount is not { Yuan: > 0, IsWholeFen: true })
@@ -128,8 +128,6 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             cells.Check.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.Said(payment)}。");
             return cells.Close(new Dictionary<string, string>(), () => Take(found, payment, stop));
         });
-
-        static Money? InYuan(decimal? number) => number is { } yuan ? new Money(yuan) : null;
 
         static CheckedRow Faulty(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Act?>(null));
     }

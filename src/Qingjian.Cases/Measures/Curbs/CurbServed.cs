@@ -8,7 +8,7 @@ internal sealed class CurbServed(CaseOffice office) : ActOnTrack<Curb, PaperServ
 {
     protected override async Task<Refusal?> Do(Curb track, PaperServed request, CaseWork work)
     {
-        if (CaseGuards.AheadOfDecision(work.Case, request.Paper, request.On) is { } early)
+        if (await work.Check([CaseRules.AfterDecision], (work.Case, request.Paper, request.On)) is { } early)
             return early;
         track.Served(request.Paper);
         work.Say($"《{request.Paper.Title}》已送达");

@@ -7,6 +7,9 @@ namespace Qingjian.Cases.Measures.Curbs;
 [Issues("DOC34", "DOC35")]
 internal sealed class OrderCurb(CaseOffice office, MeasureLaw law) : ActOnCase<OrderCurb.Request>(office)
 {
+    private const string Articles = "限制生产停产整治办法第十一条，生态环境行政处罚办法第八条、第四十六条、第五十二条";
+    private const string Undecided = "是行政处罚，须先告知陈述申辩和听证权利、经集体讨论并写入处罚决定。请在调查报告中建议该处罚种类。";
+
     /// <param name="GroundId">A ground of <c>law/measures</c>; it tells which of the two is ordered.</param>
     /// <param name="Manner">改正方式.</param>
     /// <param name="Version">Version of the case shown.</param>
@@ -18,23 +21,44 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law) : ActOnCase<O
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : ITicked;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(PenaltyKinds.CurbDue(work.Case));
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.Case.Decision is null ? Undecided("限制生产、停产整治") : null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.AgainstFirm,
+            new("curb-not-decided", Lawful, "已经作出处罚决定", Articles, it => it.Case.Decision is null ? $"限制生产、停产整治{Undecided}" : null),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "no-ground",
+                Lawful,
+                "有法定情形",
+                "限制生产停产整治办法第五条、第六条",
+                it => Ground(it.Work, it.Ask) is null,
+                "限制生产、停产整治须有法定情形，请从列表中选择。"
+            )
+            {
+                Field = "groundId",
+            },
+            new("curb-not-decided", Lawful, "处罚决定中有这一种处罚", Articles, it =>
+                Kind(it.Work, it.Ask) is var kind && !it.Case.Decision!.Penalty.Has(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
+                    ? kind.InChinese() + Undecided
+                    : null
+            ),
+            new("curb-ordered", Lawful, "还没有责令过", "限制生产停产整治办法第十一条", async it =>
+                Kind(it.Work, it.Ask) is var kind && (await it.Work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
+                    ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
+                    : null
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var (file, rules) = (work.Case, law.On(work.Case.ActTo));
-        if ((rules.Find(GroundFor.Limit, request.GroundId) ?? rules.Find(GroundFor.Stop, request.GroundId)) is not { } ground)
-            return Refusal.OfField("no-ground", "groundId", "限制生产、停产整治须有法定情形（限制生产停产整治办法第五条、第六条），请从列表中选择。");
-        var (kind, penalty) = ground.Measure == GroundFor.Limit ? (CurbKind.Limit, PenaltyKinds.Limit) : (CurbKind.Stop, PenaltyKinds.Stop);
-        if (!file.Decision!.Penalty.Other.Contains(penalty))
-            return Undecided(kind.InChinese());
-        if ((await work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended))
-            return Refusal.Of("curb-ordered", $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定（限制生产停产整治办法第十一条）。");
-
+        var (file, ground, kind) = (work.Case, Ground(work, request)!, Kind(work, request));
         var curb = new Curb
         {
             Kind = kind,
@@ -48,9 +72,8 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law) : ActOnCase<O
         return await work.Along<Curb, IssueCurb, Case>(curb, file);
     }
 
-    private static Refusal Undecided(string what) =>
-        Refusal.Of(
-            "curb-not-decided",
-            $"{what}是行政处罚，须先告知陈述申辩和听证权利、经集体讨论并写入处罚决定（限制生产停产整治办法第十一条，生态环境行政处罚办法第八条、第四十六条、第五十二条）。请在调查报告中建议该处罚种类。"
-        );
+    private MeasureGround? Ground(CaseWork work, Request request) =>
+        law.On(work.Case.ActTo).Find(GroundFor.Limit, request.GroundId) ?? law.On(work.Case.ActTo).Find(GroundFor.Stop, request.GroundId);
+
+    private CurbKind Kind(CaseWork work, Request request) => Ground(work, request)!.Measure == GroundFor.Limit ? CurbKind.Limit : CurbKind.Stop;
 }

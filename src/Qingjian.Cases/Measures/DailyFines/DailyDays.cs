@@ -46,7 +46,7 @@ internal static class DailyDays
     }
 
     /// <summary>The amount line by line.</summary>
-    public static List<string> Working(IReadOnlyList<OrderRound> counted, decimal perDay)
+    public static List<string> Working(IReadOnlyList<OrderRound> counted, Money perDay)
     {
         var days = counted.Sum(round => round.Days);
         var parts = counted.Where(round => round.Days > 0).Select(round => $"{round.Days}日").ToList();
@@ -56,7 +56,7 @@ internal static class DailyDays
             .. parts.Count > 1
                 ? [$"累计{string.Join("＋", parts)}＝{days}日；复查之后、下一份决定书送达以前的日子不计（按日连续处罚办法第十七条）"]
                 : Array.Empty<string>(),
-            $"原罚款{PaperWords.Figures(new Money(perDay))}元×{days}日＝{PaperWords.Figures(new Money(perDay * days))}元，不含原罚款（按日连续处罚办法第十九条）",
+            $"原罚款{PaperWords.Figures(perDay)}元×{days}日＝{PaperWords.Figures(perDay * days)}元，不含原罚款（按日连续处罚办法第十九条）",
         ];
     }
 

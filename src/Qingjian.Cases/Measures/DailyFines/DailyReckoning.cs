@@ -108,13 +108,12 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
         var lasting = original.Violations()[fine.Violation - 1];
         daily.Facts =
             $"因{lasting.Named()}（{lasting.Facts.TrimEnd('。')}），于{PaperWords.Of(fine.OriginalOn)}被处罚款"
-            + $"{PaperWords.Figures(new Money(fine.PerDay))}元（{fine.OriginalNumber}）。{string.Concat(fine.Stretches.Select(Refused))}";
+            + $"{PaperWords.Figures(fine.PerDay)}元（{fine.OriginalNumber}）。{string.Concat(fine.Stretches.Select(Refused))}";
         var candidates = causes.Candidates(daily.CauseCode, daily.ActTo, work.Today);
         daily.Law = new(Basis(lasting, daily.ActTo), candidates, "按日连续处罚沿用原处罚的案由，适用计罚期间终了时施行的法律", work.Caller.Name, work.Now);
         if (daily.Law.Chosen.Key == lasting.Law!.Chosen.Key)
             daily.Law = daily.Law with { DutyReason = lasting.Law.DutyReason };
-        var reason =
-            $"拒不改正，按原罚款数额每日{PaperWords.Figures(new Money(fine.PerDay))}元计罚，{string.Join("，", fine.Stretches.Select(Span))}，共{fine.Days}日";
+        var reason = $"拒不改正，按原罚款数额每日{PaperWords.Figures(fine.PerDay)}元计罚，{string.Join("，", fine.Stretches.Select(Span))}，共{fine.Days}日";
         daily.Assessment = new("", "", "", false, [], fine.Working, fine.Total, "", fine.Total, reason, work.Caller.Name, work.Now);
         daily.EvidenceVersion++;
 

@@ -24,9 +24,9 @@ internal static class ListDailyFines
         string Division,
         CaseState State,
         string OriginalNumber,
-        decimal PerDay,
+        Money PerDay,
         int Days,
-        decimal Total,
+        Money Total,
         DateOnly From,
         DateOnly To
     );

@@ -7,23 +7,39 @@ internal sealed class PlanReinspection(CaseOffice office) : ActOnCase<PlanReinsp
 {
     internal sealed record Request([Asks("暗查日期", Hint = "不通知当事人，企业账号看不到")] DateOnly On, long Version) : IAsk;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Rectification is { ServedOn: not null, ReinspectedOn: null });
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new(
+                "order-not-served",
+                Lawful,
+                "责令改正决定书已经送达，还没有复查",
+                "按日连续处罚办法第十条",
+                it => it.Case.Rectification is not { ServedOn: not null, ReinspectedOn: null },
+                "复查在责令改正决定书送达之后进行，请先责令改正并登记送达。"
+            )
+            {
+                Hides = true,
+            },
+        ];
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await work.Uncertified()
-        ?? (await Useful(work) ? null : Refusal.Of("order-not-served", "复查在责令改正决定书送达之后进行（按日连续处罚办法第十条），请先责令改正并登记送达。"));
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("reinspection-late", Lawful, "暗查安排在今天至复查期限之间", "按日连续处罚办法第十条", async it =>
+                await it.Work.Clocks.Running(it.Case.Id, "daily_reinspection", it.Work.Stop) is var clock
+                && (it.Ask.On < it.Today || it.Ask.On > (clock?.DueOn ?? clock?.NotBefore))
+                    ? $"暗查应安排在今天至复查期限（{clock?.Shown}）之间，逾期复查的不能按日计罚。"
+                    : null
+            )
+            {
+                Field = "on",
+            },
+        ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var clock = await work.Clocks.Running(work.Case.Id, "daily_reinspection", work.Stop);
-        if (request.On < work.Today || request.On > (clock?.DueOn ?? clock?.NotBefore))
-            return Refusal.OfField(
-                "reinspection-late",
-                "on",
-                $"暗查应安排在今天至复查期限（{clock?.Shown}）之间，逾期复查的不能按日计罚（按日连续处罚办法第十条）。"
-            );
         work.Case.Rectification = work.Case.Rectification! with { PlannedOn = request.On };
         work.Say($"安排于{BeijingTime.InChinese(request.On)}暗查");
-        return null;
+        return Task.FromResult<Refusal?>(null);
     }
 }

@@ -14,14 +14,41 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
     protected override Task<bool> Useful(CaseWork work) =>
         Task.FromResult(work.Case.Orders().Any(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused));
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await work.Uncertified() ?? ((await reckoning.Fine(work.Case, null, null, null, work.Stop)).Try(out _, out var why) ? null : why);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.AgainstFirm,
+            new(
+                "past-daily-fine",
+                Lawful,
+                "原处罚决定是在本系统作出的",
+                "",
+                it => it.Case.DecidedElsewhere(),
+                "原处罚决定书不在本系统，不能在这里据以按日连续处罚。请在原渠道办理，再导入它的决定。"
+            ),
+            .. CaseRules.Officers,
+            new("daily-unfounded", Lawful, "违法排污已经受到罚款处罚，责令改正后按期复查，发现拒不改正", "按日连续处罚办法第五条、第十条", async it =>
+                (await reckoning.Fine(it.Case, null, null, null, it.Stop)).Fault()
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "no-violation",
+                Lawful,
+                "有多项违法排污行为的，选定拒不改正的一项",
+                "",
+                it => it.Ask.Violation is null && reckoning.Liable(it.Case).Count() > 1,
+                "本案有多项违法排污行为，请选定拒不改正的一项。"
+            )
+            {
+                Field = "violation",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var original = work.Case;
-        if (request.Violation is null && reckoning.Liable(original).Count() > 1)
-            return Refusal.OfField("no-violation", "violation", "本案有多项违法排污行为，请选定拒不改正的一项。");
         if (!(await reckoning.Fine(original, request.Violation, null, null, work.Stop)).Try(out var fine, out var why))
             return why;
         var (id, found, lasting) = (NewId.Make(), fine.Stretches[^1].FoundOn, original.Violations()[fine.Violation - 1]);
@@ -54,7 +81,7 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
         await work.Clocks.Start(new("case", id, daily.Division), "case_filing", found > fine.OriginalOn ? found : fine.OriginalOn, null, null, work.Stop);
         daily.Acted(work.Now, await work.Clocks.Running(id, work.Stop));
         work.Opens(daily, "提请按日连续处罚立案");
-        work.Say($"提请按日连续处罚：{fine.Days}日，{new Money(fine.Total)} 元");
+        work.Say($"提请按日连续处罚：{fine.Days}日，{fine.Total} 元");
         return null;
     }
 }

@@ -11,26 +11,43 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
         [Asks("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚", Past = true, Code = "measure-time")] DateOnly? StoppedOn = null
     ) : IAsk, IReasoned;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Daily is not null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("not-daily", Lawful, "是按日连续处罚案件", "", it => it.Case.Daily is null, "本案不是按日连续处罚案件，罚款数额请在“裁量”中确定。")
+            {
+                Hides = true,
+            },
+            .. CaseRules.Officers,
+        ];
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case.Daily is null ? Refusal.Of("not-daily", "本案不是按日连续处罚案件，罚款数额请在“裁量”中确定。") : await work.Uncertified();
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "measure-time",
+                Lawful,
+                "停止排污的日期在责令改正决定书送达之后",
+                "",
+                it => it.Ask.StoppedOn < it.Case.Daily!.Stretches[0].ServedOn,
+                "停止排污的日期应在责令改正决定书送达之后、今天之前，请核对。"
+            )
+            {
+                Field = "stoppedOn",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var daily = work.Case;
         var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == daily.OriginalId, work.Stop);
-        if (request.StoppedOn < daily.Daily!.Stretches[0].ServedOn)
-            return Refusal.OfField("measure-time", "stoppedOn", "停止排污的日期应在责令改正决定书送达之后、今天之前，请核对。");
         if (
-            !(await reckoning.Fine(original, daily.Daily.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Stop)).Try(
+            !(await reckoning.Fine(original, daily.Daily!.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Stop)).Try(
                 out var fine,
                 out var why
             )
         )
             return why;
         await reckoning.Write(work, original, daily, fine);
-        work.Say($"重新计罚：{fine.Days}日，{new Money(fine.Total)} 元");
+        work.Say($"重新计罚：{fine.Days}日，{fine.Total} 元");
         return null;
     }
 }

@@ -10,12 +10,16 @@ internal sealed class ProposePreservation(CaseOffice office) : ActOnCase<Propose
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request([Asks("理由", Most = 2000)] string Reason, IReadOnlyList<HeldThing> Things, long Version) : IAsk, IReasoned;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [new("no-things", Lawful, "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => Listed(it.Ask).Fault())];
+
+    private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "生态环境行政处罚办法第三十二条");
 
     protected override Task<Refusal?> Do(CaseWork work, Request request)
     {
-        if (!HeldThing.Listed(request.Things, "生态环境行政处罚办法第三十二条").Try(out var things, out var why))
-            return Task.FromResult<Refusal?>(why);
+        var things = Listed(request).Result();
         var preservation = new Preservation { Reason = request.Reason.Trim(), Things = things.ConvertAll(thing => thing with { Sort = null }) };
         work.Begins(preservation, "propose", $"提请先行登记保存 {things.Count} 项");
         return Task.FromResult<Refusal?>(null);

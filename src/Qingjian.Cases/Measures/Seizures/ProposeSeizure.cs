@@ -23,28 +23,64 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
         long Version
     ) : IAsk, IReasoned;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [CaseRules.AgainstFirm, .. CaseRules.Officers];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "no-ground",
+                Lawful,
+                "有法定情形",
+                "查封扣押办法第四条",
+                it => law.On(it.Today).Find(GroundFor.Seizure, it.Ask.GroundId) is null,
+                "查封、扣押须有法定情形，请从列表中选择。"
+            )
+            {
+                Field = "groundId",
+            },
+            new("no-things", Lawful, "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => Listed(it.Ask).Fault()),
+            new("not-seizable", Lawful, "属于依法可以查封、扣押的类别", "", it =>
+                law.On(it.Today) is var rules
+                && Listed(it.Ask).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } beyond
+                    ? $"依据{CaseText.Article(rules.SeizureBasis)}，只能查封、扣押{string.Join("、", rules.SeizableSorts)}，请核对“{beyond.Name}”的类别。"
+                    : null
+            )
+            {
+                Field = "things",
+            },
+            new(
+                "unrelated",
+                Lawful,
+                "与违法行为有关",
+                "行政强制法第二十三条",
+                it => !it.Ask.Related,
+                "不得查封、扣押与违法行为无关的场所、设施或者财物，请核实后确认。"
+            )
+            {
+                Field = "related",
+            },
+            new(
+                "seized-already",
+                Lawful,
+                "没有被其他国家机关查封",
+                "行政强制法第二十三条",
+                it => !it.Ask.NotSeizedElsewhere,
+                "已被其他国家机关依法查封的，不得重复查封，请核实后确认。"
+            )
+            {
+                Field = "notSeizedElsewhere",
+            },
+            new("seized-already", Lawful, "没有被本机关查封、扣押", "行政强制法第二十三条", it =>
+                SecondSeizure.OfHeldOrApproved(it.Work, Listed(it.Ask).Result())
+            ),
+        ];
+
+    private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "行政强制法第二十四条");
+
+    protected override Task<Refusal?> Do(CaseWork work, Request request)
     {
         var rules = law.On(work.Today);
-        if (rules.Find(GroundFor.Seizure, request.GroundId) is not { } ground)
-            return Refusal.OfField("no-ground", "groundId", "查封、扣押须有法定情形（查封扣押办法第四条），请从列表中选择。");
-        if (!HeldThing.Listed(request.Things, "行政强制法第二十四条").Try(out var things, out var why))
-            return why;
-        if (things.Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } beyond)
-            return Refusal.OfField(
-                "not-seizable",
-                "things",
-                $"依据{CaseText.Article(rules.SeizureBasis)}，只能查封、扣押{string.Join("、", rules.SeizableSorts)}，请核对“{beyond.Name}”的类别。"
-            );
-        if (!request.Related)
-            return Refusal.OfField("unrelated", "related", "不得查封、扣押与违法行为无关的场所、设施或者财物（行政强制法第二十三条），请核实后确认。");
-        if (!request.NotSeizedElsewhere)
-            return Refusal.OfField("seized-already", "notSeizedElsewhere", "已被其他国家机关依法查封的，不得重复查封（行政强制法第二十三条），请核实后确认。");
-        if (await SecondSeizure.OfHeldOrApproved(work, things) is { } twice)
-            return twice;
-
+        var (ground, things) = (rules.Find(GroundFor.Seizure, request.GroundId)!, Listed(request).Result());
         var seizure = new Seizure
         {
             Kind = request.Kind,
@@ -56,6 +92,6 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
             Things = things,
         };
         work.Begins(seizure, "propose", $"提请{seizure.Word} {things.Count} 项");
-        return null;
+        return Task.FromResult<Refusal?>(null);
     }
 }

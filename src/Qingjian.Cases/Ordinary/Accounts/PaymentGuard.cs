@@ -14,27 +14,59 @@ internal static class PaymentGuard
         );
     }
 
+    public static readonly Rule<(FineAccount Account, Payment Payment, DateOnly Today)>[] Rules =
+    [
+        new(
+            "payment-day",
+            Lawful,
+            "缴款日期在收到决定书之后，不晚于今天",
+            "",
+            it => it.Payment.On < it.Account.From || it.Payment.On > it.Today,
+            "缴款日期应在收到决定书之后、今天之前。"
+        )
+        {
+            Field = "on",
+        },
+        new(
+            "payment-amount",
+            Lawful,
+            "缴款数额大于零",
+            "",
+            it => Amounts(it.Payment).Any(amount => amount < Money.Zero) || Amounts(it.Payment).All(amount => amount == Money.Zero),
+            "缴款数额须大于零。"
+        )
+        {
+            Field = "principal",
+        },
+        new("payment-amount", Lawful, "缴款数额精确到分", "", it => Amounts(it.Payment).Any(amount => !amount.IsWholeFen), "缴款数额以元为单位，最多两位小数。")
+        {
+            Field = "principal",
+        },
+        new("required", Lawful, "有票据号", "", it => string.IsNullOrWhiteSpace(it.Payment.ReceiptNo), "请填写票据号。") { Field = "receiptNo" },
+        new("payment-twice", Lawful, "同一张票据只登记一次", "", it =>
+            it.Account.Payments.FirstOrDefault(each => Typed.NameKey(each.ReceiptNo) == Typed.NameKey(it.Payment.ReceiptNo)) is { } same
+                ? $"这张票据已经登记（{BeijingTime.InChinese(same.On)}，{same.Sum()} 元），请核对票据号。"
+                : null
+        )
+        {
+            Field = "receiptNo",
+        },
+        new("payment-over", Lawful, "不超过尚欠的罚款、没收款和加处罚款", "", it => Over(it.Payment, Room(it.Account, it.Payment.On))),
+    ];
+
     /// <summary>Why the account cannot take it, or null.</summary>
-    public static Refusal? Fault(FineAccount account, Payment payment, DateOnly today)
+    public static Refusal? Fault(FineAccount account, Payment payment, DateOnly today) => Rules.WhyNow((account, payment, today));
+
+    private static Money[] Amounts(Payment payment) => [payment.Principal, payment.Confiscated, payment.LateFee];
+
+    private static Refusal? Over(Payment payment, Unpaid room)
     {
-        if (payment.On < account.From || payment.On > today)
-            return Refusal.OfField("payment-day", "on", "缴款日期应在收到决定书之后、今天之前。");
-        Money[] amounts = [payment.Principal, payment.Confiscated, payment.LateFee];
-        if (amounts.Any(amount => amount < Money.Zero) || amounts.All(amount => amount == Money.Zero))
-            return Refusal.OfField("payment-amount", "principal", "缴款数额须大于零。");
-        if (amounts.Any(amount => !amount.IsWholeFen))
-            return Refusal.OfField("payment-amount", "principal", "缴款数额以元为单位，最多两位小数。");
-        if (CaseGuards.Blank(payment.ReceiptNo, "receiptNo", "票据号") is { } blank)
-            return blank;
-        if (account.Payments.FirstOrDefault(each => Typed.NameKey(each.ReceiptNo) == Typed.NameKey(payment.ReceiptNo)) is { } same)
-            return Refusal.OfField("payment-twice", "receiptNo", $"这张票据已经登记（{BeijingTime.InChinese(same.On)}，{same.Sum()} 元），请核对票据号。");
-        var room = Room(account, payment.On);
-        return payment.Principal > room.Principal ? Over("principal", "罚款", room.Principal)
-            : payment.Confiscated > room.Confiscated ? Over("confiscated", "没收款", room.Confiscated)
-            : payment.LateFee > room.LateFee ? Over("lateFee", "加处罚款", room.LateFee)
+        return payment.Principal > room.Principal ? Beyond("principal", "罚款", room.Principal)
+            : payment.Confiscated > room.Confiscated ? Beyond("confiscated", "没收款", room.Confiscated)
+            : payment.LateFee > room.LateFee ? Beyond("lateFee", "加处罚款", room.LateFee)
             : null;
 
-        static Refusal Over(string field, string word, Money owed) => Refusal.OfField("payment-over", field, $"超过尚欠{word} {owed} 元，请核对。");
+        static Refusal Beyond(string field, string word, Money owed) => Refusal.OfField("payment-over", field, $"超过尚欠{word} {owed} 元，请核对。");
     }
 
     /// <summary>For example 罚款 1,000.00 元，加处罚款 30.00 元.</summary>

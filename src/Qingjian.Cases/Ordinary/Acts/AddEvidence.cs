@@ -4,46 +4,45 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class AddEvidence(CaseOffice office, FileStore files) : ActOnCase<AddEvidence.Request>(office)
 {
     /// <param name="Kind">One of the eight kinds.</param>
-    /// <param name="Name">名称.</param>
     /// <param name="FileId">Stored file.</param>
-    /// <param name="TakenOn">提取日期.</param>
-    /// <param name="Provider">提供单位或个人.</param>
-    /// <param name="Proves">证明内容.</param>
     /// <param name="MonitoringReport">Whether it is a monitoring report, whose result the party must be told.</param>
     /// <param name="ResultToldOn">Day the party was told.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="Point">What of the case it proves; null leaves that to its kind.</param>
+    [AsksSinceRelease]
     internal sealed record Request(
-        EvidenceKind Kind,
-        string Name,
-        string FileId,
-        DateOnly TakenOn,
-        string Provider,
-        string Proves,
-        bool MonitoringReport,
-        DateOnly? ResultToldOn,
+        [Asks("证据种类")] EvidenceKind Kind,
+        [Asks("名称")] string Name,
+        [Asks("文件")] string FileId,
+        [Asks("提取日期")] DateOnly TakenOn,
+        [Asks("提供单位或者个人")] string Provider,
+        [Asks("证明内容", Most = AsksAttribute.Paragraphs)] string Proves,
+        [Asks("这是监测报告，结果须告知当事人", Optional = true)] bool MonitoringReport,
+        [Asks("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
         long Version,
-        ProofPoint? Point = null
+        [Asks("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选明；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
     ) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("future-day", Lawful, "提取日期不晚于今天", "", it => it.Ask.TakenOn > it.Today, "提取日期不能晚于今天。") { Field = "takenOn" },
+            new(
+                "told-day",
+                Lawful,
+                "告知监测结果的日期在提取日期和今天之间",
+                "",
+                it => it.Ask.ResultToldOn > it.Today || it.Ask.ResultToldOn < it.Ask.TakenOn,
+                "告知监测结果的日期不能早于取得报告的提取日期，也不能晚于今天；尚未告知的请不填。"
+            )
+            {
+                Field = "resultToldOn",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (
-            (
-                CaseGuards.Blank(request.Name, "name", "证据名称")
-                ?? CaseGuards.Blank(request.Provider, "provider", "提供单位或者个人")
-                ?? CaseGuards.Blank(request.Proves, "proves", "证明内容")
-            ) is
-            { } blank
-        )
-            return blank;
-        if (request.TakenOn > work.Today)
-            return Refusal.OfField("future-day", "takenOn", "提取日期不能晚于今天。");
-        if (request.ResultToldOn > work.Today || request.ResultToldOn < request.TakenOn)
-            return Refusal.OfField("told-day", "resultToldOn", "告知监测结果的日期不能早于取得报告的提取日期，也不能晚于今天；尚未告知的请不填。");
         if (await files.Find([request.FileId], work.Stop) is not [var stored])
             return Refusal.OfField("no-file", "fileId", "没有找到证据文件，请重新上传。");
 

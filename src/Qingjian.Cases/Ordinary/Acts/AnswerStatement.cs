@@ -7,23 +7,28 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerStatement.Request>(office)
 {
     /// <param name="Findings">Each argument with the finding on it.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(IReadOnlyList<ArgumentFinding> Findings, long Version) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request([Asks("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IAsk;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Defence?.Statement is null ? Refusal.Of("no-statement", "当事人没有提出陈述申辩，无须复核（生态环境行政处罚办法第四十五条）。") : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-statement",
+                Lawful,
+                "当事人提出了陈述申辩",
+                "生态环境行政处罚办法第四十五条",
+                it => it.Case.Defence?.Statement is null,
+                "当事人没有提出陈述申辩，无须复核。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<Sent<Request>>(it => it.Ask.Findings)];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, defence) = (work.Case, work.Case.Defence!);
-        if (request.Findings.Count == 0)
-            return Refusal.OfField("required", "findings", "请逐条写出当事人的意见、是否采纳及理由。");
-        if (CaseGuards.Unreasoned(request.Findings, "findings") is { } unreasoned)
-            return unreasoned;
         var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(file, request.Findings, work.Caller.Name, work.Today));
         // A supplement is answered beside what was answered before.
         IReadOnlyList<ArgumentFinding> earlier = defence.Unanswered ? defence.Findings : [];

@@ -7,23 +7,24 @@ namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>批准立案 (DOC12, 办法30 arts 18, 19): the agency head files the case, and the time to decide starts.</summary>
 [Issues("DOC12")]
-internal sealed class ApproveFiling(CaseOffice office, CaseLaw law, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(office)
+internal sealed class ApproveFiling(CaseOffice office, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(office)
 {
-    /// <param name="Opinion">审批意见.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="Linked">The filings against the responsible persons are approved too.</param>
-    internal sealed record Request(string Opinion, long Version, bool Linked = false) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("审批意见", Most = AsksAttribute.Paragraphs)] string Opinion,
+        long Version,
+        [Asks("对责任人员的立案一并批准", Optional = true)] bool Linked = false
+    ) : IAsk;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.FilingApprover;
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        CaseGuards.Filing(work.Case.Filing.Conditions) ?? law.Lapsed(work.Case) ?? await heads.Awaited(work);
+    protected override Rule<CaseWork>[] Rules =>
+        [FilingRules.Conditions.For<CaseWork>(it => it.Case.Filing.Conditions), CaseRules.InTime, heads.NotSentBack, heads.Endorsed];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (CaseGuards.Blank(request.Opinion, "opinion", "审批意见") is { } blank)
-            return blank;
         file.Filing = file.Filing with { Opinion = request.Opinion.Trim(), DecidedByName = work.Caller.Name, DecidedAt = work.Now };
         file.Filing = file.Filing with { Unit = await heads.AtDecision(work) };
         file.FiledOn = work.Today;

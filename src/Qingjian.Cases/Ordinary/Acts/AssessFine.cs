@@ -3,7 +3,7 @@ using Qingjian.Judgement;
 namespace Qingjian.Cases.Ordinary.Acts;
 
 /// <summary>裁量 (办法30 art 41): the table suggests, a person confirms an amount and says why. Each calculation is frozen with its inputs.</summary>
-internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw law) : ActOnCase<AssessFine.Request>(office)
+internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnCase<AssessFine.Request>(office)
 {
     /// <param name="TableId">Discretion table; null when none is loaded for the violation.</param>
     /// <param name="Choices">Factor id to option and the evidence that proves it.</param>
@@ -17,7 +17,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         IReadOnlyList<Choice> Choices,
         AdjustmentKind Adjustment,
         decimal AdjustmentPercent,
-        decimal Confirmed,
+        Money Confirmed,
         string Reason,
         long Version
     ) : IAsk, IReasoned
@@ -34,26 +34,103 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
 
     internal sealed record Choice(string FactorId, string OptionId, IReadOnlyList<string> EvidenceIds);
 
+    private sealed record Weighed(CaseWork Work, Violation One, Request Ask, List<CaseGround> Grounds)
+    {
+        // 处罚法 art 32 orders it whether or not anybody has made a table (art 34).
+        public bool MitigatedByHand => Ask is { Adjustment: AdjustmentKind.Mitigated, TableId: null };
+    }
+
+    // What the law itself demands, whatever a table says.
+    private static readonly Rule<Weighed>[] WeighingRules =
+    [
+        new("no-basis", Lawful, "这一项违法行为已经选定法律依据", "生态环境行政处罚办法第四十一条", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
+        new("no-fine", Lawful, "所选档次规定了罚款", "", it =>
+            it.One.Unfined() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
+        ),
+        new("fine-amount", Lawful, "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
+        {
+            Field = "confirmed",
+        },
+        new(
+            "mitigated-without-table",
+            Lawful,
+            "不按裁量表而减轻处罚的，已经认定减轻的情形",
+            "行政处罚法第32条，评查细则第12项",
+            it => it.MitigatedByHand && !it.Grounds.Exists(each => each.Kind == LeniencyKind.Mitigated),
+            "减轻处罚须有法定理由。不按裁量表计算的，请先在“适用清单事项”中认定减轻的情形和证据。"
+        )
+        {
+            Field = "adjustment",
+        },
+        new("base-missing", Lawful, "罚款基数已经查明", "", it =>
+            it.One.Law is { } basis && basis.Range() is null
+                ? $"{basis.Chosen.PenaltyLaw}的罚款按{basis.Chosen.Counts()}计算，请重新选定法律依据并填写该金额。"
+                : null
+        ),
+        .. BasisRules.Range.Select(OfBasis),
+        new("not-mitigated", Lawful, "减轻处罚的，罚款低于法定最低额", "", it =>
+            it.MitigatedByHand && it.One.Law!.Range() is { Min: > 0 } range && it.Ask.Confirmed.Yuan >= range.Min
+                ? $"减轻处罚应当低于法定最低额 {range.Min:#,0.##} 元；在法定幅度以内的是从轻。"
+                : null
+        )
+        {
+            Field = "confirmed",
+        },
+        new("ground-pardons", Lawful, "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it => Pardoned(it.Grounds)),
+        new("ground-ignored", Lawful, "认定了从轻、减轻情形的，作相应调整", "行政处罚法第三十二条", it =>
+            it.Grounds.Find(each =>
+                each.Lowers()
+                && it.Ask.Adjustment != AdjustmentKind.Mitigated
+                && (each.Kind == LeniencyKind.Mitigated || it.Ask.Adjustment != AdjustmentKind.Lighter)
+            )
+                is { } ground
+                ? $"本案已认定“{ground.Name}”，依照{ground.Article}应当{ground.Kind.InChinese()}，请作相应调整。"
+                : null
+        )
+        {
+            Field = "adjustment",
+        },
+        OfBasis(BasisRules.NotOverLighter),
+    ];
+
+    private static Rule<Weighed> OfBasis(Rule<AppliedBasis> rule) =>
+        rule.For<Weighed>(it =>
+            it.Work.Law.Applied(it.Work.Case, it.One, it.Work.Today) with
+            {
+                Fine = it.Ask.Confirmed,
+                Mitigated = it.Ask.Adjustment == AdjustmentKind.Mitigated,
+            }
+        ) with
+        {
+            Field = "confirmed",
+        };
+
     protected override async Task<bool> Useful(CaseWork work) => await work.FineBarred() is null;
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.Case.Violations().All(one => one.Law is null) ? NoBasis : work.MayNotWeigh());
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.NotDaily,
+            new(
+                "no-basis",
+                Lawful,
+                "已经选定法律依据",
+                "生态环境行政处罚办法第四十一条",
+                it => it.Case.Violations().All(one => one.Law is null),
+                "请先选定法律依据，再作裁量。"
+            ),
+            CaseRules.Handler,
+        ];
 
-    private static Refusal NoBasis => Refusal.Of("no-basis", "请先选定法律依据，再作裁量（生态环境行政处罚办法第四十一条）。");
+    protected override IEnumerable<RuleHeading> ResultRules => WeighingRules;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
         if (!file.Violation(request.Violation).Try(out var one, out var why))
             return why;
-        if (one.Law is null)
-            return NoBasis;
-        if (one.Unfined())
-            return Refusal.Of("no-fine", $"{one.Law.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。");
         var grounds = await CaseGround.Of(work, one);
-        if ((Refuse(request, one.Law, grounds) ?? Pardoned(grounds) ?? Unlowered(grounds, request.Adjustment)) is { } forbidden)
+        if (await work.Check(WeighingRules, new(work, one, request, grounds)) is { } forbidden)
             return forbidden;
-        if (law.Compared(file, one, work.Today)?.Refuse(request.Confirmed, "confirmed") is { } heavier)
-            return heavier;
         var onFile = (await work.Evidence()).Select(each => each.Id).ToHashSet();
         if (!request.Choices.All(choice => choice.EvidenceIds.All(onFile.Contains)))
             return Refusal.OfField("factor-evidence", "choices", "所选证据不在本案的证据之中，请刷新后再选。");
@@ -71,27 +148,14 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         };
         file.Put(one with { Assessment = assessment });
         if (assessment.Suggested is not null || file.Further.Count > 0)
-            work.Say(
-                file.About(
-                    one.Number,
-                    $"裁量：{(assessment.Suggested is { } table ? $"建议 {new Money(table)} 元，" : "")}确认 {new Money(request.Confirmed)} 元"
-                )
-            );
+            work.Say(file.About(one.Number, $"裁量：{(assessment.Suggested is { } table ? $"建议 {table} 元，" : "")}确认 {request.Confirmed} 元"));
         return null;
     }
 
     /// <summary>Why no penalty may be proposed, or null.</summary>
-    public static Refusal? Pardoned(IEnumerable<CaseGround> grounds) =>
+    public static string? Pardoned(IEnumerable<CaseGround> grounds) =>
         grounds.FirstOrDefault(each => each is { Kind: LeniencyKind.Shall, ItemId: not CaseGround.Unlisted }) is { } ground
-            ? Refusal.Of("ground-pardons", $"本案已认定“{ground.Name}”，依照{ground.Article}不予处罚。条件不成立的，请先撤回该清单事项。")
-            : null;
-
-    private static Refusal? Unlowered(List<CaseGround> grounds, AdjustmentKind adjustment) =>
-        grounds.Find(each =>
-            each.Lowers() && adjustment != AdjustmentKind.Mitigated && (each.Kind == LeniencyKind.Mitigated || adjustment != AdjustmentKind.Lighter)
-        )
-            is { } ground
-            ? Refusal.OfField("ground-ignored", "adjustment", $"本案已认定“{ground.Name}”，依照{ground.Article}应当{ground.Kind.InChinese()}，请作相应调整。")
+            ? $"本案已认定“{ground.Name}”，依照{ground.Article}不予处罚。条件不成立的，请先撤回该清单事项。"
             : null;
 
     private async Task<Outcome<FineAssessment>> ByHand(CaseWork work, Violation one, Request request)
@@ -114,10 +178,10 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
         if (!Discretion.Suggest(table, ByFactor(request.Choices), adjustment).Try(out var result, out why))
             return why;
-        var allowed = result.Allows(request.Confirmed, request.Adjustment);
+        var allowed = result.Allows(request.Confirmed.Yuan, request.Adjustment);
         // An interval gives no single amount for 从重 and 从轻.
-        var follows = request.Confirmed == result.Final.Yuan || (table.GivesInterval && allowed);
-        return Assessed(work, request, table, result.Working, result.Final.Yuan, known) with
+        var follows = request.Confirmed == result.Final || (table.GivesInterval && allowed);
+        return Assessed(work, request, table, result.Working, result.Final, known) with
         {
             BeyondTable = result.NeedsCollectiveDiscussion || !allowed,
             Paragraph = result.Paragraph,
@@ -126,36 +190,12 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing, CaseLaw 
         };
     }
 
-    // What the law itself forbids, whatever a table says.
-    private static Refusal? Refuse(Request request, LawChoice basis, List<CaseGround> grounds)
-    {
-        var mitigated = request.Adjustment == AdjustmentKind.Mitigated;
-        if (request.Confirmed <= 0)
-            return Refusal.OfField("fine-amount", "confirmed", "罚款数额须大于零；不予罚款的请在调查报告中建议。");
-        // 处罚法 art 32 orders it whether or not anybody has made a table (art 34).
-        if (mitigated && request.TableId is null && !grounds.Exists(each => each.Kind == LeniencyKind.Mitigated))
-            return Refusal.OfField(
-                "mitigated-without-table",
-                "adjustment",
-                "减轻处罚须有法定理由（行政处罚法第32条，评查细则第12项）。不按裁量表计算的，请先在“适用清单事项”中认定减轻的情形和证据。"
-            );
-        if (basis.Range() is not { } range)
-            return Refusal.Of("base-missing", $"{basis.Chosen.PenaltyLaw}的罚款按{basis.Chosen.Counts()}计算，请重新选定法律依据并填写该金额。");
-        if (request.Confirmed > basis.Most())
-            return Refusal.OfField("fine-over", "confirmed", $"罚款数额超过{basis.Chosen.PenaltyLaw}规定的最高额 {range.Max:#,0.##} 元。");
-        if (mitigated && request.TableId is null && range.Min > 0 && request.Confirmed >= range.Min)
-            return Refusal.OfField("not-mitigated", "confirmed", $"减轻处罚应当低于法定最低额 {range.Min:#,0.##} 元；在法定幅度以内的是从轻。");
-        return request.Confirmed < range.Min && !mitigated
-            ? Refusal.OfField("fine-under", "confirmed", $"罚款数额低于法定最低额 {range.Min:#,0.##} 元，须有减轻处罚的依据（评查细则第12项）。")
-            : null;
-    }
-
     private static FineAssessment Assessed(
         CaseWork work,
         Request request,
         DiscretionTable? table,
         IReadOnlyList<string> working,
-        decimal? suggested,
+        Money? suggested,
         IReadOnlyList<Known> known
     ) =>
         new(

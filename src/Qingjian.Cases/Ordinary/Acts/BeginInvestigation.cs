@@ -4,19 +4,23 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class BeginInvestigation(CaseOffice office) : ActOnCase<BeginInvestigation.Request>(office)
 {
     /// <param name="NoConflict">Neither officer has a reason to withdraw.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(bool NoConflict, long Version) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request([Asks("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Task<Refusal?> Do(CaseWork work, Request request) =>
-        Task.FromResult(
-            request.NoConflict
-                ? null
-                : Refusal.OfField(
-                    "withdrawal",
-                    "noConflict",
-                    "请确认两名办案人员均无须回避的情形；有应当回避情形的，请由负责人更换人员（生态环境行政处罚办法第六条）。"
-                )
-        );
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "withdrawal",
+                WhoActs,
+                "两名承办人确认没有应当回避的情形",
+                "生态环境行政处罚办法第六条",
+                it => !it.Ask.NoConflict,
+                "请确认两名办案人员均无须回避的情形；有应当回避情形的，请由负责人更换人员。"
+            )
+            {
+                Field = "noConflict",
+            },
+        ];
 }

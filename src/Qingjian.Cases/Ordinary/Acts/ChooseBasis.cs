@@ -37,7 +37,9 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         public int? Violation { get; init; }
     }
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.MayNotWeigh());
+    protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, CaseRules.Handler];
+
+    protected override IEnumerable<RuleHeading> ResultRules => [.. BasisRules.Choice, .. BasisRules.Reasons, BasisRules.DutyOfActDay];
 
     protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Choose(work, request));
 
@@ -49,8 +51,6 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         var candidates = law.Candidates(file, one, work.Today);
         if (candidates.FirstOrDefault(c => c.Key == request.Key) is not { } chosen)
             return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
-        if (work.Strict && law.NotOurs(chosen, file.Agency.Division, "key", work.Today) is { } foreign)
-            return foreign;
         List<Aggravation> found = [.. Enum.GetValues<Aggravation>().Where(each => each != chosen.Terms().If && request.Found?.Contains(each) == true)];
         var basis = new LawChoice(chosen, candidates, request.Reason.Trim(), work.Caller.Name, work.Now)
         {
@@ -60,16 +60,16 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
             Compared = Typed.Optional(request.Compared),
             NamesEarlierDuty = !chosen.InForceOnActDay,
         };
-        if (BasisChoosing.Refuse(basis, file.Party, file.Defied(), work.Strict) is { } barred)
+        var applied = law.Applied(file, one with { Law = basis }, work.Today);
+        basis = basis with { OldLawReason = applied.Compared is { NeedsReason: true } ? Typed.Optional(request.OldLawReason) : null };
+        var typed = chosen.ViolatedLaw.Length == 0 || Typed.Optional(request.DutyReason) is not null;
+        applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
+        if (work.Unit.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
             return barred;
-        var compared = law.Compared(file, one with { Law = basis }, work.Today);
-        basis = basis with { OldLawReason = compared is { NeedsReason: true } ? Typed.Optional(request.OldLawReason) : null };
-        if (work.Strict && BasisChoosing.Unsaid(basis, compared, penalising: false) is { } unsaid)
-            return unsaid;
         if (chosen.ViolatedLaw.Length == 0)
         {
-            if (CaseGuards.Blank(request.Violated, "violated", "违反的条款（目录中没有，请查对法律原文）") is { } blank)
-                return blank;
+            if (string.IsNullOrWhiteSpace(request.Violated))
+                return Refusal.OfField("required", "violated", "请填写违反的条款（目录中没有，请查对法律原文）。");
             basis = basis with { Chosen = chosen with { ViolatedLaw = request.Violated!.Trim() } };
         }
         else if (Typed.Optional(request.DutyReason) is { } dutyReason)
@@ -81,11 +81,10 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
             if (duty != chosen.ViolatedLaw)
                 basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
         }
-        var written = chosen.ViolatedLaw.Length == 0 || Typed.Optional(request.DutyReason) is not null;
-        if (work.Strict && BasisChoosing.LaterDuty(basis, written) is { } later)
+        if (work.Unit.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
             return later;
         // An amount that was held against another range says nothing in this one.
-        var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed > basis.Most());
+        var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.Most());
         file.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
         if (one.Law?.Chosen.Key != chosen.Key && file.Follow(one.Number, law, work.Today) is { } twice)
             return twice;

@@ -8,14 +8,28 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("DOC41")]
 internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plain>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.CloseApprover;
+    protected override CaseRoleKind? Role => CaseRoleKind.CloseApprover;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Closing is not null);
-
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case.Closing is not { } closing ? Refusal.Of("closing-not-proposed", "承办人尚未提请结案（生态环境行政处罚办法第七十七条）。")
-        : work.Caller.Is(closing.ProposedBy) ? Refusal.OfCaller("same-person", "提请结案的人员不得审批自己的文书，请由负责人审批。")
-        : await ClosingGrounds.Unfit(work, debts, closing.Ground);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("closing-not-proposed", Lawful, "承办人已经提请结案", "生态环境行政处罚办法第七十七条", it => it.Case.Closing is null, "承办人尚未提请结案。")
+            {
+                Hides = true,
+            },
+            new(
+                "same-person",
+                WhoActs,
+                "审批人不是提请结案的人",
+                "",
+                it => it.Caller.Is(it.Case.Closing!.ProposedBy),
+                "提请结案的人员不得审批自己的文书，请由负责人审批。"
+            )
+            {
+                OfCaller = true,
+            },
+            .. ClosingGrounds.Rules(debts),
+            ClosingGrounds.Fits(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Plain request)
     {

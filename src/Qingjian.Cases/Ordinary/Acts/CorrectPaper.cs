@@ -6,34 +6,46 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request>(office)
 {
     /// <param name="Wrong">原文: the words as they stand in the paper.</param>
-    /// <param name="Right">补正为.</param>
     /// <param name="Reason">Why.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string Wrong, string Right, string Reason, long Version) : IAsk, IReasoned;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("有误的原文", Most = AsksAttribute.Paragraphs, Hint = "照文书原文填写；系统会核对文书中确有这段文字。")] string Wrong,
+        [Asks("补正为", Most = AsksAttribute.Paragraphs)] string Right,
+        [Asks("补正的理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        long Version
+    ) : IAsk, IReasoned;
 
-    protected override Refusal? Not(CaseWork work, Paper paper) =>
-        Uncorrectable(paper)
-        ?? (
-            paper.IsDecision()
-                ? Refusal.Of("decision-corrected-by-head", "决定书的补正由作出决定的负责人办理。")
-                : work.OnlyHandlers("您不是本案的承办人，不能补正本案文书。")
-        );
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            .. Correctable,
+            new("decision-corrected-by-head", WhoActs, "不是决定书", "", it => it.Sheet.IsDecision(), "决定书的补正由作出决定的负责人办理。"),
+            CaseRules.Handler,
+        ];
 
-    protected static Refusal? Uncorrectable(Paper paper) =>
-        paper.CancelledReason is not null ? Refusal.Of("paper-cancelled", "该文书已作废，不需要补正。")
-        : paper.Code is "COR" or "COR-IN" ? Refusal.Of("correction-of-correction", "补正书有误的，请再次补正原文书。")
-        : null;
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("nothing-corrected", Lawful, "补正后的文字与原文不同", "", it => it.Ask.Wrong.Trim() == it.Ask.Right.Trim(), "补正后的文字与原文相同。")
+            {
+                Field = "right",
+            },
+            new("not-in-paper", Lawful, "文书中确有要补正的文字", "", it =>
+                it.Work.Sheet is var paper && !Says(paper, it.Ask.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
+            )
+            {
+                Field = "wrong",
+            },
+        ];
+
+    protected static readonly Rule<CaseWork>[] Correctable =
+    [
+        new("paper-cancelled", Lawful, "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不需要补正。"),
+        new("correction-of-correction", Lawful, "不是补正书本身", "", it => it.Sheet.Code is "COR" or "COR-IN", "补正书有误的，请再次补正原文书。"),
+    ];
 
     protected sealed override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
     {
         var file = work.Case;
-        if ((CaseGuards.Blank(request.Wrong, "wrong", "文书中有误的原文") ?? CaseGuards.Blank(request.Right, "right", "补正后的文字")) is { } blank)
-            return blank;
         var (wrong, right) = (request.Wrong.Trim(), request.Right.Trim());
-        if (wrong == right)
-            return Refusal.OfField("nothing-corrected", "right", "补正后的文字与原文相同。");
-        if (!Says(paper, wrong))
-            return Refusal.OfField("not-in-paper", "wrong", $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。");
         // What the party was to get is corrected towards the party; an inner paper is corrected in the file.
         var correction = await work.Issue(
             paper.ForParty ? "COR" : "COR-IN",

@@ -9,21 +9,53 @@ internal sealed class DecideNoPenalty(CaseOffice office) : ActOnCase<DecideNoPen
 {
     /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string Basis, string Education, long Version) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("不予处罚的依据和理由", Most = AsksAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
+            string Basis,
+        [Asks("教育内容和改正情况", Most = AsksAttribute.Paragraphs)] string Education,
+        long Version
+    ) : IAsk;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        CaseGuards.NoPenalty(work.Case, await work.Clocks.Latest(work.Case.Id, "statement", work.Stop), work.Today) ?? await work.HeldBack(null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PartySettled,
+            CaseRules.PaperFileEntered,
+            new(
+                "not-reviewed",
+                Lawful,
+                "案件审查已经通过",
+                "生态环境行政处罚办法第三十八条",
+                it => it.Case.Review is null && !it.Case.NotifiedElsewhere(),
+                "案件审查尚未通过，不能作出决定。"
+            ),
+            .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of).When(it => it.Case.Notice?.ReceivedOn is not null)),
+            .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case) with { Lasts = false }),
+            new("track-open", Lawful, "没有移送等事项要求先等待", "", it => it.HeldBack(null)),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "required",
+                Lawful,
+                "写明不予处罚的依据和理由，或者适用了清单事项",
+                "生态环境行政处罚办法第四十二条",
+                async it => string.IsNullOrWhiteSpace(CaseGround.Pardoning(it.Case, await CaseGround.Of(it.Work)) + it.Ask.Basis),
+                "请填写不予处罚的依据和理由。"
+            )
+            {
+                Field = "basis",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
         var listed = CaseGround.Pardoning(file, await CaseGround.Of(work));
         var basis = listed + request.Basis.Trim();
-        if ((CaseGuards.Blank(basis, "basis", "不予处罚的依据和理由") ?? CaseGuards.Blank(request.Education, "education", "教育内容和改正情况")) is { } blank)
-            return blank;
         var evidence = await work.Evidence();
         var heard = await PartyHeard.Of(work, []);
         var paper = await work.Issue("DOC26", _ => PenaltyDecision.NoPenalty(file, evidence, basis, request.Education, heard, work.Limits, work.Today));

@@ -5,12 +5,15 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// <summary>A head answers the proposal of another party.</summary>
 internal abstract class DecidePartyChange(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.FilingApprover;
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.PartyChange is not null);
-
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(work.Case.PartyChange is null ? Refusal.Of("no-party-change", "本案没有等待审批的更正当事人申请。") : null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("no-party-change", Lawful, "有等待审批的更正当事人申请", "", it => it.Case.PartyChange is null, "本案没有等待审批的更正当事人申请。")
+            {
+                Hides = true,
+            },
+        ];
 }
 
 /// <summary>批准更正当事人. Report, review and notice were about the former party, so the case goes back to investigation (办法30 art 40), and the new

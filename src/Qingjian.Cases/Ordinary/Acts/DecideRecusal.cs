@@ -7,22 +7,46 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("RECUSAL")]
 internal sealed class DecideRecusal(CaseOffice office, Successor successor) : ActOnCase<DecideRecusal.Request>(office)
 {
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="Granted">He withdraws.</param>
     /// <param name="Reason">Why, or why not.</param>
     /// <param name="SuccessorId">Who takes over from an officer who withdraws.</param>
-    internal sealed record Request(long Version, bool Granted, string Reason, string? SuccessorId = null) : IAsk, IReasoned;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        long Version,
+        [Asks("决定")] bool Granted,
+        [Asks("决定的理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [Asks("接替的承办人", Optional = true)] string? SuccessorId = null
+    ) : IAsk, IReasoned;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.FilingApprover;
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Recusal is { Granted: null });
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-recusal",
+                Lawful,
+                "有等待决定的回避申请",
+                "生态环境行政处罚办法第六条",
+                it => it.Case.Recusal is not { Granted: null },
+                "没有等待决定的回避申请。"
+            )
+            {
+                Hides = true,
+            },
+            new(
+                "same-person",
+                WhoActs,
+                "不决定本人的回避",
+                "生态环境行政处罚办法第六条",
+                it => it.Caller.Is(it.Case.Recusal!.PersonId),
+                "本人的回避不得由本人决定，请由其他负责人办理。"
+            )
+            {
+                OfCaller = true,
+            },
+        ];
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Recusal is not { Granted: null } asked ? Refusal.Of("no-recusal", "没有等待决定的回避申请（生态环境行政处罚办法第六条）。")
-            : work.Caller.Is(asked.PersonId) ? Refusal.OfCaller("same-person", "本人的回避不得由本人决定（生态环境行政处罚办法第六条），请由其他负责人办理。")
-            : null
-        );
+    protected override IEnumerable<RuleHeading> ResultRules => successor.Rules;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

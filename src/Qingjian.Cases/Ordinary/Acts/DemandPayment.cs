@@ -8,27 +8,31 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("DOC39")]
 internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<Plain>(office)
 {
-    protected override async Task<bool> Useful(CaseWork work) => !await Stands(work) && (await debts.Owed(work)).Yuan > 0;
-
-    protected override async Task<Refusal?> Not(CaseWork work)
-    {
-        var file = work.Case;
-        if (await Stands(work))
-            return Refusal.Of("case-state", "本案已经催告（生态环境行政处罚办法第七十二条）。催告书尚未送达而需要重作的，请先作废。");
-        if (await debts.Of(file, work.Today, work.Stop) is not { } debt || debt.Total.Yuan <= 0)
-            return Refusal.Of("nothing-owed", "罚款已缴清，无须催告。");
-        if (CourtWindow.Running(file) is { Stayed: true } contest)
-            return Refusal.Of("execution-stayed", $"{contest.Word}期间已经停止执行，不能催告（行政复议法第四十二条、行政诉讼法第五十六条）。");
-        if (file.Execution?.Deferral is { AnsweredOn: null })
-            return Refusal.Of("deferral-open", "当事人申请了延期（分期）缴纳，请先答复再催告（生态环境行政处罚办法第七十四条）。");
-        var due = CourtWindow.DeferredUntil(file, await debts.ClocksOf(file, work.Stop)) ?? debt.DueOn;
-        return work.Today > due
-            ? null
-            : Refusal.Of(
-                "not-due",
-                $"缴款期限{(due is { } day ? $"至{BeijingTime.InChinese(day)}" : "尚未确定")}，期满未缴的才能催告（行政处罚法第七十二条）。"
-            );
-    }
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("case-state", Lawful, "还没有催告", "生态环境行政处罚办法第七十二条", Demanded, "本案已经催告。催告书尚未送达而需要重作的，请先作废。")
+            {
+                Hides = true,
+            },
+            new("nothing-owed", Lawful, "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
+            new("execution-stayed", Lawful, "没有停止执行", "行政复议法第四十二条、行政诉讼法第五十六条", it =>
+                CourtWindow.Running(it.Case) is { Stayed: true } contest ? $"{contest.Word}期间已经停止执行，不能催告。" : null
+            ),
+            new(
+                "deferral-open",
+                Lawful,
+                "延期（分期）缴纳的申请已经答复",
+                "生态环境行政处罚办法第七十四条",
+                it => it.Case.Execution?.Deferral is { AnsweredOn: null },
+                "当事人申请了延期（分期）缴纳，请先答复再催告。"
+            ),
+            new("not-due", Lawful, "缴款期限已经届满", "行政处罚法第七十二条", async it =>
+                (CourtWindow.DeferredUntil(it.Case, await debts.ClocksOf(it.Case, it.Stop)) ?? (await debts.Of(it.Case, it.Today, it.Stop))!.DueOn) is var due
+                && !(it.Today > due)
+                    ? $"缴款期限{(due is { } day ? $"至{BeijingTime.InChinese(day)}" : "尚未确定")}，期满未缴的才能催告。"
+                    : null
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Plain request)
     {
@@ -43,7 +47,7 @@ internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<
         return null;
     }
 
-    private static async Task<bool> Stands(CaseWork work) =>
+    private static async Task<bool> Demanded(CaseWork work) =>
         work.Case is { State: CaseState.Demanded, Execution.DemandPaperId: { } id }
         && await work.Db.Set<Paper>().AnyAsync(paper => paper.Id == id && paper.CancelledReason == null, work.Stop);
 }

@@ -7,14 +7,18 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : ActOnCase<DiscussCase.Request>(office)
 {
     /// <param name="On">Day of the meeting.</param>
-    /// <param name="Place">地点.</param>
     /// <param name="Votes">Those who voted, by person id.</param>
-    /// <param name="RecorderName">记录人.</param>
-    /// <param name="Conclusion">结论.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(DateOnly On, string Place, IReadOnlyList<VoteGiven> Votes, string RecorderName, string Conclusion, long Version) : IAsk
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("讨论日期")] DateOnly On,
+        [Asks("地点")] string Place,
+        [Asks("参加人及表决", Hint = "调查人员列席，不参与表决。", Code = "votes")] IReadOnlyList<VoteGiven> Votes,
+        [Asks("记录人", Picks = Picker.Person)] string RecorderName,
+        [Asks("结论", Most = AsksAttribute.Paragraphs)] string Conclusion,
+        long Version
+    ) : IAsk
     {
-        /// <summary>Refuses the vote of somebody whose file does not show him as a head of a bureau or branch.</summary>
+        /// <summary>Has no effect any more: what it asked for binds every caller.</summary>
         public bool Strict { get; init; }
     }
 
@@ -22,11 +26,17 @@ internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : Act
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
 
+    protected override Rule<CaseWork>[] Rules => [CaseRules.BasisCurrent];
+
+    protected override Rule<Sent<Request>>[] RequestRules => [HeadsMeeting.Follows.For<Sent<Request>>(it => (it.Ask.On, Follows(it.Case)))];
+
+    protected override IEnumerable<RuleHeading> ResultRules => meeting.Rules;
+
+    public override bool Stands(Case file) => file.Discussion is not null;
+
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (HeadsMeeting.Before(request.On, Follows(file)) is { } early)
-            return early;
         if (!(await meeting.Held(work, request, CaseText.PenaltyLine(file.Notice?.Penalty ?? file.Report!.Proposed))).Try(out var discussion, out var why))
             return why;
         file.Discussion = discussion;

@@ -6,19 +6,33 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation.Request>(office)
 {
     /// <param name="Violation">Its number, from 2.</param>
-    internal sealed record Request(int Violation, string Reason, long Version) : IAsk, IReasoned;
+    [AsksSinceRelease]
+    internal sealed record Request(int Violation, [Asks("撤回的理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "first-violation",
+                Lawful,
+                "不是立案时的那一项违法行为",
+                "",
+                it => it.Ask.Violation == 1,
+                "第一项是立案时的违法行为，不能撤回。认定有误的，请“认定违法事实”更正。"
+            )
+            {
+                Field = "violation",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, number) = (work.Case, request.Violation);
         if (!file.Violation(number).Try(out var dropped, out var why))
             return why;
-        if (number == 1)
-            return Refusal.OfField("first-violation", "violation", "第一项是立案时的违法行为，不能撤回。认定有误的，请“认定违法事实”更正。");
         work.Say($"撤回{file.About(number, dropped.CauseName)}（{dropped.ActFrom:yyyy-MM-dd}至{dropped.ActTo:yyyy-MM-dd}）");
         file.Further = [.. file.Further.Where(each => each.Number != number).Select((each, at) => each with { Number = at + 2 })];
         foreach (var ground in await CaseGround.Of(work))

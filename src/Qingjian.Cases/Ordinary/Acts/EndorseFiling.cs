@@ -12,14 +12,14 @@ internal sealed class EndorseFiling(CaseOffice office) : ActOnCase<EndorseFiling
     ) : IAsk;
 
     /// <summary>Whether the proposal lies before him. One that was stored before the step, or before his post was filled, does too.</summary>
-    public static bool Open(Case file) => file.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost;
+    public static bool Open(Case file) =>
+        file.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(file);
 
-    public static Refusal? Over(Case file) =>
-        Open(file) ? null : Refusal.Of("unit-opinion", file.Filing.Unit!.Lacking() ? "本案已经退回承办人，请等他重新提请。" : "本案已有机构意见。");
+    public static readonly Rule<CaseWork> Awaited = new("unit-opinion", Lawful, "立案在等待机构意见", "", it => Open(it.Case) ? null
+        : it.Case.Filing.Unit!.Lacking() ? "本案已经退回承办人，请等他重新提请。"
+        : "本案已有机构意见。") { Hides = true };
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(Open(work.Case));
-
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(Over(work.Case));
+    protected override Rule<CaseWork>[] Rules => [Awaited];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
@@ -31,7 +31,7 @@ internal sealed class EndorseFiling(CaseOffice office) : ActOnCase<EndorseFiling
             At = work.Now,
         };
         work.Case.Filing = work.Case.Filing with { Unit = given };
-        work.Say("签署机构意见", request.Opinion);
+        work.Say(work.Case.State == CaseState.Filing ? "签署机构意见" : "补签机构意见", request.Opinion);
         return request.Linked ? await WithLinked.Each<EndorseFiling, Request>(work, Open, other => new(request.Opinion, other.Version)) : null;
     }
 }

@@ -19,25 +19,43 @@ internal enum Exclusion
 /// <summary>排除证据: the piece stays in the file with the reason, and no further paper rests on it.</summary>
 internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvidence.Request>(office)
 {
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="EvidenceId">The piece.</param>
     /// <param name="Ground">The ground of the law.</param>
     /// <param name="Reason">What is the matter with it.</param>
-    internal sealed record Request(long Version, string EvidenceId, Exclusion Ground, string Reason) : IAsk, IReasoned;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        long Version,
+        [Asks("证据", Code = "no-evidence")] string EvidenceId,
+        [Asks("法定理由")] Exclusion Ground,
+        [Asks("具体情况", Most = AsksAttribute.Paragraphs)] string Reason
+    ) : IAsk, IReasoned;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "no-site-data",
+                Lawful,
+                "以现场数据为准的，排除的是自动监测数据，且案卷中有现场监测报告",
+                "生态环境行政处罚办法第三十条",
+                async it =>
+                    it.Ask.Ground == Exclusion.SiteDataPrevail
+                    && await it.Work.Evidence() is var all
+                    && all.FirstOrDefault(e => e.Id == it.Ask.EvidenceId) is { } piece
+                    && (piece.Origin != "verdict" || !all.Any(e => e.MonitoringReport)),
+                "这一理由只用于自动监测数据，且案卷中须有现场监测报告，请先登记报告。"
+            )
+            {
+                Field = "ground",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var standing = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Stop);
         if (standing.Find(e => e.Id == request.EvidenceId) is not { } piece)
             return Refusal.OfField("no-evidence", "evidenceId", "没有找到这件证据，或者它已经排除，请刷新后再选。");
-        if (request.Ground == Exclusion.SiteDataPrevail && (piece.Origin != "verdict" || !standing.Exists(e => e.MonitoringReport)))
-            return Refusal.OfField(
-                "no-site-data",
-                "ground",
-                "这一理由只用于自动监测数据，且案卷中须有现场监测报告（生态环境行政处罚办法第三十条），请先登记报告。"
-            );
         piece.Excluded = $"{request.Ground.InChinese()}：{request.Reason.Trim()}";
         work.Case.EvidenceVersion++;
         work.Say($"排除证据：{piece.Name}", piece.Excluded);

@@ -3,10 +3,16 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// <summary>An officer records why a step that the law orders is not taken. The heads read it in the report and in the form of closing.</summary>
 internal abstract class Forgo(CaseOffice office, Mandates mandates, string step) : ActOnCase<Reasoned>(office)
 {
-    protected override async Task<bool> Useful(CaseWork work) => await Open(work) is not null;
-
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await work.Uncertified() ?? (await Open(work) is null ? Refusal.Of("not-ordered", $"本案没有应当{step}而尚未办理的情形，无须说明理由。") : null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new("not-ordered", Lawful, $"本案应当{step}而尚未办理", "", async it =>
+                await Open(it) is null ? $"本案没有应当{step}而尚未办理的情形，无须说明理由。" : null
+            )
+            {
+                Hides = true,
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

@@ -10,7 +10,7 @@ internal sealed class ForgoPenalty(CaseOffice office, Mandates mandates) : ActOn
 
     protected override async Task<bool> Useful(CaseWork work) => work.Case.State != CaseState.Investigating && (await Open(work)).Count > 0;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -10,21 +10,33 @@ internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust tru
     protected override async Task<bool> Useful(CaseWork work) =>
         work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);
 
-    protected override async Task<Refusal?> Not(CaseWork work)
-    {
-        var file = work.Case;
-        return await work.Uncertified()
-            ?? CaseGuards.Notice(file)
-            ?? (work.Strict ? CaseGuards.Empty(file.Report?.Proposed) : null)
-            ?? TypedBases.Unconfirmed(file)
-            ?? (
-                file.Notice is { ReceivedOn: null }
-                    ? Refusal.Of("notice-open", "事先告知书已制作，尚未送达。请送达；需要重作的，请先作废原告知书（生态环境行政处罚办法第四十四条）。")
-                    : null
-            )
-            ?? CaseGuards.Answered(file)
-            ?? await trust.Unconfirmed(file, work.Stop);
-    }
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PartySettled,
+            CaseRules.PaperFileEntered,
+            .. CaseRules.Officers,
+            CaseRules.Reviewed,
+            CaseRules.ProposesPenalty,
+            new("typed-basis-unconfirmed", Lawful, "自填的依据已经法制审核确认", "", it =>
+                it.Case.AwaitsConfirmation() ? $"本案的{TypedBases.NeedsReview}，须经法制审核确认后才能告知。请先提请法制审核。" : null
+            ),
+            new(
+                "notice-open",
+                Lawful,
+                "没有尚未送达的事先告知书",
+                "生态环境行政处罚办法第四十四条",
+                it => it.Case.Notice is { ReceivedOn: null },
+                "事先告知书已制作，尚未送达。请送达；需要重作的，请先作废原告知书。"
+            ),
+            HearingRules.Answered.For<CaseWork>(it => it.Case) with
+            {
+                Lasts = false,
+            },
+            .. trust.Rules().Select(rule => rule.For<CaseWork>(it => it.Case)),
+            CaseRules.BasisCurrent,
+        ];
+
+    public override bool Stands(Case file) => file.Notice is { PaperId: not Elsewhere.Id };
 
     protected override async Task<Refusal?> Do(CaseWork work, Plain request)
     {

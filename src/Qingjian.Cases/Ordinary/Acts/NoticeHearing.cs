@@ -11,48 +11,100 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
     // The house's own limit.
     private const int MostAssessors = 4;
 
-    /// <param name="At">听证时间.</param>
-    /// <param name="Place">地点.</param>
     /// <param name="ChairId">主持人; may not have investigated the case.</param>
     /// <param name="RecorderName">记录员; may not have investigated the case.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(DateTimeOffset At, string Place, string ChairId, string RecorderName, long Version) : IAsk
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("听证时间")] DateTimeOffset At,
+        [Asks("地点")] string Place,
+        [Asks("主持人", Hint = "不得是本案调查人员。", Code = "no-chair")] string ChairId,
+        [Asks("记录员", Picks = Picker.Person, Hint = "不得是本案调查人员。")] string RecorderName,
+        long Version
+    ) : IAsk
     {
         /// <summary>听证员, four at most; none may have investigated the case.</summary>
+        [Asks("听证员", Optional = true, Hint = "可以不设，不得是本案调查人员。")]
         public IReadOnlyList<string>? AssessorIds { get; init; }
 
         /// <summary>What keeps it from being public; null holds it in public.</summary>
+        [Asks("不公开举行的事由", Optional = true)]
         public HearingSecret? Secret { get; init; }
 
         /// <summary>What of the case falls under that ground; required with it.</summary>
+        [Asks("不公开的具体情况", Optional = true, Hint = "写入通知书、笔录和报告；不要写秘密本身。")]
         public string? SecretReason { get; init; }
     }
 
     protected override Task<bool> Useful(CaseWork work) =>
         Task.FromResult(work.Case is { Defence.HearingAskedAt: not null, Notice.ReceivedOn: not null, Hearing: not { RecordedAt: not null } });
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Defence?.HearingAskedAt is null ? Refusal.Of("hearing-not-asked", "当事人没有申请听证（生态环境行政处罚办法第四十六条）。")
-            : work.Case.Notice?.ReceivedOn is null
-                ? Refusal.Of("notice-not-served", "事先告知书尚未送达，请送达后再通知听证（生态环境行政处罚办法第四十四条）。")
-            : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "hearing-not-asked",
+                Lawful,
+                "当事人申请了听证",
+                "生态环境行政处罚办法第四十六条",
+                it => it.Case.Defence?.HearingAskedAt is null,
+                "当事人没有申请听证。"
+            ),
+            new(
+                "notice-not-served",
+                Lawful,
+                "事先告知书已经送达",
+                "生态环境行政处罚办法第四十四条",
+                it => it.Case.Notice?.ReceivedOn is null,
+                "事先告知书尚未送达，请送达后再通知听证。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("hearing-secret", Lawful, "不公开举行的，有法定事由并写明具体情况", "行政处罚法第六十四条", it =>
+                (it.Ask.Secret is null) != (Typed.Line(it.Ask.SecretReason).Length == 0) || (it.Ask.Secret is { } ground && !Enum.IsDefined(ground))
+                    ? Refusal.OfField(
+                        "hearing-secret",
+                        it.Ask.Secret is null ? "secret" : "secretReason",
+                        "涉及国家秘密、商业秘密或者个人隐私的，听证才不公开举行。请选择事由并写明具体情况；公开举行的，两项都不填。"
+                    )
+                    : null
+            ),
+            new(
+                "hearing-bench",
+                Lawful,
+                $"听证员最多{MostAssessors}名，不重复，也不是主持人",
+                "",
+                it => it.Ask.AssessorIds is { } ids && (ids.Count > MostAssessors || ids.Append(it.Ask.ChairId).Distinct().Count() <= ids.Count),
+                $"听证员最多{MostAssessors}名，不能重复，也不能是主持人，请重新选择。"
+            )
+            {
+                Field = "assessorIds",
+            },
+            new("withdrawal", WhoActs, "主持人、听证员没有回避，也不是本案的调查人员", "行政处罚法第六十四条", it =>
+                Barred(it.Case, it.Ask.ChairId, CaseRoleKind.HearingChair, "chairId")
+                ?? it.Ask.AssessorIds?.Select(id => Barred(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
+            ),
+            new("hearing-too-soon", Lawful, "能够在法定的通知期以前通知当事人", "行政处罚法第六十四条", it =>
+                TooSoon(it.Ask.At, it.Today, book, Postpone(it.Today, book))
+            ),
+            new("same-person", WhoActs, "记录员不是本案的调查人员", "环境行政处罚听证程序规定第八条", it =>
+                it.Case.Roles.Find(held =>
+                    held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator
+                    && new HearingRecord(it.Ask.At, "", "", "", it.Ask.RecorderName.Trim(), "").RecordedBy(held.Name)
+                )
+                    is { } officer
+                    ? $"{officer.Name}是本案的{CaseSeparation.WordOf(officer.Role)}，不得担任记录员，请另选一人。"
+                    : null
+            )
+            {
+                Field = "recorderName",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if ((CaseGuards.Blank(request.Place, "place", "听证地点") ?? CaseGuards.Blank(request.RecorderName, "recorderName", "记录员")) is { } blank)
-            return blank;
         var (ids, reason) = (request.AssessorIds ?? [], Typed.Line(request.SecretReason));
-        if ((request.Secret is null) != (reason.Length == 0) || (request.Secret is { } ground && !Enum.IsDefined(ground)))
-            return Refusal.OfField(
-                "hearing-secret",
-                request.Secret is null ? "secret" : "secretReason",
-                "涉及国家秘密、商业秘密或者个人隐私的，听证才不公开举行（行政处罚法第六十四条）。请选择事由并写明具体情况；公开举行的，两项都不填。"
-            );
-        if (ids.Count > MostAssessors || ids.Append(request.ChairId).Distinct().Count() <= ids.Count)
-            return Refusal.OfField("hearing-bench", "assessorIds", $"听证员最多{MostAssessors}名，不能重复，也不能是主持人，请重新选择。");
         if (!(await Seat(work, request.ChairId, CaseRoleKind.HearingChair, "chairId")).Try(out var chair, out var why))
             return why;
         var assessors = new List<Assessor>();
@@ -62,8 +114,6 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
                 return why;
             assessors.Add(assessor);
         }
-        if (TooSoon(request.At, work.Today, book, Postpone(work.Today, book)) is { } soon)
-            return soon;
         var hearing = new HearingRecord(request.At, request.Place.Trim(), chair.PersonId, chair.Name, request.RecorderName.Trim(), "")
         {
             ChairPost = chair.Post,
@@ -71,12 +121,6 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
             Secret = request.Secret,
             SecretReason = request.Secret is null ? null : reason,
         };
-        if (file.Roles.Find(held => held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator && hearing.RecordedBy(held.Name)) is { } officer)
-            return Refusal.OfField(
-                "same-person",
-                "recorderName",
-                $"{officer.Name}是本案的{CaseSeparation.WordOf(officer.Role)}，不得担任记录员（环境行政处罚听证程序规定第八条），请另选一人。"
-            );
         if (await work.VoidUnserved("已重新通知听证", "DOC20") is { } unvoided)
             return unvoided;
         file.Hearing = hearing with { NoticePaperId = (await work.Issue("DOC20", head => HearingPapers.Notice(file, hearing, head))).Id };
@@ -86,17 +130,23 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
 
     private async Task<Outcome<Assessor>> Seat(CaseWork work, string? id, CaseRoleKind role, string field)
     {
-        var (file, word) = (work.Case, CaseSeparation.WordOf(role));
+        var word = CaseSeparation.WordOf(role);
         if (id is null || await people.Person(id, work.Stop) is not { } person)
             return Refusal.OfField("no-chair", field, $"没有找到{word}，请重新选择。");
-        if (
-            (file.Recusal is { Granted: true } last && last.PersonId == id)
-            || file.Roles.Exists(held => held.PersonId == id && held.Role == CaseRoleKind.WithdrawnFromHearing)
-        )
-            return Refusal.OfField("withdrawal", field, $"{person.Name}已经回避，不能担任{word}（行政处罚法第六十四条），请另选一人。");
         if (work.Enter(id, person.Name, role, person.JobTitle) is { } same)
             return same;
         return new Assessor(id, person.Name, person.Organisation.Name + person.JobTitle);
+    }
+
+    private static Refusal? Barred(Case file, string id, CaseRoleKind role, string field)
+    {
+        var withdrawn =
+            file.Recusal is { Granted: true } last && last.PersonId == id
+                ? last.Name
+                : file.Roles.Find(held => held.PersonId == id && held.Role == CaseRoleKind.WithdrawnFromHearing)?.Name;
+        return withdrawn is null
+            ? CaseSeparation.Check(file.Roles, id, role)
+            : Refusal.OfField("withdrawal", field, $"{withdrawn}已经回避，不能担任{CaseSeparation.WordOf(role)}，请另选一人。");
     }
 
     private static string Postpone(DateOnly today, Rulebook book)

@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("DOC15")]
 internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(office)
 {
-    /// <param name="Content">改正内容.</param>
     /// <param name="Due">改正期限, a Beijing day.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string Content, DateOnly Due, long Version) : IAsk
+    [AsksSinceRelease]
+    internal sealed record Request([Asks("改正内容", Most = AsksAttribute.Paragraphs)] string Content, [Asks("改正期限")] DateOnly Due, long Version) : IAsk
     {
         /// <summary>Beijing day on which the monitoring report that shows the discharge came in; the order is due from it (按日办法 art 8).</summary>
+        [Asks("取得监测报告的日期", Optional = true)]
         public DateOnly? ReportOn { get; init; }
     }
 
@@ -24,21 +24,48 @@ internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotati
                 : work.Case.Rectification is not { ReinspectedOn: null }
         );
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await work.Uncertified()
-        ?? (work.Case.Rectification is { ReinspectedOn: null } ? Refusal.Of("order-open", "已有责令改正决定尚未复查，请先复查再作新的决定。") : null);
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.NotDaily,
+            CaseRules.AgainstFirm,
+            .. CaseRules.Officers,
+            new(
+                "order-open",
+                Lawful,
+                "前一份责令改正已经复查",
+                "",
+                it => it.Case.Rectification is { ReinspectedOn: null },
+                "已有责令改正决定尚未复查，请先复查再作新的决定。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("due-past", Lawful, "改正期限不早于今天", "", it => it.Ask.Due < it.Today, "改正期限不能早于今天。") { Field = "due" },
+            new(
+                "report-day",
+                Lawful,
+                "取得监测报告的日期在违法行为发生之后，不晚于今天",
+                "",
+                it => it.Ask.ReportOn > it.Today || it.Ask.ReportOn < it.Case.Violations().Min(one => one.ActFrom),
+                "取得监测报告的日期应在违法行为发生之后、今天之前。"
+            )
+            {
+                Field = "reportOn",
+            },
+            new(
+                "no-duty",
+                Lawful,
+                "违反的条款已经确定",
+                "生态环境行政处罚办法第九条",
+                it => it.Case.Violations().Any(one => law.Violated(one) is null),
+                "违反的条款尚未确定，不能制作责令改正决定书。请先选定法律依据。"
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (CaseGuards.Blank(request.Content, "content", "改正内容") is { } blank)
-            return blank;
-        if (request.Due < work.Today)
-            return Refusal.OfField("due-past", "due", "改正期限不能早于今天。");
-        if (request.ReportOn > work.Today || request.ReportOn < file.Violations().Min(one => one.ActFrom))
-            return Refusal.OfField("report-day", "reportOn", "取得监测报告的日期应在违法行为发生之后、今天之前。");
-        if (file.Violations().Any(one => law.Violated(one) is null))
-            return Refusal.Of("no-duty", "违反的条款尚未确定，不能制作责令改正决定书（生态环境行政处罚办法第九条）。请先选定法律依据。");
         var basis = CaseText.Article(file.Joined(law.Violated));
         var bases = file.Violations().Select(quotation.Basis).ToList();
         var evidence = await work.Evidence();

@@ -8,23 +8,26 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCase<PassReview.Request>(office)
 {
     /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
-    /// <param name="Opinion">审查结论.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="Strict">Refuses items that the law does not have, an item that comes twice, and a note of more than 200 characters.</param>
-    internal sealed record Request(IReadOnlyList<ReviewItem> Items, string Opinion, long Version, bool Strict = false) : ITicked
-    {
-        bool ITicked.Lenient() => !Strict;
-    }
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
+        [Asks("审查结论", Most = AsksAttribute.Paragraphs)] string Opinion,
+        long Version,
+        bool Strict = false
+    ) : ITicked;
 
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Reviewer;
+    protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(!work.Case.Stands(work.Case.Review));
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.PaperFileEntered, CaseRules.BasisCurrent];
+
+    public override bool Stands(Case file) => file.Review is not null;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, items) = (work.Case, work.Approval!.Items);
-        if (CaseGuards.Blank(request.Opinion, "opinion", "审查结论") is { } blank)
-            return blank;
         var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(file, items, request.Opinion, work.Caller.Name, work.Today));
         file.Review = Review.Of(work, request.Opinion, paper.Id);
         var awaited = file.Report!.Proposed.IsNone() ? [] : await trust.Missing(file, work.Stop);

@@ -38,25 +38,44 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
     /// <summary>The code of a ground in <c>law/deadlines</c>.</summary>
     public static string CodeOf(TimeNotCounted ground) => JsonNamingPolicy.SnakeCaseLower.ConvertName(ground.ToString());
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.OnlyHandlers("您不是本案的承办人，不能登记扣除的时间。"));
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("no-clock", Lawful, "办案期限正在计算", "", async it => await ExtendDecision.Clock(it.Work) is null, "没有正在计算的办案期限，无须扣除。"),
+            new("pause-day", Lawful, "第一天不早于立案", "", async it =>
+                await ExtendDecision.Clock(it.Work) is { } clock && it.Ask.From < clock.StartOn
+                    ? $"第一天应在立案（{BeijingTime.InChinese(clock.StartOn)}）之后、今天之前。"
+                    : null
+            )
+            {
+                Field = "from",
+            },
+            new("pause-day", Lawful, "最后一天不早于第一天", "", it => it.Ask.Until < it.Ask.From, "最后一天不能早于第一天，也不能晚于今天。")
+            {
+                Field = "until",
+            },
+            new("pause-late", Lawful, "事由在办案期限届满以前开始", "生态环境行政处罚办法第五十七条", async it =>
+                await ExtendDecision.Clock(it.Work) is { UnshiftedOn: { } end } clock && it.Ask.From > end
+                    ? $"办案期限已于{BeijingTime.InChinese(end)}届满，此后才开始的{it.Ask.Ground.InChinese()}不能扣除（{it.Work.Clocks.LimitOf(clock).Source}）。"
+                    : null
+            )
+            {
+                Field = "from",
+            },
+            new("pause-open", Lawful, "同一事由的上一次扣除已经结束", "", async it =>
+                (await ExtendDecision.Clock(it.Work))!.Pauses.Exists(pause => pause.Until is null && pause.ReasonCode == CodeOf(it.Ask.Ground))
+                    ? $"上一次{it.Ask.Ground.InChinese()}还没有结束，请先登记它的结束。"
+                    : null
+            )
+            {
+                Field = "ground",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
-        if (await work.Clocks.Running(file.Id, "decision", work.Stop) is not { } clock)
-            return Refusal.Of("no-clock", "没有正在计算的办案期限，无须扣除。");
-        if (request.From < clock.StartOn)
-            return Refusal.OfField("pause-day", "from", $"第一天应在立案（{BeijingTime.InChinese(clock.StartOn)}）之后、今天之前。");
-        if (request.Until < request.From)
-            return Refusal.OfField("pause-day", "until", "最后一天不能早于第一天，也不能晚于今天。");
-        if (request.From > clock.UnshiftedOn)
-            return Refusal.OfField(
-                "pause-late",
-                "from",
-                $"办案期限已于{BeijingTime.InChinese(clock.UnshiftedOn.Value)}届满，此后才开始的{word}不能扣除（{work.Clocks.LimitOf(clock).Source}）。"
-            );
-        if (clock.Pauses.Exists(pause => pause.Until is null && pause.ReasonCode == code))
-            return Refusal.OfField("pause-open", "ground", $"上一次{word}还没有结束，请先登记它的结束。");
         if (await work.Clocks.Pause(file.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Stop) is { } why)
             return why;
         work.Say(

@@ -4,30 +4,44 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates mandates) : ActOnCase<ProposeClosing.Request>(office)
 {
     /// <param name="Ground">One of <see cref="Grounds"/>.</param>
-    /// <param name="Result">处理结果和说明.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="Strict">Refuses while a step that the law orders is neither taken nor forgone. Without it the file shows that as missing.</param>
-    internal sealed record Request(string Ground, string Result, long Version, bool Strict = false) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("结案理由", Code = "closing-ground")] string Ground,
+        [Asks("处理结果和说明", Most = AsksAttribute.Paragraphs)] string Result,
+        long Version,
+        bool Strict = false
+    ) : IAsk, IStrictAsk;
 
     /// <summary>Grounds of 办法30 art 77.</summary>
     public static IReadOnlyList<string> Grounds => ClosingGrounds.All;
 
     // A proposal whose ground has stopped fitting is made anew.
     protected override async Task<bool> Useful(CaseWork work) =>
-        work.Case.Closing is not { } closing || await ClosingGrounds.Unfit(work, debts, closing.Ground) is not null;
+        work.Case.Closing is not { } closing || (await work.Check(Rules) ?? await work.Check([ClosingGrounds.Fits(debts)], (work, closing.Ground))) is not null;
 
-    protected override Task<Refusal?> Not(CaseWork work) => ClosingGrounds.Unfit(work, debts, null);
+    protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts)];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            ClosingGrounds.Fits(debts).For<Sent<Request>>(it => (it.Work, it.Ask.Ground)),
+            new("ordered-by-law", AddedLater, "依法应当限产停产、移送拘留的，已经办理或者写明理由", "", async it =>
+                (await Open(it.Work)).FirstOrDefault(each => each.BoundByField)?.Why
+            )
+            {
+                BoundByField = true,
+            },
+            new("ordered-by-law", AddedLater, "条文规定应当办理的其他处罚和移送，已经办理或者写明理由", "", async it =>
+                (await Open(it.Work)).FirstOrDefault(each => !each.BoundByField)?.Why
+            ),
+        ];
+
+    private async Task<IReadOnlyList<Mandate>> Open(CaseWork work) => mandates.Open(work.Case, await work.Tracks(), work.Today);
+
+    protected override Task<Refusal?> Do(CaseWork work, Request request)
     {
-        if (!Grounds.Contains(request.Ground))
-            return Refusal.OfField("closing-ground", "ground", "请从列表中选择结案理由。");
-        if ((await ClosingGrounds.Unfit(work, debts, request.Ground) ?? CaseGuards.Blank(request.Result, "result", "处理结果和说明")) is { } why)
-            return why;
-        if ((request.Strict || work.Strict) && await mandates.Unmet(work) is { } ordered)
-            return ordered;
         work.Case.Closing = new Closing(request.Ground, request.Result.Trim(), work.Caller.PersonId, work.Caller.Name, work.Now);
         work.Say("提请结案", request.Ground);
-        return null;
+        return Task.FromResult<Refusal?>(null);
     }
 }

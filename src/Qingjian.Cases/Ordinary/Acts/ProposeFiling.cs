@@ -2,7 +2,6 @@ using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Ordinary.Acts;
 
@@ -17,20 +16,20 @@ internal sealed class ProposeFiling(
     NewCase making,
     LinkedCases linked,
     UnitHeads heads
-)
+) : ICaseStep
 {
     public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
 
     /// <param name="CauseCode">V-code of the catalogue, or <c>typed</c> with a typed basis.</param>
-    /// <param name="Reason">立案理由.</param>
     /// <param name="Conditions">The four conditions of art 19.</param>
     /// <param name="SecondOfficerId">Second officer, where the inspection does not name one.</param>
     /// <param name="Facts">Facts as worded for the case; null takes the record's.</param>
     /// <param name="ActFrom">First day of the act; null takes the clue's.</param>
     /// <param name="ActTo">Last day of the act; null takes the clue's.</param>
+    [AsksSinceRelease]
     internal sealed record Request(
         string CauseCode,
-        string Reason,
+        [Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason,
         FilingConditions Conditions,
         string? SecondOfficerId,
         string? Facts,
@@ -56,6 +55,31 @@ internal sealed class ProposeFiling(
         /// <summary>Those who get a case of their own with it (双罚).</summary>
         public ResponsibleChoice? Responsible { get; init; }
     }
+
+    private sealed record Proposed(Request Ask, CaseDraft Draft, DateOnly Today);
+
+    private static readonly Rule<Proposed>[] Rules =
+    [
+        FilingRules.Conditions.For<Proposed>(it => it.Ask.Conditions),
+        FilingRules.ActDays.For<Proposed>(it => (it.Ask.ActFrom ?? it.Draft.ActFrom, it.Ask.ActTo ?? it.Draft.ActTo, it.Today)),
+        new("required", AddedLater, "写明案情", "", it => it.Draft.Facts.Length == 0 && string.IsNullOrWhiteSpace(it.Ask.Facts), "请填写案情。")
+        {
+            Field = "facts",
+        },
+        new(
+            "no-own-name",
+            WhoActs,
+            "以派出机构自己的名义立案的，它依法具有处罚权",
+            "生态环境法典第五十三条",
+            it => it.Ask.OwnName && it.Draft.Branch is null,
+            "只有登记在册的派出机构，才能依照生态环境法典第五十三条自该法施行之日起以自己的名义处罚。请以市局的名义立案。"
+        )
+        {
+            Field = "ownName",
+        },
+    ];
+
+    public IEnumerable<RuleHeading> Conditions => [.. Rules, BasisRules.FitsParty, FilingRules.InTime, FilingRules.FinedOnce, .. NamedOfficers.Rules];
 
     public static void Map(RouteGroupBuilder clues)
     {
@@ -88,38 +112,33 @@ internal sealed class ProposeFiling(
     {
         var along = await origin.Along(thing, ask.ActFrom, ask.ActTo, work.Stop);
         var draft = await origin.Draft(thing, along, work.Stop);
-        if (Refuse(ask, draft, work.Today) is { } why)
+        if ((AskedFields.Fault(ask) ?? await work.Check(Rules, new(ask, draft, work.Today))) is { } why)
             return why;
-        if (work.Strict && draft.Facts.Length == 0 && CaseGuards.Blank(ask.Facts, "facts", "案情") is { } untold)
-            return untold;
         var party = draft.Party;
         if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out why))
             return why;
-        if (ask.OwnName && draft.Branch is null)
-            return Refusal.OfField(
-                "no-own-name",
-                "ownName",
-                "只有登记在册的派出机构，才能依照生态环境法典第五十三条自该法施行之日起以自己的名义处罚。请以市局的名义立案。"
-            );
         if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return NoAgency;
         var file = making.Of(thing, draft, ask, party, agency, []);
         if (!making.Rest(file, ask).Try(out var left, out why))
             return why;
-        if ((law.Lapsed(file) ?? await OneFine.Twice(db, thing.ThreadId, file.Violations()[0], null, work.Stop)) is { } barred)
+        var one = file.Violations()[0];
+        IReadOnlyList<string?> ids =
+            draft.Officers.Count >= 2 && ask.SecondOfficerId is null
+                ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
+                : [work.Caller.PersonId, ask.SecondOfficerId];
+        var pair = new NamedOfficers(db, officers, ids, thing.Division, thing.EnterpriseId, work.Stop);
+        if (
+            (
+                await work.Check([FilingRules.InTime], (law, one))
+                ?? await work.Check([FilingRules.FinedOnce], (db, thing.ThreadId, one, null, work.Stop))
+                ?? await work.Check(NamedOfficers.Rules, pair)
+            ) is
+            { } barred
+        )
             return barred;
-        if (!(await Pair(ask, draft, thing.Division, work)).Try(out var pair, out var unfit))
-            return unfit;
-        var recused = await db.Recused(thing.EnterpriseId, work.Stop);
-        if (pair.FirstOrDefault(officer => recused.ContainsKey(officer.PersonId)) is { } interested)
-            return Refusal.OfField(
-                "withdrawal",
-                "secondOfficerId",
-                $"{interested.Name}已申报对当事人回避，不能承办本案（行政处罚法第四十三条），请另选承办人。"
-            );
-
         var id = file.Id;
-        file.Roles = [.. pair.Select(o => new CaseRole(o.PersonId, o.Name, CaseRoleKind.Investigator, o.CertificateNumber, o.JobTitle, work.Today))];
+        file.Roles = await pair.Roles();
         db.Add(file);
         foreach (var other in along)
             if (await work.Along<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
@@ -139,29 +158,5 @@ internal sealed class ProposeFiling(
         work.Begins(file, "propose-filing", line, new { clue = thing.Id, file.CauseCode });
         await heads.AskForNew(work);
         return id;
-    }
-
-    private static Refusal? Refuse(Request request, CaseDraft draft, DateOnly today) =>
-        CaseGuards.Blank(request.Reason, "reason", "立案理由")
-        ?? CaseGuards.Filing(request.Conditions)
-        ?? CaseGuards.ActDays(request.ActFrom ?? draft.ActFrom, request.ActTo ?? draft.ActTo, today);
-
-    // 处罚法 art 42: not fewer than two officers whose certificates hold today.
-    private async Task<Outcome<IReadOnlyList<Officer>>> Pair(Request request, CaseDraft draft, string division, Work work)
-    {
-        var ids =
-            draft.Officers.Count >= 2 && request.SecondOfficerId is null
-                ? draft.Officers.Take(2).Select(o => o.PersonId).ToList()
-                : [work.Caller.PersonId, request.SecondOfficerId ?? ""];
-        if (ids.Distinct().Count() < 2 || ids.Contains(""))
-            return Refusal.OfField("two-officers", "secondOfficerId", "立案须有两名承办人（行政处罚法第四十二条），请选择另一名具有执法资格的人员。");
-        var pair = new List<Officer>();
-        foreach (var id in ids)
-        {
-            if (!(await officers.MayEnforceAt(id, work.Now, division, work.Stop)).Try(out var officer, out var why))
-                return why;
-            pair.Add(officer);
-        }
-        return pair;
     }
 }

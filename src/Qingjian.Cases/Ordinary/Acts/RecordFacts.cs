@@ -5,15 +5,21 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// <summary>认定违法事实: time, place, act, circumstances. Taken over from the record at filing; changed here when the investigation shows more.</summary>
 internal sealed class RecordFacts(CaseOffice office, CausePicks picks) : ActOnCase<RecordFacts.Request>(office)
 {
-    /// <param name="Facts">违法事实.</param>
-    /// <param name="Place">违法地点.</param>
     /// <param name="ActFrom">First Beijing day of the act.</param>
     /// <param name="ActTo">Last Beijing day of the act; the law is chosen by it.</param>
     /// <param name="CauseCode">V-code of the catalogue.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string Facts, string Place, DateOnly ActFrom, DateOnly ActTo, string CauseCode, long Version) : IAsk, IPicksCause
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
+        [Asks("违法地点")] string Place,
+        [Asks("违法行为起始日")] DateOnly ActFrom,
+        [Asks("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
+        [Asks("案由（违法行为）")] string CauseCode,
+        long Version
+    ) : IAsk, IPicksCause
     {
         /// <summary>What the act did; null leaves what was said at filing.</summary>
+        [Asks("危害后果", Optional = true, Hint = "决定追责期限的长短。")]
         public HarmDone? Harm { get; init; }
 
         /// <summary>Number of the violation; null is the first.</summary>
@@ -26,7 +32,9 @@ internal sealed class RecordFacts(CaseOffice office, CausePicks picks) : ActOnCa
         public TypedBasis? TypedBasis { get; init; }
     }
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, .. CaseRules.Officers];
+
+    protected override IEnumerable<RuleHeading> ResultRules => Finding.Rules;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

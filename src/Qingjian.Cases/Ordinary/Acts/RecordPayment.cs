@@ -8,28 +8,41 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts) : ActOnCase<
     /// <param name="On">Beijing day of the payment.</param>
     /// <param name="Principal">Of the fine, in yuan.</param>
     /// <param name="LateFee">Of the late fee, in yuan.</param>
-    /// <param name="ReceiptNo">票据号.</param>
-    /// <param name="Channel">缴款方式.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="Confiscated">Of the confiscated gains, in yuan.</param>
-    internal sealed record Request(DateOnly On, decimal Principal, decimal LateFee, string ReceiptNo, string Channel, long Version, decimal? Confiscated = null)
-        : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("缴款日期")] DateOnly On,
+        [Asks("罚款（元）")] Money Principal,
+        [Asks("加处罚款（元）")] Money LateFee,
+        [Asks("票据号")] string ReceiptNo,
+        [Asks("缴款方式", Optional = true)] string Channel,
+        long Version,
+        [Asks("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
+    ) : IAsk;
 
     protected override async Task<bool> Useful(CaseWork work) => (await debts.Owed(work)).Yuan > 0;
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Decision?.ReceivedOn is null ? Refusal.Of("not-served", "决定书尚未送达，不能登记缴款（行政处罚法第六十七条）。")
-            : work.Case.Decision.Penalty is { Fine: null, Confiscated: null } ? Refusal.Of("no-fine", "本案没有罚款，无须缴款。")
-            : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("not-served", Lawful, "决定书已经送达", "行政处罚法第六十七条", it => it.Case.Decision?.ReceivedOn is null, "决定书尚未送达，不能登记缴款。"),
+            new(
+                "no-fine",
+                Lawful,
+                "决定有罚款或者没收款",
+                "",
+                it => it.Case.Decision!.Penalty is { Fine: null, Confiscated: null },
+                "本案没有罚款，无须缴款。"
+            ),
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => PaymentGuard.Rules;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var payment = new Payment(request.On, new(request.Principal), new(request.LateFee), request.ReceiptNo.Trim(), request.Channel.Trim(), work.Caller.Name)
+        var payment = new Payment(request.On, request.Principal, request.LateFee, request.ReceiptNo.Trim(), request.Channel.Trim(), work.Caller.Name)
         {
-            Confiscated = new(request.Confiscated ?? 0),
+            Confiscated = request.Confiscated ?? Money.Zero,
         };
         if (PaymentGuard.Fault((await debts.Account(file, work.Stop))!, payment, work.Today) is { } why)
             return why;

@@ -7,33 +7,64 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class RecordReinspection(CaseOffice office, FileStore files) : ActOnCase<RecordReinspection.Request>(office)
 {
     /// <param name="On">Beijing day of the re-inspection.</param>
-    /// <param name="Finding">复查结果.</param>
-    /// <param name="Note">复查情况.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(DateOnly On, ReinspectionFinding Finding, string Note, long Version) : IAsk
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("复查日期")] DateOnly On,
+        [Asks("复查结果", Hint = "登记为已改正的，不再按日连续处罚。")] ReinspectionFinding Finding,
+        [Asks("复查情况", Most = AsksAttribute.Paragraphs)] string Note,
+        long Version
+    ) : IAsk
     {
         /// <summary>Stored files of its record; they become evidence of this case and of a daily fine that follows.</summary>
+        [Asks("复查笔录", Optional = true, Hint = "登记为证据，按日连续处罚时随案带入。")]
         public IReadOnlyList<string>? FileIds { get; init; }
     }
 
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Rectification is { ServedOn: not null, ReinspectedOn: null });
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new(
+                "no-order",
+                Lawful,
+                "有待复查的责令改正决定",
+                "生态环境行政处罚办法第九条",
+                it => it.Case.Rectification is not { ReinspectedOn: null },
+                "没有待复查的责令改正决定。"
+            )
+            {
+                Hides = true,
+            },
+            new(
+                "order-not-served",
+                Lawful,
+                "责令改正决定书已经送达",
+                "按日连续处罚办法第十条",
+                it => it.Case.Rectification?.ServedOn is null,
+                "责令改正决定书尚未送达，复查在送达之后进行。请先登记送达。"
+            )
+            {
+                Hides = true,
+            },
+        ];
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await work.Uncertified()
-        ?? work.Case.Rectification switch
-        {
-            { ReinspectedOn: null, ServedOn: not null } => null,
-            { ReinspectedOn: null } => Refusal.Of("order-not-served", "责令改正决定书尚未送达，复查在送达之后进行（按日连续处罚办法第十条）。请先登记送达。"),
-            _ => Refusal.Of("no-order", "没有待复查的责令改正决定（生态环境行政处罚办法第九条）。"),
-        };
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "reinspection-day",
+                Lawful,
+                "复查日期在送达之后，不晚于今天",
+                "",
+                it => it.Ask.On < it.Case.Rectification!.ServedOn || it.Ask.On > it.Today,
+                "复查日期应在送达之后、今天之前。"
+            )
+            {
+                Field = "on",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, order) = (work.Case, work.Case.Rectification!);
-        if (request.On < order.ServedOn || request.On > work.Today)
-            return Refusal.OfField("reinspection-day", "on", "复查日期应在送达之后、今天之前。");
-        if (CaseGuards.Blank(request.Note, "note", "复查情况") is { } blank)
-            return blank;
         if (request.FileIds is [_, ..] ids && await Attach(work, ids, request) is { } lost)
             return lost;
         file.Rectification = order with

@@ -5,21 +5,26 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
 {
     /// <param name="Text">What the party says.</param>
     /// <param name="FileIds">What it hands in.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
-    internal sealed record Request([Called("陈述申辩")] string Text, [Called("附件")] IReadOnlyList<string> FileIds, long Version, DateOnly? On = null) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("陈述申辩的内容", Most = AsksAttribute.Paragraphs), Called("陈述申辩")] string Text,
+        [Asks("当事人提交的材料", Optional = true), Called("附件")] IReadOnlyList<string> FileIds,
+        long Version,
+        [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
+    ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) => (await PartyWindow.ToEnter(work)).ToState();
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToState.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [PartyWindow.DayFits.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On))];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (CaseGuards.Blank(request.Text, "text", "陈述申辩的内容") is { } blank)
-            return blank;
-        if (!(await PartyWindow.ToEnter(work)).MadeOn(request.On).Try(out var day, out var why))
-            return why;
+        var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
         var sheets = await files.Find([.. request.FileIds], work.Stop);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");

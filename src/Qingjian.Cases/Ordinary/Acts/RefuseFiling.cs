@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("DOC13")]
 internal sealed class RefuseFiling(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.FilingApprover;
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

@@ -8,15 +8,22 @@ internal sealed class ReportHearing(CaseOffice office) : ActOnCase<ReportHearing
 {
     internal sealed record Request(long Version, [Asks("争议焦点", Most = 4000)] string Disputes, [Asks("处理意见", Most = 4000)] string Opinion) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override Task<Refusal?> Not(CaseWork work) =>
-        Task.FromResult(
-            work.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null } hearing
-                ? Refusal.Of("no-hearing", "没有等待报告的听证，请先登记听证笔录（行政处罚法第六十四条）。")
-            : !work.Caller.Is(hearing.ChairId) ? Refusal.Of("not-chair", $"听证报告由主持人 {hearing.ChairName} 制作。")
-            : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-hearing",
+                Lawful,
+                "听证已经形成笔录，还没有报告",
+                "行政处罚法第六十四条",
+                it => it.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null },
+                "没有等待报告的听证，请先登记听证笔录。"
+            ),
+            new("not-chair", WhoActs, "由听证主持人制作", "", it =>
+                it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证报告由主持人 {hearing.ChairName} 制作。" : null
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -4,23 +4,30 @@ namespace Qingjian.Cases.Ordinary.Acts;
 internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOnCase<RequestHearing.Request>(office)
 {
     /// <param name="Reason">Why; may be empty, the party need not say.</param>
-    /// <param name="Version">Version of the case shown.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
     /// <param name="FileId">Scan of the request.</param>
-    internal sealed record Request(string Reason, long Version, DateOnly? On = null, string? FileId = null) : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("申请听证的理由", Most = AsksAttribute.Paragraphs, Optional = true)] string Reason,
+        long Version,
+        [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null,
+        [Asks("听证申请书", Optional = true)] string? FileId = null
+    ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) => (await PartyWindow.ToEnter(work)).ToAskHearing(work.Case);
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToAskHearing.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            PartyWindow.DayFits.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On)),
+            PartyWindow.AskedInTime.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On)),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var window = await PartyWindow.ToEnter(work);
-        if (!window.MadeOn(request.On).Try(out var day, out var why))
-            return why;
-        if (window.AskedLate(day) is { } late)
-            return late;
+        var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
         if (request.FileId is { } id)
         {
             if ((await files.Find([id], work.Stop)).SingleOrDefault() is not { } sheet)

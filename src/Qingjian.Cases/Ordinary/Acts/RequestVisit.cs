@@ -7,18 +7,43 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
 {
     internal sealed record Request(long Version, [Asks("目的")] VisitPurpose Purpose, [Asks("待查事项", Most = 1000)] string Matter) : IAsk;
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.OnlyHandlers("您不是本案的承办人，不能为本案申请检查。") is { } stranger ? stranger
-        : await Out(work) is [var visit, ..] ? Refusal.Of("visit-out", $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。")
-        : null;
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.Handler,
+            new("visit-out", Lawful, "上一次申请的检查已经反馈", "", async it =>
+                await Out(it) is [var visit, ..] ? $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。" : null
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "visit-after-report",
+                Lawful,
+                "补充调查在调查终结以前进行",
+                "生态环境行政处罚办法第四十条",
+                it => it.Ask.Purpose == VisitPurpose.Supplement && it.Case.State is not (CaseState.Filed or CaseState.Investigating),
+                "调查已经终结；需要补充调查的，请先退回补充调查。"
+            )
+            {
+                Field = "purpose",
+            },
+            new(
+                "order-not-served",
+                Lawful,
+                "复查在责令改正决定书送达以后进行",
+                "生态环境行政处罚办法第九条",
+                it => it.Ask.Purpose == VisitPurpose.Reinspection && it.Case.Rectification?.ServedOn is null,
+                "责令改正决定书送达以后才能复查，请先责令改正并登记送达。"
+            )
+            {
+                Field = "purpose",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (request.Purpose == VisitPurpose.Supplement && file.State is not (CaseState.Filed or CaseState.Investigating))
-            return Refusal.OfField("visit-after-report", "purpose", "调查已经终结；需要补充调查的，请先退回补充调查（生态环境行政处罚办法第四十条）。");
-        if (request.Purpose == VisitPurpose.Reinspection && file.Rectification?.ServedOn is null)
-            return Refusal.OfField("order-not-served", "purpose", "责令改正决定书送达以后才能复查（生态环境行政处罚办法第九条），请先责令改正并登记送达。");
         // A case of daily fines has no clue of its own.
         var first = file.OriginalId ?? file.Id;
         var clue = await work.Db.Clues.IgnoreQueryFilters().AsNoTracking().FirstAsync(each => each.CaseId == first, work.Stop);

@@ -13,15 +13,30 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
 
     protected override async Task<bool> Useful(CaseWork work) => (await Open(work)).Count > 0;
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.OnlyHandlers("您不是本案的承办人，不能登记扣除的时间。"));
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("no-pause", Lawful, "这一事由正在扣除", "", async it =>
+                await Pause(it) is null ? $"没有正在扣除的{it.Ask.Ground.InChinese()}，请核对事由。" : null
+            )
+            {
+                Field = "ground",
+            },
+            new("pause-day", Lawful, "最后一天不早于第一天", "", async it =>
+                await Pause(it) is { } pause && it.Ask.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
+            )
+            {
+                Field = "until",
+            },
+        ];
+
+    private static async Task<PausedDays?> Pause(Sent<Request> it) =>
+        (await Open(it.Work)).Find(each => each.ReasonCode == PauseDecision.CodeOf(it.Ask.Ground));
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
-        if ((await Open(work)).Find(each => each.ReasonCode == code) is not { } pause)
-            return Refusal.OfField("no-pause", "ground", $"没有正在扣除的{word}，请核对事由。");
-        if (request.Until < pause.From)
-            return Refusal.OfField("pause-day", "until", $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。");
         work.Say($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
         return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Stop);
     }

@@ -3,9 +3,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// <summary>退回承办人: the head of the unit sends a proposed filing back. The time to decide on the filing keeps running.</summary>
 internal sealed class ReturnFiling(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(EndorseFiling.Open(work.Case));
-
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(EndorseFiling.Over(work.Case));
+    protected override Rule<CaseWork>[] Rules => [EndorseFiling.Awaited];
 
     protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

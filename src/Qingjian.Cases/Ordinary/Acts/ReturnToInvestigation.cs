@@ -8,7 +8,9 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// </summary>
 internal sealed class ReturnToInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => ChangedLaw.Returner(file.State).Role;
+    protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
+
+    protected override CaseRoleKind? RoleIn(Case file) => ChangedLaw.Returner(file.State).Role;
 
     protected override Task<Refusal?> Do(CaseWork work, Reasoned request) => SendBack(work);
 

@@ -21,8 +21,18 @@ internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor
 
     protected override async Task<bool> Useful(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Stop);
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await work.Uncertified() ?? (await Data(work).AnyAsync(work.Stop) ? null : Refusal.Of("no-evidence", "本案没有以自动监测数据作为证据，无须审核。"));
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new(
+                "no-evidence",
+                Lawful,
+                "本案以自动监测数据作为证据",
+                "",
+                async it => !await Data(it).AnyAsync(it.Stop),
+                "本案没有以自动监测数据作为证据，无须审核。"
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 [Issues("DOC14")]
 internal sealed class RevokeFiling(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.FilingApprover;
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

@@ -7,8 +7,18 @@ internal sealed class ServeNotice(CaseOffice office, Rulebook book, FileStore fi
 {
     protected override bool Fits(Paper paper) => paper.IsNotice();
 
-    protected override Refusal? Not(CaseWork work, Paper paper) =>
-        base.Not(work, paper) ?? (work.Case.Notice?.PaperId == paper.Id ? null : Refusal.Of("notice-superseded", "这份告知书已被新的告知书取代，不能送达。"));
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            .. base.PaperRules,
+            new(
+                "notice-superseded",
+                Lawful,
+                "告知书没有被新的取代",
+                "",
+                it => it.Case.Notice?.PaperId != it.Sheet.Id,
+                "这份告知书已被新的告知书取代，不能送达。"
+            ),
+        ];
 
     protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
     {

@@ -5,7 +5,5 @@ internal sealed class SubmitToDiscussion(CaseOffice office) : ActOnCase<Plain>(o
 {
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(CaseGuards.Reviewed(work.Case));
-
-    protected override Task<Refusal?> Do(CaseWork work, Plain request) => Task.FromResult<Refusal?>(null);
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Reviewed.When(it => it.Case.Notice is null), CaseRules.BasisCurrent];
 }

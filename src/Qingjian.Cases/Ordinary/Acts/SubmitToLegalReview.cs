@@ -7,7 +7,7 @@ internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<Plain>(
     protected override Task<bool> Useful(CaseWork work) =>
         Task.FromResult(work.Case.State != CaseState.Collective || (CaseGuards.LegalReviewNeeded(work.Case) is not null && !work.Case.LegalReviewStands()));
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(CaseGuards.Reviewed(work.Case));
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Reviewed.When(it => it.Case.Notice is null), CaseRules.BasisCurrent];
 
     protected override Task<Refusal?> Do(CaseWork work, Plain request)
     {

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// <summary>中止调查 (办法30 art 35): the head decides; meanwhile the time to decide stands still.</summary>
 internal sealed class SuspendInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

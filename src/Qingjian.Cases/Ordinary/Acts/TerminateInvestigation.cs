@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary.Acts;
 /// <summary>终止调查 (办法30 art 36): there is nothing left to decide; the case is closed next.</summary>
 internal sealed class TerminateInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
 {
-    protected override CaseRoleKind? Role(Case file) => CaseRoleKind.Decider;
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

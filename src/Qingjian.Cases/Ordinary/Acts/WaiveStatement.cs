@@ -7,28 +7,53 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
     /// <param name="Confirmed">The party has read what it gives up and agrees.</param>
     /// <param name="Hearing">The hearing is given up as well.</param>
     /// <param name="FileId">Signed paper; required when an officer enters it.</param>
-    /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request([Called("已知悉放弃的权利及后果")] bool Confirmed, [Called("同时放弃听证")] bool Hearing, string? FileId, long Version)
-        : IAsk;
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("声明由当事人本人或者受委托人签名"), Called("已知悉放弃的权利及后果")] bool Confirmed,
+        [Asks("一并放弃听证", Optional = true), Called("同时放弃听证")] bool Hearing,
+        [Asks("当事人签名的放弃声明", Optional = true)] string? FileId,
+        long Version
+    ) : IAsk;
 
     protected override async Task<bool> Useful(CaseWork work) =>
-        PartyWindow.ToWaive(work.Case) is null
-        && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || (await PartyWindow.Of(work)).ToAskHearing(work.Case) is null);
+        await Allowed(work)
+        && (work.Case.Defence is null or { Statement: null, WaivedAt: null } || PartyWindow.ToAskHearing.FirstBroken(await PartyWindow.Of(work)) is null);
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(PartyWindow.ToWaive(work.Case));
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToWaive.Select(rule => rule.For<CaseWork>(it => it.Case))];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "already-stated",
+                Lawful,
+                "已经陈述申辩的，只能放弃听证",
+                "",
+                it => it.Case.Defence?.Statement is not null && !it.Ask.Hearing,
+                PartyWindow.AlreadyStated
+            ),
+            new("not-confirmed", Lawful, "当事人确认知悉放弃的权利及后果", "", it => !it.Ask.Confirmed, "请确认已知悉放弃的权利及后果。")
+            {
+                Field = "confirmed",
+            },
+            new(
+                "no-waiver-paper",
+                Lawful,
+                "代为登记的，有当事人签名的书面声明",
+                "生态环境行政处罚办法第四十四条",
+                async it => it.Caller.EnterpriseId is null && (it.Ask.FileId is null || (await files.Find([it.Ask.FileId], it.Work.Stop)).Count == 0),
+                "代为登记放弃陈述申辩的，须上传当事人签名的书面声明。"
+            )
+            {
+                Field = "fileId",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
         var before = file.Defence ?? new Defence();
         var stated = before.Statement is not null;
-        if (stated && !request.Hearing)
-            return PartyWindow.AlreadyStated;
-        if (!request.Confirmed)
-            return Refusal.OfField("not-confirmed", "confirmed", "请确认已知悉放弃的权利及后果。");
         var sheet = request.FileId is null ? null : (await files.Find([request.FileId], work.Stop)).SingleOrDefault();
-        if (work.Caller.EnterpriseId is null && sheet is null)
-            return Refusal.OfField("no-waiver-paper", "fileId", "代为登记放弃陈述申辩的，须上传当事人签名的书面声明（生态环境行政处罚办法第四十四条）。");
         if (sheet is not null)
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
         var hearing = request.Hearing && file.Notice!.HearingOffered;

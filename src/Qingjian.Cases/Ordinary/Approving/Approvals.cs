@@ -8,12 +8,58 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     /// <summary>Most characters of a note.</summary>
     public const int MostWords = 200;
 
+    public static readonly Rule<Ticking>[] Rules =
+    [
+        new(
+            "review-unknown",
+            AddedLater,
+            "审核事项是现行的，没有重复",
+            "",
+            it => it.Step.Items.Count(item => it.Given.Any(each => each?.Name == item.Name)) < it.Given.Count,
+            "所填的审核事项与现行的不符，或者有重复。请重新打开表单，逐项核对。"
+        )
+        {
+            Field = "items",
+            BoundByField = true,
+        },
+        new("review-item", Lawful, "同意的，每个审核事项都已核对", "", it =>
+            it.Approves && it.Lines.FirstOrDefault(each => each.Tick is null) is { } line ? $"{line.Named}还没有核对{line.Under}。请对照材料逐项勾选。" : null
+        )
+        {
+            Field = "items",
+        },
+        new("review-failed", Lawful, "同意的，每个审核事项都符合要求", "", it =>
+            it.Approves && it.Lines.FirstOrDefault(each => each.Tick is { Passed: false }) is { } line
+                ? $"{line.Named}不符合要求{line.Under}，不能同意。{it.Step.Otherwise}。"
+                : null
+        )
+        {
+            Field = "items",
+        },
+        new("review-note", Lawful, "不符合要求的事项写明了原因", "", it =>
+            it.Lines.FirstOrDefault(each => each is { Tick.Passed: false, Note: "" }) is { } line
+                ? $"{line.Named}不符合要求{line.Under}，请写明哪里不符合。"
+                : null
+        )
+        {
+            Field = "items",
+        },
+        new("review-note", AddedLater, $"每项说明不超过{MostWords}个字", "", it =>
+            it.Lines.FirstOrDefault(each => each.Note.Length > MostWords) is { } line ? $"{line.Named}的说明不超过{MostWords}个字，请写得简短些。" : null
+        )
+        {
+            Field = "items",
+            BoundByField = true,
+        },
+    ];
+
     /// <summary>Adds the ticks to the commit of the act that is being done, or says which item stands in the way.</summary>
     public async Task<Outcome<Approval>> Tick(ITicked ask, string caseId, string division, Work work)
     {
         var step = law.Of(work.Act.Kind, work.Today);
         var approves = step.Acts.Contains(work.Act.Kind) && !ask.Refuses();
-        if (!Held(step, ask.Items ?? [], approves, ask.Lenient() && !work.Strict).Try(out var items, out var why))
+        var sheet = new Ticking(step, ask.Items ?? [], approves);
+        if (work.CheckNow(Rules, sheet) is { } why)
             return why;
         var approval = new Approval
         {
@@ -23,7 +69,12 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
             Ordinal = await db.Set<Approval>().CountAsync(each => each.CaseId == caseId, work.Stop) + 1,
             Act = work.Act.Kind,
             Word = work.Act.Title,
-            Items = items,
+            Items =
+            [
+                .. from each in sheet.Lines
+                where each.Tick is not null
+                select new TickedItem(each.Item.Name, each.Item.Text, each.Article, each.Tick!.Passed, each.Note),
+            ],
             ByName = work.Caller.Name,
             At = work.Now,
         };
@@ -42,28 +93,20 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         return [.. steps.Select(step => own.FindLast(each => step.Has(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
     }
 
-    private static Outcome<List<TickedItem>> Held(ApprovalStep step, IReadOnlyList<ReviewItem?> given, bool approves, bool lenient)
+    /// <summary>The ticks of one request beside the items of the law.</summary>
+    internal sealed record Ticking(ApprovalStep Step, IReadOnlyList<ReviewItem?> Given, bool Approves)
     {
-        if (!lenient && step.Items.Count(item => given.Any(each => each?.Name == item.Name)) < given.Count)
-            return Refusal.OfField("review-unknown", "items", "所填的审核事项与现行的不符，或者有重复。请重新打开表单，逐项核对。");
-        var ticks = given.OfType<ReviewItem>().ToList();
-        var ticked = new List<TickedItem>();
-        foreach (var item in step.Items.UnionBy(ticks.Select(own => new ApprovalItem(own.Name, "", "", [])), item => item.Name))
-        {
-            var (tick, article) = (ticks.Where(each => each.Name == item.Name).MinBy(each => each.Passed), CaseText.Article(item.Article));
-            var (named, under, note) = ($"“{item.Name}”一项", article.Length > 0 ? $"（{article}）" : "", tick?.Note.Trim() ?? "");
-            if (approves && tick is null)
-                return Refusal.OfField("review-item", "items", $"{named}还没有核对{under}。请对照材料逐项勾选。");
-            if (approves && tick is { Passed: false })
-                return Refusal.OfField("review-failed", "items", $"{named}不符合要求{under}，不能同意。{step.Otherwise}。");
-            if (tick is { Passed: false } && note.Length == 0)
-                return Refusal.OfField("review-note", "items", $"{named}不符合要求{under}，请写明哪里不符合。");
-            if (!lenient && note.Length > MostWords)
-                return Refusal.OfField("review-note", "items", $"{named}的说明不超过{MostWords}个字，请写得简短些。");
-            if (tick is not null)
-                ticked.Add(new(item.Name, item.Text, article, tick.Passed, note));
-        }
-        return ticked;
+        public IEnumerable<Line> Lines =>
+            from item in Step.Items.UnionBy(Given.OfType<ReviewItem>().Select(own => new ApprovalItem(own.Name, "", "", [])), item => item.Name)
+            select new Line(item, Given.Where(each => each?.Name == item.Name).MinBy(each => each!.Passed));
+    }
+
+    internal sealed record Line(ApprovalItem Item, ReviewItem? Tick)
+    {
+        public string Article => CaseText.Article(Item.Article);
+        public string Named => $"“{Item.Name}”一项";
+        public string Under => Article.Length > 0 ? $"（{Article}）" : "";
+        public string Note => Tick?.Note.Trim() ?? "";
     }
 
     private static IEnumerable<Block> Table(Approval approval) =>

@@ -46,7 +46,7 @@ internal static class CourseMaterials
         yield return CaseText.Violated([one]) is { Length: > 0 } violated ? $"违反{violated}" : "未注明违反条款";
         yield return CaseText.Basis([one]) is { Length: > 0 } basis ? $"依据{basis}" : "未选定处罚依据";
         if (file.Daily is null && one.Law?.Range() is { Max: { } most } range)
-            yield return $"法定{Yuan(range.Min)}至{Yuan(most)}";
+            yield return $"法定{Yuan(new Money(range.Min))}至{Yuan(new Money(most))}";
         var part = (file.Notice?.Penalty ?? file.Report?.Proposed)?.Parts?.ElementAtOrDefault(one.Number - 1);
         if (part?.Pardon is { } pardon)
             yield return $"不予处罚：{pardon}";
@@ -62,5 +62,5 @@ internal static class CourseMaterials
 
     private static string Served(DateOnly? on) => on is { } day ? $"{InChinese(day)}送达" : "尚未送达";
 
-    private static string Yuan(decimal amount) => $"{PaperWords.Figures(new Money(decimal.Round(amount, 2)))}元";
+    private static string Yuan(Money amount) => $"{PaperWords.Figures(Money.Round(amount.Yuan))}元";
 }

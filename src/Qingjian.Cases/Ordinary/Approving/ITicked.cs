@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>The request of an act whose items stand in <c>law/approval-items</c>. The act need not check, keep or print them.</summary>
-internal interface ITicked : IAsk
+internal interface ITicked : IAsk, IStrictAsk
 {
     /// <summary>Label of the items in forms and papers.</summary>
     const string Label = "审核事项";
@@ -12,8 +12,8 @@ internal interface ITicked : IAsk
     /// <summary>The request says no, where one act takes either answer.</summary>
     bool Refuses() => false;
 
-    /// <summary>As a released route takes them: items of the sender's own besides those of the law, one item twice, notes of any length.</summary>
-    bool Lenient() => false;
+    /// <summary>Only two released routes took items of the sender's own, one item twice, and notes of any length.</summary>
+    bool IStrictAsk.Strict => true;
 }
 
 /// <summary>An act that takes the ticks and an opinion.</summary>

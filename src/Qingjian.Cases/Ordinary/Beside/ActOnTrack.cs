@@ -23,7 +23,7 @@ internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
         var onCase = await OnCase(thing, work);
         return Role is { } role && CaseSeparation.Check(onCase.Case.Roles, work.Caller, role) is { } same
             ? same
-            : await Not(thing, onCase) ?? await office.BeforePapers(GetType(), onCase.Case, work.Stop);
+            : await Not(thing, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
     }
 
     public sealed override async Task<Refusal?> Do(T thing, TAsk ask, Work work)

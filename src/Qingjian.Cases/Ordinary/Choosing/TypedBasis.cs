@@ -134,8 +134,4 @@ internal static class TypedBases
 
     /// <summary>Whether it has one that no legal review of the present facts has confirmed.</summary>
     public static bool AwaitsConfirmation(this Case file) => file.HasTypedBasis() && !(file.Stands(file.LegalReview) && file.LegalReview!.ConfirmsTypedBasis);
-
-    /// <summary>Why no notice goes out yet, or null.</summary>
-    public static Refusal? Unconfirmed(Case file) =>
-        file.AwaitsConfirmation() ? Refusal.Of("typed-basis-unconfirmed", $"本案的{NeedsReview}，须经法制审核确认后才能告知。请先提请法制审核。") : null;
 }

@@ -15,7 +15,7 @@ internal sealed class BeginInterview(CaseOffice office, QuestionBanks banks) : A
         [Asks("被询问人是")] InterviewedAs Capacity
     ) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

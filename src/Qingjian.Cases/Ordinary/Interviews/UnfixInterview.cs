@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Interviews;
 /// <summary>退回修改, where the person wants something put right before he signs, or 作废: the printed sheet no longer counts.</summary>
 internal sealed class UnfixInterview(CaseOffice office) : ActOnTrack<CaseInterview, Reasoned>(office)
 {
-    protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => Task.FromResult(work.OnlyHandlers("询问笔录由本案的承办人办理。"));
+    protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => work.Check([CaseRules.Handler]);
 
     protected override Task<Refusal?> Do(CaseInterview track, Reasoned request, CaseWork work)
     {

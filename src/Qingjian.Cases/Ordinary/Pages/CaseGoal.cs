@@ -83,7 +83,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         IReadOnlyList<int> pardoned,
         DeadlineInstance? window,
         CaseNeeds needs,
-        decimal owed,
+        Money owed,
         IReadOnlyList<SideTrack> tracks,
         IReadOnlyList<Mandate> mandates,
         Refusal? unfit,
@@ -201,11 +201,11 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
 
     private static IEnumerable<Lack> BeingHeard(Case file, DeadlineInstance? window, HearingService? unserved, string officers, DateOnly today)
     {
-        if (file.Recusal is { Granted: null })
+        if (HearingRules.RecusalDecided.WhyNow(file) is not null)
             yield return new("决定回避", "decideRecusal", Heads);
-        if (file.Defence?.Unanswered == true)
+        if (HearingRules.Answered.WhyNow(file) is not null)
             yield return new("复核陈述申辩", "answerStatement", officers);
-        if (CaseGuards.Window(file, window, today) is not null)
+        if (HearingRules.Waited.FirstBroken(new(file, window, today)) is not null)
             yield return new(file.Defence?.WaivedAt is null ? "申辩期届满" : "申请听证的期限届满", null, null) { On = window?.DueOn };
         if (file is { Defence.HearingAskedAt: not null, Hearing: null })
             yield return new("通知听证", "noticeHearing", officers);
@@ -246,14 +246,14 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     private static Lack? BeforeClosing(SideTrack track, string officers) =>
         track.BeforeClosing() is { } what ? new(what, null, track.Standing().Turns is [{ Of: Duty.LegalReview }, ..] ? Legal : officers) : null;
 
-    private static IEnumerable<Lack> BeforeClosing(Case file, decimal owed, string officers)
+    private static IEnumerable<Lack> BeforeClosing(Case file, Money owed, string officers)
     {
         // As the guard of the closing has it: without a decision nothing is left to carry out.
         if (file.Decision is null)
             yield break;
         if (PenaltyKinds.CurbDue(file))
             yield return new("制作限产停产决定书", "orderCurb", Heads);
-        if (owed > 0 && file.Execution?.CourtAcceptedOn is null)
+        if (owed > Money.Zero && file.Execution?.CourtAcceptedOn is null)
             yield return new("缴清罚款", "recordPayment", "当事人");
         if (file.Rectification is { ReinspectedOn: null })
             yield return new("复查改正情况", "recordReinspection", officers);

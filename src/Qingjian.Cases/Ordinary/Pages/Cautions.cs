@@ -10,9 +10,9 @@ internal static class Cautions
         string.Concat(Before(goal.Act, file).Distinct().Append(ofPapers)) is { Length: > 0 } said ? goal with { Warning = goal.Warning + said } : goal;
 
     /// <summary>Why the gains that a fine counts from and those that are confiscated need a second look, or null.</summary>
-    public static string? Gains(LawChoice law, decimal? confiscated) =>
-        law.Chosen.Terms().Fine?.BaseName() == TierAmounts.Gains && law.Counted is { } counted && counted != confiscated
-            ? $"罚款按违法所得 {new Money(counted)} 元计算，{(confiscated is { } taken ? $"没收的却是 {new Money(taken)} 元" : "却没有没收违法所得")}。"
+    public static string? Gains(LawChoice law, Money? confiscated) =>
+        law.Chosen.Terms().Fine?.BaseName() == TierAmounts.Gains && law.Counted is { } counted && counted != confiscated?.Yuan
+            ? $"罚款按违法所得 {new Money(counted)} 元计算，{(confiscated is { } taken ? $"没收的却是 {taken} 元" : "却没有没收违法所得")}。"
                 + "不是因为依法退赔的（行政处罚法第二十八条第二款），请退回调查更正。"
             : null;
 

@@ -3,10 +3,10 @@ namespace Qingjian.Cases.Ordinary.Pages;
 /// <summary>Adds to the goal of a case what has changed without an act on it: the law, the table, its officers and the time to ask the court.</summary>
 internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseOffice office)
 {
-    /// <summary>The goal as it stands today. Callers that are not strict get it unchanged.</summary>
+    /// <summary>The goal as it stands today.</summary>
     public async Task<CaseGoal?> Of(Case file, CaseGoal? goal, CancellationToken stop)
     {
-        if (goal is null || !db.Strict)
+        if (goal is null)
             return goal;
         if (!file.ChoosesBasis() && law.Outdated(file, db.Today) is { } outdated)
             goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(file.State).Name, []) { Why = outdated.Message };

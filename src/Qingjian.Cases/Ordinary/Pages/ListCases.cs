@@ -20,7 +20,7 @@ internal static class ListCases
         string Officers,
         DateOnly FoundOn,
         DateOnly? FiledOn,
-        decimal? Fine,
+        Money? Fine,
         string? ClockName,
         DateOnly? ClockDue,
         bool ClockProvisional,

@@ -59,7 +59,7 @@ internal static class ListPartyCases
         [
             .. files.Select(c =>
             {
-                var window = new PartyWindow(clocks[c.Id].FirstOrDefault(d => d.Key == "statement"), null, db.Today);
+                var window = new PartyWindow(c, clocks[c.Id].FirstOrDefault(d => d.Key == "statement"), null, db.Today);
                 var due = window.Statement is { DoneOn: null } running ? running.DueOn : null;
                 var owes = clocks[c.Id].Any(d => d is { Key: not "statement", DoneOn: null });
                 return new Row(c.Id, c.Title, c.State.InChinese(), c.Notice?.ReceivedOn, due, Waiting(c, window, owes), c.CreatedAt)
@@ -75,7 +75,7 @@ internal static class ListPartyCases
     private static string Waiting(Case file, PartyWindow window, bool owes) =>
         file switch
         {
-            { Defence: null } when window.ToState() is null && CaseLife.Hears.Contains(file.State) => MayState,
+            { Defence: null } when PartyWindow.ToState.FirstBroken(window) is null && CaseLife.Hears.Contains(file.State) => MayState,
             _ when owes => "缴纳罚款",
             { Rectification: { ServedOn: not null, ReinspectedOn: null } } => "按期改正",
             _ => "无",

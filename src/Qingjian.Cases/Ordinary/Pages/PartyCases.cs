@@ -179,7 +179,7 @@ internal static class PartyCases
         from pair in file.Violations().Zip(penalty.Parts ?? [])
         let own = new Penalty(false, pair.Second.Fine, [.. pair.Second.Kinds.Where(kind => kind == PenaltyKinds.Warning || penalty.Other.Contains(kind))])
         // A change of the decision may have named the sum alone.
-        where pair.Second.Pardon is not null || (!own.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine))
+        where pair.Second.Pardon is not null || (!own.IsNone() && penalty.Fine.GetValueOrDefault() == penalty.Parts!.Sum(part => part.Fine ?? Money.Zero))
         select $"{pair.First.Ordinal()}（{pair.First.Named()}）：{CaseText.PenaltyLine(own)}";
 
     private static IEnumerable<string> OfCourt(Execution execution)

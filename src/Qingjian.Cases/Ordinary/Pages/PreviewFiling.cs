@@ -52,12 +52,12 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         var draft = await origin.Draft(clue, along, stop);
         if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return ProposeFiling.NoAgency.ToProblem();
-        if (CaseGuards.ActDays(ask.ActFrom ?? draft.ActFrom, ask.ActTo ?? draft.ActTo, db.Today) is { } days)
+        if (FilingRules.ActDays.WhyNow((ask.ActFrom ?? draft.ActFrom, ask.ActTo ?? draft.ActTo, db.Today)) is { } days)
             return days.ToProblem();
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
         var file = making.Of(clue, draft, ask, SoFar(ask.Party, draft.Party), agency, officers);
         var rests = making.Rest(file, ask).Try(out var left, out _) || making.Rest(file, ask with { BasisKey = null }).Try(out left, out _);
-        await heads.Ask(file, db.Caller, db.Strict, stop);
+        await heads.Ask(file, db.Caller, stop);
         var (one, evidence) = (file.Violations()[0], await origin.Evidence(clue, along, file, stop));
         var candidates = law.Candidates(file, one, db.Today);
         var unproven = (await elements.Proven(file, evidence, db, stop)).Where(each => each.EvidenceIds.Count == 0);

@@ -63,7 +63,7 @@ internal static partial class ReadCase
             return why.ToProblem();
         var today = db.Today;
         var candidates = law.Candidates(file, one, today);
-        var fitting = candidates.ToLookup(c => BasisChoosing.Unfitting(c, file.Party, db.Strict) is null);
+        var fitting = candidates.ToLookup(c => c.Fits(file.Party));
         return TypedResults.Ok(
             new Choices(
                 [.. fitting[true]],

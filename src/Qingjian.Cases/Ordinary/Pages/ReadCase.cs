@@ -252,7 +252,7 @@ internal static partial class ReadCase
         var needs = new CaseNeeds(CaseGuards.LegalReviewNeeded(file) is not null, discussion is not null);
         var elements = await elementLaw.Proven(file, evidence, db, stop);
         List<int> pardoned = [.. file.State == CaseState.Investigating ? await CaseGround.Pardoned(db, id, stop) : []];
-        var gaps = db.Strict ? ElementProof.Gaps(elements, file.Punished(file.Report?.Proposed).Where(one => !pardoned.Contains(one.Number))) : null;
+        var gaps = ElementProof.Gaps(elements, file.Punished(file.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == file.ClueId, stop);
         var withheld = file.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(stop);
         var goal = CaseGoal
@@ -262,17 +262,17 @@ internal static partial class ReadCase
                 pardoned,
                 clocks.LastOrDefault(each => each.Key == "statement"),
                 needs,
-                debt?.Total.Yuan ?? 0,
+                debt?.Total ?? Money.Zero,
                 tracks,
                 mandates.Open(file, tracks, today),
-                file.Review is not null && file.Decision is null ? await trust.Unconfirmed(file, stop) : null,
+                file.Review is not null && file.Decision is null ? await db.Check(trust.Rules(stop), file) : null,
                 HearingService.Of(file, issued, book),
                 db.Caller.PersonId,
                 today
             )
             ?.After(await office.Incomplete(file, stop))
             .Unproven(gaps)
-            .Awaiting(db.Strict ? tracks : [])
+            .Awaiting(tracks)
             .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, stop));
         return TypedResults.Ok(
             new CaseFile(

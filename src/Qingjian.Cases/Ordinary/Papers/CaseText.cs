@@ -75,7 +75,7 @@ internal static partial class CaseText
     {
         if (penalty.GainsFound is not { } found)
             yield break;
-        var amount = penalty.Confiscated is { } gains ? $"据此认定违法所得为{PaperWords.Of(new Money(gains))}。" : "";
+        var amount = penalty.Confiscated is { } gains ? $"据此认定违法所得为{PaperWords.Of(gains)}。" : "";
         yield return Body($"关于违法所得：{Ended(found)}{amount}");
     }
 
@@ -109,7 +109,7 @@ internal static partial class CaseText
             .. penalty.Amount is { } fine ? [fined + written(fine)] : Array.Empty<string>(),
             .. penalty.Other.Select(kind =>
                 kind == PenaltyKinds.Confiscation && penalty.Confiscated is { } gains
-                    ? kind + written(new Money(gains))
+                    ? kind + written(gains)
                     : BasisText.Worded(kind, punished ?? []) + (TakenBy(penalty, kind) is { } taken ? $"：{taken}" : "")
             ),
         ];
@@ -194,7 +194,7 @@ internal static partial class CaseText
         ];
         List<string> imposed =
         [
-            .. fine is { } yuan ? [$"罚款{PaperWords.Of(new Money(yuan))}"] : Array.Empty<string>(),
+            .. fine is { } yuan ? [$"罚款{PaperWords.Of(yuan)}"] : Array.Empty<string>(),
             .. kinds.Select(kind => BasisText.Worded(kind, [one])),
         ];
         return imposed.Count == 0

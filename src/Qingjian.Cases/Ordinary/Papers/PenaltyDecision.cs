@@ -81,7 +81,7 @@ internal static class PenaltyDecision
             let told = file.Notice!.Penalty.FineFor(one.Number)
             let fine = penalty.FineFor(one.Number)
             where fine < told
-            select $"{one.Ordinal()}行为的罚款由告知的{PaperWords.Figures(new(told!.Value))}元减为{PaperWords.Figures(new(fine!.Value))}元。"
+            select $"{one.Ordinal()}行为的罚款由告知的{PaperWords.Figures(new(told!.Value.Yuan))}元减为{PaperWords.Figures(new(fine!.Value.Yuan))}元。"
         );
 
     // 处罚法 art 28: whoever punishes orders the correction; where no order of its own went out, the decision does.

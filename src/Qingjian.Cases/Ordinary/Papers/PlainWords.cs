@@ -146,7 +146,7 @@ internal static partial class PlainWords
     {
         if (file.Daily is { } daily)
         {
-            yield return $"责令改正以后没有改正，每天按原来的罚款{PaperWords.Figures(new(daily.PerDay))}元计算，共{daily.Days}天。";
+            yield return $"责令改正以后没有改正，每天按原来的罚款{PaperWords.Figures(new(daily.PerDay.Yuan))}元计算，共{daily.Days}天。";
             yield break;
         }
         foreach (var one in file.Violations())
@@ -156,7 +156,7 @@ internal static partial class PlainWords
                 foreach (var line in Weighing(one))
                     yield return line;
             else if (penalty.FineFor(one.Number) is { } fine)
-                yield return $"{file.Which(one.Number)}罚款{PaperWords.Figures(new(fine))}元。{string.Concat(Weighing(one))}";
+                yield return $"{file.Which(one.Number)}罚款{PaperWords.Figures(new(fine.Yuan))}元。{string.Concat(Weighing(one))}";
     }
 
     private static IEnumerable<string> Weighing(Violation one)

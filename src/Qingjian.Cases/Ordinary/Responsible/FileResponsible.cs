@@ -15,8 +15,18 @@ internal sealed class FileResponsible(CaseOffice office, LinkedCases linked) : A
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(linked.Possible(work.Case));
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case is { FirmCaseId: null, Daily: null } ? await work.Uncertified() : Refusal.Of("not-firm-case", "请在单位的原案中对其他责任人员立案。");
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "not-firm-case",
+                Lawful,
+                "在单位的原案中办理",
+                "",
+                it => it.Case is not { FirmCaseId: null, Daily: null },
+                "请在单位的原案中对其他责任人员立案。"
+            ),
+            .. CaseRules.Officers,
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
@@ -47,7 +57,6 @@ internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
                     $"{persons.Said()}。请“对责任人员立案”；确实不处罚的，由承办人“说明不处罚责任人员的理由”。"
                 )
                 {
-                    StrictOnly = true,
                     Early = true,
                 };
         }

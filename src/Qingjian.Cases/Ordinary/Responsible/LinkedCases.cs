@@ -15,8 +15,6 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
 
     private const int Most = 10;
 
-    private static readonly string[] OfTheFirm = ["case.order-rectification", "case.propose-seizure", "case.order-curb", "case.propose-daily-fine"];
-
     /// <summary>With a filing: call it once the new case and its evidence are added to the context, and before the case's own first line is written.</summary>
     /// <returns>Why not; faults name their field as <c>responsible.persons.0.name</c>.</returns>
     public async Task<Refusal?> AtFiling(Case file, ResponsibleChoice? choice, Work work)
@@ -68,12 +66,6 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
     /// <summary>Whether a case can begin cases against responsible persons.</summary>
     public bool Possible(Case file) =>
         file is { FirmCaseId: null, Daily: null, OnTheSpot: false, Party: not { Form: PartyForm.NaturalPerson, Post: null } } && Liable(file).Count > 0;
-
-    /// <summary>Why an act is not taken on the case of a responsible person, or null.</summary>
-    public static Refusal? Forbids(Case file, Act act) =>
-        file.Party.Post is not null && OfTheFirm.Contains(act.Kind)
-            ? Refusal.Of("firm-only", "责令改正、查封扣押和限产停产都是对单位作出的，请在单位的案件中办理。")
-            : null;
 
     // The violations for which persons are fined.
     private List<Violation> Liable(Case file) =>

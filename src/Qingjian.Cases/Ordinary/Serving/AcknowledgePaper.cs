@@ -3,8 +3,17 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// <summary>确认收到: further proof of a service through the party's pages. The day of service stays that of the arrival.</summary>
 internal sealed class AcknowledgePaper(CaseOffice office) : ActOnPaper<Plain>(office)
 {
-    protected override Refusal? Not(CaseWork work, Paper paper) =>
-        paper.Service?.Portal is { AcknowledgedAt: null } ? null : Refusal.Of("nothing-to-acknowledge", "这份文书不需要确认，或者已经确认过。");
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            new(
+                "nothing-to-acknowledge",
+                Lawful,
+                "文书已经网上送达，还没有确认",
+                "",
+                it => it.Sheet.Service?.Portal is not { AcknowledgedAt: null },
+                "这份文书不需要确认，或者已经确认过。"
+            ),
+        ];
 
     protected override Task<Refusal?> Do(CaseWork work, Paper paper, Plain request)
     {

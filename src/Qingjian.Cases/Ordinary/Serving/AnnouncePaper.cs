@@ -13,23 +13,33 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
     /// <param name="PublishedOn">Beijing day on which it appears; today or soon.</param>
     internal sealed record Request(
         long Version,
-        [Asks("公告送达的原因和经过", Most = 1000)] string Reason,
-        [Asks("公告载体", Most = 100)] string Medium,
-        DateOnly PublishedOn
+        [Asks("公告送达的原因和经过", Most = 1000, Hint = "当事人下落不明，或者用其他方式无法送达的，才可以公告。")] string Reason,
+        [Asks("公告载体", Most = 100, Hint = "报纸、网站或者公告栏的名称。")] string Medium,
+        [Asks("刊登日期", DaysAhead = FarthestDays, Code = "announce-day")] DateOnly PublishedOn
     ) : IAsk, IReasoned;
 
-    protected override Refusal? Not(CaseWork work, Paper paper) =>
-        paper is { ForParty: true, Service: null, CancelledReason: null } && (!paper.IsNotice() || work.Case.Notice?.PaperId == paper.Id)
-            ? null
-            : Refusal.Of("not-for-service", $"《{paper.Title}》不是等待送达的文书，不能公告。");
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            new("not-for-service", Lawful, "是等待送达的文书", "", it =>
+                it.Sheet is var paper
+                && !(paper is { ForParty: true, Service: null, CancelledReason: null } && (!paper.IsNotice() || it.Case.Notice?.PaperId == paper.Id))
+                    ? $"《{paper.Title}》不是等待送达的文书，不能公告。"
+                    : null
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("announced", Lawful, "还没有公告过", "", async it =>
+                await Announcement.Of(it.Work, it.Work.Sheet) is { } earlier
+                    ? $"这份文书已于{BeijingTime.InChinese(earlier.PublishedOn)}在{earlier.Medium}公告，期满后请登记送达。"
+                    : null
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
     {
         var (file, on, medium) = (work.Case, request.PublishedOn, Typed.Line(request.Medium));
-        if (await Announcement.Of(work, paper) is { } earlier)
-            return Refusal.Of("announced", $"这份文书已于{BeijingTime.InChinese(earlier.PublishedOn)}在{earlier.Medium}公告，期满后请登记送达。");
-        if (on < work.Today || on > work.Today.AddDays(FarthestDays))
-            return Refusal.OfField("announce-day", "publishedOn", $"刊登日期应在今天和{BeijingTime.InChinese(work.Today.AddDays(FarthestDays))}之间。");
         var notice = await work.Issue("ANNOUNCE", head => ServicePapers.Announcement(file, paper, medium, on, work.Limits, head));
         work.Db.Add(
             new Announcement

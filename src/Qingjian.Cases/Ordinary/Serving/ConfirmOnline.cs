@@ -12,8 +12,20 @@ internal sealed class ConfirmOnline(CaseOffice office) : ActOnCase<ConfirmOnline
         [Called("同意网上送达本案文书，包括处罚决定书；到达本账号之日为送达日期")] bool Agrees
     ) : IAsk;
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.Case.ToldParty && await PortalService.Offered(work) ? null : Refusal.OfCaller("no-portal", "本案不在网上确认送达方式，请联系办案机关。");
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-portal",
+                WhoActs,
+                "办案机关已经请当事人网上确认",
+                "",
+                async it => !it.Case.ToldParty || !await PortalService.Offered(it),
+                "本案不在网上确认送达方式，请联系办案机关。"
+            )
+            {
+                OfCaller = true,
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

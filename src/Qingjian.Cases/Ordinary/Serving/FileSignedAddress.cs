@@ -9,15 +9,38 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
         [Asks("签名的确认书")] IReadOnlyList<string> FileIds
     ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => await ServiceAddress.Of(work) is [{ SignedOn: null }, ..];
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-confirmation",
+                Lawful,
+                "有等待签名的确认书",
+                "",
+                async it => await ServiceAddress.Of(it) is not [{ SignedOn: null }, ..],
+                "没有等待签名的确认书，请先制作送达地址确认书。"
+            )
+            {
+                Hides = true,
+            },
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("signed-day", Lawful, "签名日期不早于确认书制作之日", "", async it =>
+                (await ServiceAddress.Of(it.Work))[0].PaperId is var id
+                && (await it.Work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == id, it.Work.Stop)).PrintedOn is var made
+                && it.Ask.SignedOn < made
+                    ? $"签名日期应在确认书制作之日（{BeijingTime.InChinese(made)}）和今天之间。"
+                    : null
+            )
+            {
+                Field = "signedOn",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        if (await ServiceAddress.Of(work) is not [{ SignedOn: null } address, ..])
-            return Refusal.Of("no-confirmation", "没有等待签名的确认书，请先制作送达地址确认书。");
-        var made = (await work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == address.PaperId, work.Stop)).PrintedOn;
-        if (request.SignedOn < made)
-            return Refusal.OfField("signed-day", "signedOn", $"签名日期应在确认书制作之日（{BeijingTime.InChinese(made)}）和今天之间。");
+        var address = (await ServiceAddress.Of(work))[0];
         var sheets = await files.Find([.. request.FileIds], work.Stop);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");

@@ -6,13 +6,18 @@ internal sealed class InviteToConfirm(CaseOffice office) : ActOnCase<Plain>(offi
     protected override async Task<bool> Useful(CaseWork work) =>
         await PortalService.Offered(work) && await PortalService.Consent(work.Db, work.Case, work.Stop) is null;
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        await PortalService.Unreachable(work)
-        ?? (
-            await PortalInbox.Unanswered(work.Db).AnyAsync(step => step.ObjectId == work.Case.Id, work.Stop)
-                ? Refusal.Of("already-invited", "已经请当事人确认，正在等它答复。请电话提醒，或者改用其他方式送达。")
-                : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("no-portal", Lawful, "当事人有可以网上确认的企业账号", "", PortalService.Unreachable),
+            new(
+                "already-invited",
+                Lawful,
+                "没有等待答复的邀请",
+                "",
+                it => PortalInbox.Unanswered(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Stop),
+                "已经请当事人确认，正在等它答复。请电话提醒，或者改用其他方式送达。"
+            ),
+        ];
 
     protected override Task<Refusal?> Do(CaseWork work, Plain request)
     {

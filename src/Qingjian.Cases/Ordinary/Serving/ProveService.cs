@@ -9,15 +9,28 @@ internal sealed class ProveService(CaseOffice office) : ActOnPaper<ProveService.
     internal sealed record Request(long Version, [Asks("送达凭证")] string FileId, [Asks("更换的理由", Optional = true, Most = 500)] string? Reason = null)
         : IAsk;
 
-    protected override Refusal? Not(CaseWork work, Paper paper) =>
-        paper.Service is null ? Refusal.Of("not-served", $"《{paper.Title}》还没有登记送达，请先登记。") : null;
+    protected override Rule<CaseWork>[] PaperRules =>
+        [new("not-served", Lawful, "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》还没有登记送达，请先登记。" : null)];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "required",
+                Lawful,
+                "更换凭证的，写明理由",
+                "",
+                it => it.Work.Sheet.Service!.ProofFileId is not null && string.IsNullOrWhiteSpace(it.Ask.Reason),
+                "已有送达凭证，请写明更换的理由。"
+            )
+            {
+                Field = "reason",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
     {
         var service = paper.Service!;
         var replaces = service.ProofFileId is not null;
-        if (replaces && string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("required", "reason", "已有送达凭证，请写明更换的理由。");
         if (await work.Files.Find([request.FileId], work.Stop) is not [var stored])
             return Refusal.OfField("no-file", "fileId", "没有找到上传的送达凭证，请重新上传。");
         work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);

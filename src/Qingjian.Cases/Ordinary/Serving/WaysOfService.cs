@@ -6,65 +6,165 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// <summary>What each of the seven ways of service needs (办法30 arts 59, 60; 处罚法 art 61, which sends on to the 民事诉讼法).</summary>
 internal static class WaysOfService
 {
-    private const string Ways = "（《生态环境行政处罚办法》第五十九条、《行政处罚法》第六十一条）。";
-    private const int Longest = 100;
+    private const string Ways = "《生态环境行政处罚办法》第五十九条、《行政处罚法》第六十一条";
 
-    /// <summary>Through what or whom the paper went, empty where it was handed over or left; or what the way still lacks.</summary>
-    public static async Task<Outcome<string>> Through(CaseWork work, Paper paper, ServePaper.Request request)
-    {
-        var (through, proved) = (Typed.Line(request.Through), request.ProofFileId is not null);
-        if (through.Length > Longest)
-            return Refusal.OfField("field-unfit", "through", $"不超过{Longest}个字。");
-        if (request.Method == ServiceMethod.Electronic && await work.Db.LacksStamp(paper, request.ReceivedOn, work.Stop) is { } unstamped)
-            return Refusal.OfField(unstamped.Code, "method", unstamped.Message);
-        return request.Method switch
+    /// <summary>A program of format 1 does not send <c>through</c>: it hands in the signed confirmation, and has made its notice elsewhere.</summary>
+    public static readonly Rule<(CaseWork Work, Paper Paper, ServePaper.Request Ask)>[] Rules =
+    [
+        new("unstamped", Lawful, "电子送达的文书已经盖章", "", async it =>
+            it.Ask.Method == ServiceMethod.Electronic ? await it.Work.Db.LacksStamp(it.Paper, it.Ask.ReceivedOn, it.Work.Stop) : null
+        )
         {
-            ServiceMethod.Direct => "",
-            ServiceMethod.Left when string.IsNullOrWhiteSpace(request.RefusalReason) => Refusal.OfField(
-                "required",
-                "refusalReason",
-                $"留置送达须写明拒收理由{Ways}"
-            ),
-            // A program of format 1 does not know the field: it hands in the signed confirmation, and has made its notice outside the house.
-            ServiceMethod.Electronic when request.Through is null && !proved => Refusal.OfField(
-                "no-confirmation",
-                "proofFileId",
-                "电子送达须有当事人签名的送达地址（方式）确认书，请上传（《行政处罚法》第六十一条）。"
-            ),
-            _ when request.Through is null => "",
-            ServiceMethod.Left when string.IsNullOrWhiteSpace(request.Witness) && !proved => Refusal.OfField(
-                "left-unproved",
-                "witness",
-                $"留置送达须有见证人，或者上传记录送达过程的照片、录像{Ways}"
-            ),
-            ServiceMethod.Left => "",
-            ServiceMethod.Post when through.Length == 0 => Refusal.OfField("no-carrier", "through", $"邮寄送达须写明邮件号码{Ways}"),
-            ServiceMethod.Post when !proved => Refusal.OfField("no-postal-receipt", "proofFileId", $"邮寄送达以回执上的收件日期为准，请上传回执{Ways}"),
-            ServiceMethod.Entrusted when through.Length == 0 => Refusal.OfField("no-carrier", "through", $"委托送达须写明受委托的机关{Ways}"),
-            ServiceMethod.Forwarded when through.Length == 0 => Refusal.OfField("no-carrier", "through", $"转交送达须写明代为转交的机关或者单位{Ways}"),
-            ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => through,
-            ServiceMethod.Electronic => await Agreed(work, request),
-            ServiceMethod.PublicNotice => await Announced(work, paper, request),
-            _ => Refusal.OfField("field-unfit", "method", "请选择送达方式。"),
-        };
-    }
+            Field = "method",
+        },
+        new("field-unfit", Lawful, "送达方式是法定的七种之一", Ways, it => !Enum.IsDefined(it.Ask.Method), "请选择送达方式。") { Field = "method" },
+        new(
+            "required",
+            Lawful,
+            "留置送达写明拒收理由",
+            Ways,
+            it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.RefusalReason),
+            "留置送达须写明拒收理由。"
+        )
+        {
+            Field = "refusalReason",
+        },
+        new(
+            "left-unproved",
+            Lawful,
+            "留置送达有见证人，或者有照片、录像",
+            Ways,
+            it => it.Ask is { Method: ServiceMethod.Left, Through: not null } && string.IsNullOrWhiteSpace(it.Ask.Witness) && it.Ask.ProofFileId is null,
+            "留置送达须有见证人，或者上传记录送达过程的照片、录像。"
+        )
+        {
+            Field = "witness",
+        },
+        new(
+            "no-carrier",
+            Lawful,
+            "邮寄送达写明邮件号码",
+            Ways,
+            it => it.Ask is { Method: ServiceMethod.Post, Through: not null } && Unnamed(it.Ask),
+            "邮寄送达须写明邮件号码。"
+        )
+        {
+            Field = "through",
+        },
+        new(
+            "no-postal-receipt",
+            Lawful,
+            "邮寄送达有回执",
+            Ways,
+            it => it.Ask is { Method: ServiceMethod.Post, Through: not null } && it.Ask.ProofFileId is null,
+            "邮寄送达以回执上的收件日期为准，请上传回执。"
+        )
+        {
+            Field = "proofFileId",
+        },
+        new(
+            "no-carrier",
+            Lawful,
+            "委托送达写明受委托的机关",
+            Ways,
+            it => it.Ask is { Method: ServiceMethod.Entrusted, Through: not null } && Unnamed(it.Ask),
+            "委托送达须写明受委托的机关。"
+        )
+        {
+            Field = "through",
+        },
+        new(
+            "no-carrier",
+            Lawful,
+            "转交送达写明转交的机关或者单位",
+            Ways,
+            it => it.Ask is { Method: ServiceMethod.Forwarded, Through: not null } && Unnamed(it.Ask),
+            "转交送达须写明代为转交的机关或者单位。"
+        )
+        {
+            Field = "through",
+        },
+        new(
+            "no-confirmation",
+            Lawful,
+            "没有在本系统签订确认书而电子送达的，上传签名的确认书",
+            "《行政处罚法》第六十一条",
+            it => it.Ask is { Method: ServiceMethod.Electronic, Through: null, ProofFileId: null },
+            "电子送达须有当事人签名的送达地址（方式）确认书，请上传。"
+        )
+        {
+            Field = "proofFileId",
+        },
+        new(
+            "no-confirmation",
+            Lawful,
+            "电子送达经当事人事先同意并签订确认书",
+            "《行政处罚法》第六十一条第二款",
+            async it => it.Ask is { Method: ServiceMethod.Electronic, Through: not null } && await Agreed(it.Work, it.Ask) is null,
+            "电子送达须当事人事先同意并签订确认书。请先办理“送达地址确认”并登记签名的确认书，或者改用其他方式。"
+        )
+        {
+            Field = "method",
+        },
+        new(
+            "no-arrival",
+            Lawful,
+            "电子送达有拍照、截屏等记录",
+            "《生态环境行政处罚办法》第六十条",
+            it => it.Ask is { Method: ServiceMethod.Electronic, Through: not null } && it.Ask.ProofFileId is null,
+            "电子送达须以拍照、截屏等方式记录，请上传。"
+        )
+        {
+            Field = "proofFileId",
+        },
+        new(
+            "not-announced",
+            Lawful,
+            "公告送达已经发出公告",
+            "《民事诉讼法》第九十五条",
+            async it => it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null } && await Announcement.Of(it.Work, it.Paper) is null,
+            "公告送达须先发出公告。请在这份文书旁点“公告”，期满后再登记送达。"
+        )
+        {
+            Field = "method",
+        },
+        new("received-day", Lawful, "刊登日期不早于公告写明的日期", "", async it =>
+            it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null }
+            && await Announcement.Of(it.Work, it.Paper) is { } notice
+            && it.Ask.ReceivedOn < notice.PublishedOn
+                ? $"刊登日期不能早于公告写明的{BeijingTime.InChinese(notice.PublishedOn)}。"
+                : null
+        )
+        {
+            Field = "receivedOn",
+        },
+        new(
+            "no-publication",
+            Lawful,
+            "公告送达有刊登的报纸或者网页",
+            "《民事诉讼法》第九十五条",
+            it => it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null } && it.Ask.ProofFileId is null,
+            "请上传刊登公告的报纸或者网页，记入案卷。"
+        )
+        {
+            Field = "proofFileId",
+        },
+    ];
 
-    private static async Task<Outcome<string>> Agreed(CaseWork work, ServePaper.Request request) =>
-        (await ServiceAddress.Of(work)).Find(each => each.SignedOn <= request.ReceivedOn)?.Electronic is not { } address
-            ? Refusal.OfField(
-                "no-confirmation",
-                "method",
-                "电子送达须当事人事先同意并签订确认书（《行政处罚法》第六十一条第二款）。请先办理“送达地址确认”并登记签名的确认书，或者改用其他方式。"
-            )
-        : request.ProofFileId is null
-            ? Refusal.OfField("no-arrival", "proofFileId", "电子送达须以拍照、截屏等方式记录，请上传（《生态环境行政处罚办法》第六十条）。")
-        : address;
+    /// <summary>Through what or whom the paper went; empty where it was handed over or left.</summary>
+    public static async Task<string> Through(CaseWork work, Paper paper, ServePaper.Request request) =>
+        request.Through is null
+            ? ""
+            : request.Method switch
+            {
+                ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => Typed.Line(request.Through),
+                ServiceMethod.Electronic => (await Agreed(work, request))!,
+                ServiceMethod.PublicNotice => $"{(await Announcement.Of(work, paper))!.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登",
+                _ => "",
+            };
 
-    private static async Task<Outcome<string>> Announced(CaseWork work, Paper paper, ServePaper.Request request) =>
-        await Announcement.Of(work, paper) is not { } notice
-            ? Refusal.OfField("not-announced", "method", "公告送达须先发出公告（《民事诉讼法》第九十五条）。请在这份文书旁点“公告”，期满后再登记送达。")
-        : request.ReceivedOn < notice.PublishedOn
-            ? Refusal.OfField("received-day", "receivedOn", $"刊登日期不能早于公告写明的{BeijingTime.InChinese(notice.PublishedOn)}。")
-        : request.ProofFileId is null ? Refusal.OfField("no-publication", "proofFileId", "请上传刊登公告的报纸或者网页，记入案卷（《民事诉讼法》第九十五条）。")
-        : $"{notice.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登";
+    private static bool Unnamed(ServePaper.Request request) => Typed.Line(request.Through).Length == 0;
+
+    private static async Task<string?> Agreed(CaseWork work, ServePaper.Request request) =>
+        (await ServiceAddress.Of(work)).Find(each => each.SignedOn <= request.ReceivedOn)?.Electronic;
 }

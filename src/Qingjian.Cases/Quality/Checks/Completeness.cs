@@ -21,6 +21,7 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         [
             ("要件有证据", !file.Case.DecidedElsewhere(), Gaps(file)),
             ("材料齐全", !file.Case.DecidedElsewhere(), Missing(file.WithEarlier())),
+            ("各步骤的条件", Unmet(file).Any(), Unmet(file)),
             ("文书已送达", file.Papers.Any(paper => paper.ForParty), Unserved(file)),
             ("送达有凭证", file.Papers.Any(paper => paper.Service is not null), Unproved(file)),
             ("更正送达后各步仍合期限", file.Untimely.Count > 0, file.Untimely.Select(step => new FileFinding(step, file.PathTo("papers")))),
@@ -32,6 +33,12 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         ];
         return new([.. checks.Where(check => check.Applies).Select(check => new FileCheck(check.Name, [.. check.Findings]))]);
     }
+
+    // Those that make a decision void are listed among the fatal defects.
+    private static IEnumerable<FileFinding> Unmet(WholeFile file) =>
+        from each in file.Broken
+        where each.Rule.Defect is null || !file.IsPenalised
+        select new FileFinding($"{each.Step}：{each.Sentence}", file.PathTo("stages"));
 
     private static IEnumerable<FileFinding> Gaps(WholeFile file)
     {
@@ -60,10 +67,6 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
             yield return new($"缺当事人的{string.Join('、', unnamed)}（行政处罚法第五十九条）", file.PathTo("facts"));
         if (it.Decision is not null && PaperHeading.Lacks(it.Agency, numbersChecked: true) is [var first, ..] unsaid)
             yield return new($"作出决定时没有登记本机关的{string.Join('、', unsaid.Select(each => each.Word))}", PaperHeading.PathOf(it.Agency, first.Field));
-        if (it.Daily is null && it.RestsOnUnreviewedData(file.Evidence))
-            yield return new("自动监测数据未经审核（行政处罚法第四十一条）", file.PathTo("evidence"));
-        if (it.FiledOn is not null && it.Filing.Unit?.Lacking() == true)
-            yield return new("批准立案以前，承办机构负责人没有签署意见", file.PathTo("papers"));
         if (it.LegalReview is { Qualification: null } review)
             yield return new($"法制审核时没有登记{review.ByName}的资格（行政处罚法第五十八条）", $"/papers/{review.PaperId}");
         foreach (var one in it.Violations().Where(one => one.Law is null))

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Samples;
 
 namespace Qingjian.Cases.Quality.Checks;
@@ -13,7 +12,7 @@ internal sealed record DefectFound(int Ordinal, string Sentence, string Path);
 
 /// <summary>
 /// The fatal defects of 评查细则 that follow from the file itself. Papers are known by their code, so the rules hold for the case and for whatever runs
-/// beside it. Items 1, 4, 5, 7, 8, 11 and 13 need a reader.
+/// beside it. What a step of the case demands comes from the rules of that step. Items 1, 4, 5, 7, 8, 11 and 13 need a reader.
 /// </summary>
 internal static class FatalDefects
 {
@@ -22,10 +21,10 @@ internal static class FatalDefects
     public static IReadOnlyList<DefectFound> Of(WholeFile file) =>
         [
             .. Officers(file)
+                .Concat(Broken(file))
                 .Concat(Grounds(file))
                 .Concat(file.Issued(Penalties).SelectMany(decision => Told(file, decision)))
-                .Concat(Rights(file))
-                .Concat(Reviews(file))
+                .Concat(Samples(file))
                 .Concat(file.Issued("DOC28").SelectMany(decision => Daily(file.WithEarlier(), decision)))
                 .Concat(file.Issued("DOC30").SelectMany(decision => Seizure(file, decision)))
                 .OrderBy(found => found.Ordinal),
@@ -46,65 +45,45 @@ internal static class FatalDefects
         }
         if (it.Review is { } review && Investigated(it, review.ById))
             yield return new(21, $"调查人员{review.ByName}审查了本案", PathOf(review.PaperId));
+        foreach (var vote in it.Discussion?.Votes.Where(vote => Investigated(it, vote.PersonId)) ?? [])
+            yield return new(18, $"调查人员{vote.Name}参与了表决", PathOf(it.Discussion!.PaperId));
     }
 
+    private static IEnumerable<DefectFound> Broken(WholeFile file) =>
+        from each in file.IsPenalised ? file.Broken : []
+        where each.Rule.Defect is not null
+        select new DefectFound(each.Rule.Defect!.Value, each.Sentence, PathOf(file.Case.Decision!.PaperId));
+
+    // What no step refuses, because only a reader can judge it.
     private static IEnumerable<DefectFound> Grounds(WholeFile file)
     {
         var it = file.Case;
-        if (it.Decision is not { NoPenalty: false, PaperId: not Elsewhere.Id } decision)
+        if (!file.IsPenalised)
             yield break;
-        var path = PathOf(decision.PaperId);
-        if (file.Evidence.Count == 0)
-            yield return new(6, "案卷中没有证据", file.PathTo("evidence"));
+        var punished = it.Punished(it.Decision!.Penalty);
         // What was investigated elsewhere has its proof in the paper file.
-        else if (
-            it is { Daily: null, Report.PaperId: not Elsewhere.Id }
-            && ElementProof.Gaps(file.Elements.Where(each => each.IsPlainGap(it)), it.Punished(decision.Penalty)) is { } gaps
+        if (
+            file.Evidence.Count > 0
+            && it is { Daily: null, Report.PaperId: not Elsewhere.Id }
+            && ElementProof.Gaps(file.Elements.Where(each => each.IsPlainGap(it)), punished) is { } gaps
         )
             yield return new(6, $"{gaps}没有证据，也没有写明理由", file.PathTo("elements"));
-        foreach (var ordered in file.Ordered)
-            yield return new(12, $"{ordered.Article}规定应当{ordered.Step}，决定中没有，也没有写明理由", path);
-        if (file.Lapsed is { } lapsed)
-            yield return new(20, lapsed, path);
-        if (it.Notice is { } notice && CaseGuards.Heavier(decision.Penalty, notice.Penalty))
-            yield return new(12, "决定的处罚重于事先告知的处罚", path);
-        // The range is that of one day's fine.
-        var daily = file.Issued("DOC28").Any(paper => paper.Id == decision.PaperId);
-        foreach (var one in it.Punished(decision.Penalty))
-        foreach (var (item, what) in Unlawful(file, one, daily ? null : decision.Penalty.FineFor(one.Number)))
-            yield return new(item, it.About(one.Number, what), path);
+        foreach (var one in punished)
+            if (NoLighter(one, file.Compared.GetValueOrDefault(one.Number)) is { } then)
+                yield return new(
+                    10,
+                    it.About(one.Number, $"适用了行为发生后施行的{one.Law!.Chosen.PenaltyLaw}，其罚款幅度并不轻于行为发生时的{then.PenaltyLaw}"),
+                    PathOf(it.Decision.PaperId)
+                );
     }
 
-    private static IEnumerable<(int Item, string What)> Unlawful(WholeFile file, Violation one, decimal? fined)
-    {
-        if (one.Law is not { Chosen: var chosen } basis)
-        {
-            yield return (9, "没有选定处罚依据");
-            yield break;
-        }
-        var compared = file.Compared.GetValueOrDefault(one.Number);
-        // Where the catalogue no longer has the basis, the candidates that were stored with it tell.
-        var then = compared is null ? basis.Candidates.FirstOrDefault(old => old.InForceOnActDay && Same(basis, old)) : compared.Other;
-        if (!chosen.InForceOnActDay && then is not null && (compared is { OtherIsLighter: true } || Same(basis, then)))
-            yield return (10, $"适用了行为发生后施行的{chosen.PenaltyLaw}，其罚款幅度并不轻于行为发生时的{then.PenaltyLaw}");
-        else if (fined > compared?.Ceiling)
-            yield return (10, $"罚款{new Money(fined!.Value)}元高于较轻的{compared!.Other!.PenaltyLaw}所允许的数额");
-        else if (compared is { NeedsReason: true } && basis.OldLawReason is null)
-            yield return (10, $"{compared.Said}决定适用了旧法，没有写明理由");
-        if (!chosen.Fits(file.Case.Party))
-            yield return (10, $"{chosen.PenaltyLaw}的这一档不适用于这一类当事人");
-        var reinspected = chosen.Terms().If == Aggravation.Defied && basis.Found.Count == 0 && file.Case.Defied();
-        if (file.Case.Daily is null && basis.Conditions() is { Length: > 0 } conditions && basis.Condition is null && !reinspected)
-            yield return (6, $"适用了“{conditions}”的规定，没有写明认定这一情形的事实");
-        if (fined is not { } fine || basis.Range() is not { } range)
-            yield break;
-        if (fine > basis.Most())
-            yield return (12, $"罚款{new Money(fine)}元高于法定最高额");
-        if (fine < range.Min && one.Assessment?.Adjustment != "减轻")
-            yield return (12, $"罚款{new Money(fine)}元低于法定最低额，裁量中没有减轻处罚的依据");
-
-        static bool Same(LawChoice later, LawCandidate old) => later.Chosen.Counts() == old.Counts() && later.Range() == old.Range(later.Counted);
-    }
+    // The law of the day of the act, where a later one with the same range was applied. Where the catalogue no longer has it, the stored candidates tell.
+    private static LawCandidate? NoLighter(Violation one, LawComparison? compared) =>
+        one.Law is { Chosen.InForceOnActDay: false } later && compared is not { OtherIsLighter: true }
+            ? (compared is null ? later.Candidates.Where(old => old.InForceOnActDay) : new[] { compared.Other }.OfType<LawCandidate>()).FirstOrDefault(old =>
+                later.Chosen.Counts() == old.Counts() && later.Range() == old.Range(later.Counted)
+            )
+            : null;
 
     // A track that makes no notice of its own rests on that of the case.
     private static IEnumerable<DefectFound> Told(WholeFile file, Paper decision)
@@ -128,56 +107,10 @@ internal static class FatalDefects
             yield return new(17, $"{Named(decision)}作出以前，没有集体讨论笔录", PathOf(decision.Id));
     }
 
-    private static IEnumerable<DefectFound> Rights(WholeFile file)
-    {
-        var it = file.Case;
-        if (it.Decision is not { NoPenalty: false, PaperId: not Elsewhere.Id } decision)
-            yield break;
-        if (it.Notice is { HearingOffered: false } notice && file.Threshold.Heavy(it.Party.CountsAs(), decision.Penalty) is not null)
-            yield return new(14, "处罚达到听证标准，没有告知听证权利", PathOf(notice.PaperId));
-        foreach (var report in file.Evidence.Where(each => each.MonitoringReport && each.AddedAt <= decision.At && !(each.ResultToldOn <= decision.On)))
-            yield return new(14, $"决定以前没有把“{report.Name}”的结果告知当事人", file.PathTo("evidence"));
-        foreach (
-            var sample in file.Samples.Where(each => each is { State: FieldSampleState.Reported, Reports: [var first, ..] } && first.EnteredAt <= decision.At)
-        )
-            yield return new(14, $"样品{sample.Bottle}的结果没有告知当事人", $"/samples/{sample.Id}");
-        if (CaseGuards.Heard(it) is { } unheard)
-            yield return new(
-                15,
-                unheard.Code switch
-                {
-                    "statement-unanswered" => "当事人的陈述申辩没有复核",
-                    "recusal-open" => "回避申请没有作出决定",
-                    "hearing-not-held" => "当事人申请了听证，没有举行",
-                    _ => unheard.Message,
-                },
-                file.PathTo("stages")
-            );
-    }
-
-    private static IEnumerable<DefectFound> Reviews(WholeFile file)
-    {
-        var it = file.Case;
-        if (it.Decision is not { NoPenalty: false, PaperId: not Elsewhere.Id } decision)
-            yield break;
-        if (CaseGuards.DiscussionNeeded(it, decision.Penalty, file.Threshold) is { } reason)
-        {
-            if (it.Discussion is not { Agreed: true } discussion)
-                yield return new(17, $"本案须经集体讨论（{reason}），没有讨论或者没有通过", file.PathTo("stages"));
-            else if (Between(discussion.At, it.Defence?.StatedAt) || Between(discussion.At, it.Hearing is { PartyAbsent: false } held ? held.RecordedAt : null))
-                yield return new(17, "集体讨论后当事人又陈述申辩或者听证，没有再次讨论", PathOf(discussion.PaperId));
-            foreach (var vote in it.Discussion?.Votes.Where(vote => Investigated(it, vote.PersonId)) ?? [])
-                yield return new(18, $"调查人员{vote.Name}参与了表决", PathOf(it.Discussion!.PaperId));
-        }
-        if (CaseGuards.LegalReviewNeeded(it) is not { } why)
-            yield break;
-        if (it.LegalReview is not { } review || review.Items.Any(item => !item.Passed))
-            yield return new(19, $"本案须经法制审核（{why}），没有审核或者没有通过", file.PathTo("stages"));
-        else if (file.Evidence.Any(each => Between(review.At, each.AddedAt)))
-            yield return new(19, "法制审核后取得了新的证据，没有再次审核", PathOf(review.PaperId));
-
-        bool Between(DateTimeOffset since, DateTimeOffset? at) => at > since && at <= decision.At;
-    }
+    private static IEnumerable<DefectFound> Samples(WholeFile file) =>
+        from sample in file.IsPenalised ? file.Samples : []
+        where sample is { State: FieldSampleState.Reported, Reports: [var first, ..] } && first.EnteredAt <= file.Case.Decision!.At
+        select new DefectFound(14, $"样品{sample.Bottle}的结果没有告知当事人", $"/samples/{sample.Id}");
 
     private static IEnumerable<DefectFound> Daily(WholeFile file, Paper decision)
     {

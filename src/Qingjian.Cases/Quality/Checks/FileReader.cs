@@ -17,7 +17,7 @@ internal sealed class FileReader(
     ElementLaw elements,
     VisitReader visits,
     IOfficers officers,
-    Mandates mandates
+    CaseSteps steps
 )
 {
     /// <summary>Null for a case that the caller may not see.</summary>
@@ -46,7 +46,8 @@ internal sealed class FileReader(
             .ToListAsync(stop);
         var recordIds = evidence.Where(e => e.Origin == "inspection").Select(e => e.OriginId).ToList();
         var records = await db.Inspections.AsNoTracking().Where(r => recordIds.Contains(r.Id)).OrderBy(r => r.StartedAt).ToListAsync(stop);
-        var whole = new WholeFile(file, today, law.Threshold(file.Division, file.Decision?.On ?? today))
+        var history = await db.Steps.AsNoTracking().Where(s => owners.Contains(s.ObjectId)).ToListAsync(stop);
+        var whole = new WholeFile(file, today)
         {
             Evidence = evidence,
             Papers = await db.Set<Paper>()
@@ -55,19 +56,18 @@ internal sealed class FileReader(
                 .OrderBy(p => p.IssuedAt)
                 .ToListAsync(stop),
             Clocks = await db.Set<DeadlineInstance>().AsNoTracking().Where(d => owners.Contains(d.OwnerId)).OrderBy(d => d.OpenedAt).ToListAsync(stop),
-            Steps = await db.Steps.AsNoTracking().Where(s => owners.Contains(s.ObjectId)).ToListAsync(stop),
+            Steps = history,
             Visits = await visits.Of(records, stop),
             Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == file.ThreadId && r.State == InspectionState.Draft).ToListAsync(stop),
             Samples = await db.Set<FieldSample>().AsNoTracking().Where(s => recordIds.Contains(s.InspectionId)).ToListAsync(stop),
             Uncertified = await Uncertified(file, records, stop),
-            Lapsed = law.Lapsed(file)?.Message,
             PublishBy =
                 file.Decision is { } decision && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
                     ? limit.End
                     : null,
             RequiredFactors = await Required(file, stop),
             Compared = file.Violations().ToDictionary(one => one.Number, one => law.Compared(file, one, file.FirstDecision()?.On ?? today)),
-            Ordered = [.. mandates.Open(file, [], today).Where(each => each is { Act: null, Kinds.Count: > 0 })],
+            Broken = await steps.Broken(file, history, stop),
             Elements = await elements.Proven(file, evidence, db, stop),
         };
         return whole.Issued("DOC36").Any(proof => proof.CorrectsId is not null)

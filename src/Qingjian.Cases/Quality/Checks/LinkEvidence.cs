@@ -10,7 +10,7 @@ internal sealed class LinkEvidence(CaseOffice office, ElementLaw law) : ActOnCas
     /// <param name="Links">Every tick of the table.</param>
     internal sealed record Request(long Version, IReadOnlyList<EvidenceLink> Links) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -11,8 +11,7 @@ namespace Qingjian.Cases.Quality.Checks;
 /// <summary>A case with everything that lies in its file, side tracks included. The checks are pure functions over it.</summary>
 /// <param name="Case">The case.</param>
 /// <param name="Today">Beijing day of the reading.</param>
-/// <param name="Threshold">From which amount a fine is a larger one, on the day of the decision.</param>
-internal sealed record WholeFile(Case Case, DateOnly Today, ThresholdForCase Threshold)
+internal sealed record WholeFile(Case Case, DateOnly Today)
 {
     /// <summary>Without what was excluded.</summary>
     public IReadOnlyList<CaseEvidence> Evidence { get; init; } = [];
@@ -35,9 +34,6 @@ internal sealed record WholeFile(Case Case, DateOnly Today, ThresholdForCase Thr
     /// <summary>Steps that a corrected day of service has shown to be out of their time.</summary>
     public IReadOnlyList<string> Untimely { get; init; } = [];
 
-    /// <summary>Why the act may no longer be punished; null while it may.</summary>
-    public string? Lapsed { get; init; }
-
     /// <summary>Last Beijing day to publish the decision; null without one, or while the calendar does not reach.</summary>
     public DateOnly? PublishBy { get; init; }
 
@@ -50,8 +46,8 @@ internal sealed record WholeFile(Case Case, DateOnly Today, ThresholdForCase Thr
     /// <summary>How the basis of each violation, by its number, stood to the other law on the day of the decision.</summary>
     public IReadOnlyDictionary<int, LawComparison?> Compared { get; init; } = new Dictionary<int, LawComparison?>();
 
-    /// <summary>The bureau's own penalties that an article orders, and that are neither imposed nor forgone with a reason.</summary>
-    public IReadOnlyList<Mandate> Ordered { get; init; } = [];
+    /// <summary>The rules of its steps that it breaks.</summary>
+    public IReadOnlyList<BrokenRule> Broken { get; init; } = [];
 
     /// <summary>The file of the case whose penalty decision is evidence here: the first fine behind a daily one.</summary>
     public WholeFile? Earlier { get; init; }
@@ -69,6 +65,9 @@ internal sealed record WholeFile(Case Case, DateOnly Today, ThresholdForCase Thr
                 Samples = [.. Earlier.Samples.Concat(Samples).DistinctBy(sample => sample.Id)],
                 Earlier = null,
             };
+
+    /// <summary>A penalty was decided here, so what it breaks is a fatal defect.</summary>
+    public bool IsPenalised => Case.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
     /// <summary>The papers of some codes, whoever's they are.</summary>
     public IEnumerable<Paper> Issued(params string[] codes) => Papers.Where(paper => codes.Contains(paper.Code));

@@ -117,7 +117,7 @@ internal sealed class CaseTally : IScoped
             .OfType<FineAssessment>()
             .Select(each => each.TableId.Length > 0 ? each.Suggested : null)
             .ToList();
-        Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(), file.Decision?.Penalty.Fine);
+        Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, file.Decision?.Penalty.Fine?.Yuan);
 
         var (reported, reviewed) = (DayOf(file.Report?.At), DayOf(file.Review?.At));
         FilingDays = Days(file.FoundOn, FiledOn);

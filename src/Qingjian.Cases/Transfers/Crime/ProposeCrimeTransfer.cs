@@ -21,17 +21,37 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office) : ActOnCase<Propos
 
     protected override bool AfterArchive => true;
 
-    protected override async Task<bool> Useful(CaseWork work) => !OnDemand.Contains(work.Case.State) || await TransferDemand.OpenOn(work) is not null;
-
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        (await Useful(work) ? null : Refusal.Of("case-state", $"案件已经终结；检察院建议移送的，请先登记检察意见（{TransferDemand.Article}）。"))
-        ?? (await work.Uncertified()).Under($"{TransferLaw.Crimes}第五条")
-        ?? (
-            (await work.Tracks()).Any(track => track is CrimeTransfer earlier && earlier.Stands())
-                ? Refusal.Of("transfer-open", "本案已有涉嫌犯罪移送，请在该移送中继续办理。")
-            : (await work.Evidence()).Count == 0 ? Refusal.Of("no-evidence", $"须有合法证据证明有涉嫌犯罪的事实（{TransferLaw.Link}第五条）。请先登记证据。")
-            : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "case-state",
+                Lawful,
+                "案件已经终结的，有检察院建议移送的意见",
+                TransferDemand.Article,
+                async it => OnDemand.Contains(it.Case.State) && await TransferDemand.OpenOn(it) is null,
+                "案件已经终结；检察院建议移送的，请先登记检察意见。"
+            )
+            {
+                Hides = true,
+            },
+            .. CaseRules.Officers.Select(rule => rule with { Article = $"{TransferLaw.Crimes}第五条" }),
+            new(
+                "transfer-open",
+                Lawful,
+                "还没有移送涉嫌犯罪",
+                "",
+                async it => (await it.Tracks()).Any(track => track is CrimeTransfer earlier && earlier.Stands()),
+                "本案已有涉嫌犯罪移送，请在该移送中继续办理。"
+            ),
+            new(
+                "no-evidence",
+                Lawful,
+                "有合法证据证明有涉嫌犯罪的事实",
+                $"{TransferLaw.Link}第五条",
+                async it => (await it.Evidence()).Count == 0,
+                "须有合法证据证明有涉嫌犯罪的事实。请先登记证据。"
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

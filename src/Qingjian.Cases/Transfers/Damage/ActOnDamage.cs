@@ -45,8 +45,8 @@ internal abstract class ActOnDamage<TAsk>(CaseOffice office, FileStore files, Da
         return null;
     }
 
-    protected static Refusal? NoAmount(decimal yuan) =>
-        yuan is < 0 or > 1_000_000_000_000m || decimal.Round(yuan, 2) != yuan
+    protected static Refusal? NoAmount(Money amount) =>
+        amount.Yuan is < 0 or > 1_000_000_000_000m || !amount.IsWholeFen
             ? Refusal.OfField("damage-amount", "amount", "金额以元为单位，不能为负数或者超过一万亿，最多两位小数。")
             : null;
 }

@@ -9,13 +9,13 @@ internal sealed class AppraiseDamage(CaseOffice office, FileStore files) : ActOn
         long Version,
         [Asks("出具日期")] DateOnly On,
         [Asks("鉴定评估机构（专家）和结论", Most = 4000)] string Text,
-        [Asks("损害数额（元）")] decimal Amount,
+        [Asks("损害数额（元）")] Money Amount,
         [Asks("鉴定评估报告或者专家意见")] IReadOnlyList<string> FileIds
     ) : IDamageNote;
 
     protected override Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
     {
-        claim.Appraised = new Money(request.Amount);
+        claim.Appraised = request.Amount;
         return Task.FromResult(NoAmount(request.Amount));
     }
 }

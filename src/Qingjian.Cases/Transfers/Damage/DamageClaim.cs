@@ -112,7 +112,7 @@ internal sealed class DamageClaim : SideTrack, ILiving<DamageState>, IHoldsFiles
     public bool Enforceable() => Has(DamageStep.Confirmation) || Has(DamageStep.Judgment);
 
     /// <summary>Yuan.</summary>
-    public decimal Unpaid() => Math.Max(0, (Owed?.Yuan ?? 0) - Paid.Yuan);
+    public Money Unpaid() => (Owed ?? Money.Zero).Beyond(Paid);
 
     public IEnumerable<string> Files() => Entries.SelectMany(entry => entry.Files).Select(file => file.Id);
 

@@ -8,26 +8,26 @@ internal sealed class PayDamage(CaseOffice office, FileStore files) : ActOnDamag
     internal sealed record Request(
         long Version,
         [Asks("缴纳日期")] DateOnly On,
-        [Asks("金额（元）")] decimal Amount,
+        [Asks("金额（元）")] Money Amount,
         [Asks("票据号")] string Receipt,
         [Asks("票据", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IDamageNote
     {
-        string IDamageNote.Text => $"{PaperWords.Figures(new Money(Amount))}元，票据号{Receipt.Trim()}";
+        string IDamageNote.Text => $"{PaperWords.Figures(Amount)}元，票据号{Receipt.Trim()}";
     }
 
-    protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(track.Unpaid() > 0);
+    protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(track.Unpaid() > Money.Zero);
 
     protected override Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
     {
         var why = NoAmount(request.Amount)
             ?? (
-                request.Amount > 0 && request.Amount <= claim.Unpaid()
+                request.Amount > Money.Zero && request.Amount <= claim.Unpaid()
                     ? null
-                    : Refusal.OfField("damage-amount", "amount", $"金额应大于零，且不超过未缴的{PaperWords.Figures(new Money(claim.Unpaid()))}元。")
+                    : Refusal.OfField("damage-amount", "amount", $"金额应大于零，且不超过未缴的{PaperWords.Figures(claim.Unpaid())}元。")
             );
         if (why is null)
-            claim.Paid = new(claim.Paid.Yuan + request.Amount);
+            claim.Paid += request.Amount;
         return Task.FromResult(why);
     }
 }

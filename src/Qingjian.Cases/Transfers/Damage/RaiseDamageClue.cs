@@ -12,7 +12,7 @@ internal sealed class RaiseDamageClue(CaseOffice office) : ActOnCase<RaiseDamage
         [Asks("赔偿义务人", Optional = true, Hint = "不填为本案当事人")] string? Liable
     ) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.NotHandler());
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];
 
     protected override Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -9,8 +9,8 @@ internal sealed class ReportPerformance(CaseOffice office, FileStore files) : Ac
         Task.FromResult(
             work.NotHandler()
                 ?? (
-                    track.Unpaid() > 0
-                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(new Money(track.Unpaid()))}元未缴清，不能提请验收（{DamageLife.Rules}）。")
+                    track.Unpaid() > Money.Zero
+                        ? Refusal.Of("unpaid", $"赔偿金尚有{PaperWords.Figures(track.Unpaid())}元未缴清，不能提请验收（{DamageLife.Rules}）。")
                         : null
                 )
         );

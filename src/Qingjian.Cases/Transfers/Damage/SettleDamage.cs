@@ -6,7 +6,7 @@ internal sealed record DamageTerms(
     long Version,
     [Asks("签订或者生效日期")] DateOnly On,
     [Asks("主要内容", Most = 4000)] string Text,
-    [Asks("应缴赔偿金（元）", Hint = "只须修复的填 0")] decimal Amount,
+    [Asks("应缴赔偿金（元）", Hint = "只须修复的填 0")] Money Amount,
     [Asks("修复内容", Optional = true, Most = 2000, Hint = "只须赔偿的留空")] string? Repair,
     [Asks("履行期限", Optional = true, Hint = "有赔偿金或者修复内容的必须填写")] DateOnly? PerformBy,
     [Asks("协议或者裁判文书")] IReadOnlyList<string> FileIds
@@ -20,12 +20,12 @@ internal abstract class SettleDamage(CaseOffice office, FileStore files, DamageS
 
     protected override Task<Refusal?> Follow(DamageClaim claim, DamageTerms request, CaseWork work)
     {
-        (claim.Owed, claim.PerformBy) = (new Money(request.Amount), request.PerformBy);
+        (claim.Owed, claim.PerformBy) = (request.Amount, request.PerformBy);
         claim.Repair = Typed.Optional(request.Repair);
         return Task.FromResult(
             NoAmount(request.Amount)
                 ?? (
-                    request.Amount == 0 && claim.Repair is null ? Nothing(claim)
+                    request.Amount == Money.Zero && claim.Repair is null ? Nothing(claim)
                     : request.PerformBy >= request.On ? null
                     : Refusal.OfField("perform-by", "performBy", "请填写履行期限，不早于签订或者生效日期。")
                 )

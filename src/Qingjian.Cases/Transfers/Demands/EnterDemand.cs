@@ -19,16 +19,32 @@ internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Req
     // A penalty in the place of a transfer is found when the file is long closed.
     protected override bool AfterArchive => true;
 
-    protected override async Task<bool> Useful(CaseWork work) => await Not(work) is null;
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        (work.Caller.IsOutside ? null : work.NotHandler())
-        ?? (
-            await TransferDemand.OpenOn(work) is not null ? Refusal.Of("demand-open", $"本案已有建议移送的检察意见，正在办理（{TransferDemand.Article}）。")
-            : (await work.Tracks()).Any(track => track is CrimeTransfer { DeliveredAt: not null } crime && crime.Stands())
-                ? Refusal.Of("transferred-already", $"本案已经移送公安机关；对不立案有异议的，进行立案监督（{TransferLaw.Link}第十五条）。")
-            : null
-        );
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.Handler.When(it => !it.Caller.IsOutside) with
+            {
+                OfCaller = true,
+                Condition = "由检察人员提出，或者由本案的承办人登记",
+            },
+            new(
+                "demand-open",
+                Lawful,
+                "没有正在办理的检察意见",
+                TransferDemand.Article,
+                async it => await TransferDemand.OpenOn(it) is not null,
+                "本案已有建议移送的检察意见，正在办理。"
+            ),
+            new(
+                "transferred-already",
+                Lawful,
+                "还没有移送公安机关",
+                $"{TransferLaw.Link}第十五条",
+                async it => (await it.Tracks()).Any(track => track is CrimeTransfer { DeliveredAt: not null } crime && crime.Stands()),
+                "本案已经移送公安机关；对不立案有异议的，进行立案监督。"
+            ),
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

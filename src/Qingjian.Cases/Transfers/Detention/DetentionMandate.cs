@@ -26,7 +26,7 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
             [
                 new(Step, CaseText.Article(ground.Source), "proposeDetention", "请提请移送；确实不适用的，由承办人“说明不移送拘留的理由”。")
                 {
-                    StrictOnly = !Released.Contains(ground.Code),
+                    BoundByField = Released.Contains(ground.Code),
                     Later = file.Decision is null,
                 },
             ]

@@ -23,37 +23,92 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/detention-grounds", Choices).Requires(Duty.ReadCases);
 
-    protected override async Task<Refusal?> Not(CaseWork work)
-    {
-        if (await work.Uncertified() is { } unfit)
-            return unfit;
-        var tracks = await work.Tracks();
-        if (tracks.Any(track => track is DetentionTransfer earlier && earlier.Stands()))
-            return Refusal.Of("transfer-open", "本案已有行政拘留移送，请在该移送中继续办理。");
-        if (tracks.Any(track => track is CrimeTransfer crime && crime.Stands()))
-            return Refusal.Of("is-crime", $"本案已作为涉嫌犯罪移送；尚不构成犯罪的才移送行政拘留（{TransferLaw.Detention}第二条）。");
-        if (await TransferDemand.OpenOn(work) is { } demand)
-            return demand.Forbids("以行政拘留代替");
-        return (await hints.Of(work.Case, work.Stop)).Open.Count > 0
-            ? Refusal.Of("crime-hint-open", $"本案有涉嫌犯罪的提示，请先移送涉嫌犯罪，或者写明理由认定不涉嫌犯罪（{TransferLaw.Detention}第二条）。")
-            : null;
-    }
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new(
+                "transfer-open",
+                Lawful,
+                "还没有移送行政拘留",
+                "",
+                async it => (await it.Tracks()).Any(track => track is DetentionTransfer earlier && earlier.Stands()),
+                "本案已有行政拘留移送，请在该移送中继续办理。"
+            ),
+            new(
+                "is-crime",
+                Lawful,
+                "没有作为涉嫌犯罪移送",
+                $"{TransferLaw.Detention}第二条",
+                async it => (await it.Tracks()).Any(track => track is CrimeTransfer crime && crime.Stands()),
+                "本案已作为涉嫌犯罪移送；尚不构成犯罪的才移送行政拘留。"
+            ),
+            new("transfer-demanded", Lawful, "检察院没有建议移送涉嫌犯罪", TransferDemand.Article, async it =>
+                (await TransferDemand.OpenOn(it))?.Forbids("以行政拘留代替")
+            ),
+            new(
+                "crime-hint-open",
+                Lawful,
+                "涉嫌犯罪的提示已经处理",
+                $"{TransferLaw.Detention}第二条",
+                async it => (await hints.Of(it.Case, it.Stop)).Open.Count > 0,
+                "本案有涉嫌犯罪的提示，请先移送涉嫌犯罪，或者写明理由认定不涉嫌犯罪。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "no-ground",
+                Lawful,
+                "按行为发生时的法律应当拘留",
+                $"{TransferLaw.Penalties}第十七条",
+                it => Ground(it.Case, it.Ask) is null,
+                "本案的案由在行为发生时不属于这一情形；依法应当拘留的才移送。"
+            )
+            {
+                Field = "ground",
+            },
+            new("no-order-refused", Lawful, "以拒不执行为条件的，已经责令并经复查", "", it =>
+                Ground(it.Case, it.Ask) is { AfterOrder: true } ground && !it.Case.Defied()
+                    ? $"须先送达责令文书，并经复查发现拒不执行（{CaseText.Article(ground.Source)}）。"
+                    : null
+            )
+            {
+                Field = "ground",
+            },
+            new(
+                "is-crime",
+                Lawful,
+                "经核查尚不构成犯罪",
+                $"{TransferLaw.Detention}第二条",
+                it => !it.Ask.NoCrime,
+                "尚不构成犯罪的才移送行政拘留。涉嫌犯罪的，请移送涉嫌犯罪。"
+            )
+            {
+                Field = "noCrime",
+            },
+            new(
+                "before-decision",
+                Lawful,
+                "在处罚决定以前移送的，写明理由",
+                $"{TransferLaw.Detention}第二条",
+                it => it.Case.Decision is not { NoPenalty: false } && string.IsNullOrWhiteSpace(it.Ask.Early),
+                "通常应在作出处罚决定后移送。确需先行移送的，请写明理由。"
+            )
+            {
+                Field = "early",
+            },
+        ];
+
+    private DetentionGround? Ground(Case file, Request request) => Open(law, causes, file).FirstOrDefault(each => each.Code == request.Ground);
 
     protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Propose(work, request));
 
     private Refusal? Propose(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (Open(law, causes, file).FirstOrDefault(each => each.Code == request.Ground) is not { } ground)
-            return Refusal.OfField("no-ground", "ground", $"本案的案由在行为发生时不属于这一情形；依法应当拘留的才移送（{TransferLaw.Penalties}第十七条）。");
-        var basis = CaseText.Article(ground.Source);
-        if (ground.AfterOrder && !file.Defied())
-            return Refusal.OfField("no-order-refused", "ground", $"须先送达责令文书，并经复查发现拒不执行（{basis}）。");
-        if (!request.NoCrime)
-            return Refusal.OfField("is-crime", "noCrime", $"尚不构成犯罪的才移送行政拘留（{TransferLaw.Detention}第二条）。涉嫌犯罪的，请移送涉嫌犯罪。");
-        var early = file.Decision is not { NoPenalty: false };
-        if (early && string.IsNullOrWhiteSpace(request.Early))
-            return Refusal.OfField("before-decision", "early", $"通常应在作出处罚决定后移送（{TransferLaw.Detention}第二条）。确需先行移送的，请写明理由。");
+        var ground = Ground(file, request)!;
+        var (basis, early) = (CaseText.Article(ground.Source), file.Decision is not { NoPenalty: false });
         List<Violation> carrying = [.. file.Punished(file.Decision?.Penalty).Where(one => law.Grounds(one, causes).Any(each => each.Code == ground.Code))];
         var track = new DetentionTransfer
         {

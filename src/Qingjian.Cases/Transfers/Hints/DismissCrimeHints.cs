@@ -5,10 +5,24 @@ namespace Qingjian.Cases.Transfers.Hints;
 /// <summary>认定不涉嫌犯罪: an officer says why the hints that show point to no crime.</summary>
 internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : ActOnCase<Reasoned>(office)
 {
-    protected override async Task<bool> Useful(CaseWork work) => (await hints.Of(work.Case, work.Stop)).Open.Count > 0;
-
-    protected override async Task<Refusal?> Not(CaseWork work) =>
-        work.NotHandler() ?? (await Useful(work) ? null : Refusal.Of("no-crime-hint", "没有待认定的涉嫌犯罪提示。"));
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.Handler with
+            {
+                OfCaller = true,
+            },
+            new(
+                "no-crime-hint",
+                Lawful,
+                "有待认定的涉嫌犯罪提示",
+                "",
+                async it => (await hints.Of(it.Case, it.Stop)).Open.Count == 0,
+                "没有待认定的涉嫌犯罪提示。"
+            )
+            {
+                Hides = true,
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {

@@ -24,7 +24,22 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
         [Asks("重污染天气预警期间超标排放", Optional = true)] bool InAlert = false
     ) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => Task.FromResult(work.NotHandler());
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "metal-figures",
+                Lawful,
+                "重金属的种类、浓度和排放限值一并填写",
+                "",
+                it => it.Ask is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Least }),
+                "重金属的种类、浓度和排放限值须一并填写，限值须大于零。"
+            )
+            {
+                Field = "limit",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
@@ -39,8 +54,6 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
         ];
         if (Array.Find(numbers, each => each.Figure is < 0 or > Most).Field is { } field)
             return Refusal.OfField("figure-range", field, "数值不能为负数，也不能超过一万亿，请核对。");
-        if (request is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Least }))
-            return Refusal.OfField("metal-figures", "limit", "重金属的种类、浓度和排放限值须一并填写，限值须大于零。");
         var figures = new CrimeFigures
         {
             Tonnes = request.Tonnes,

@@ -15,27 +15,50 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         [Asks("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
     ) : IAsk;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("not-ordered", Lawful, "报送事由是本案应当报送而尚未报送的处罚", "", async it =>
+                it.Ask.Decides is { } by && !(await Owed(it.Work)).Exists(each => each.By == by)
+                    ? $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送的不选这一项。"
+                    : null
+            )
+            {
+                Field = "decides",
+            },
+            new("wrong-recipient", Lawful, "须报政府批准的，受移送机关是人民政府", "", async it =>
+                it.Ask.Decides == ImposedBy.Government && !Referral.IsGovernment(it.Ask.Recipient.Trim())
+                    ? $"本案须{await StepOf(it.Work, it.Ask)}，受移送机关应当是有批准权的人民政府，请核对。"
+                    : null
+            )
+            {
+                Field = "recipient",
+            },
+            new(
+                "transferred-already",
+                Lawful,
+                "其他机关移送来的案件，有上级指定管辖才再移送",
+                $"{TransferLaw.Penalties}第十六条",
+                async it =>
+                    Typed.Optional(it.Ask.Designation) is null
+                    && await StepOf(it.Work, it.Ask) is ""
+                    && await it.Work.Db.Clues.AnyAsync(
+                        clue => clue.Id == it.Case.ClueId && clue.SourceCode == "dept_transfer" && clue.SourceSubcode != "third_party",
+                        it.Work.Stop
+                    ),
+                "本案是其他机关移送来的，不得再自行移送；对管辖有异议的，报请共同的上一级指定管辖。"
+            )
+            {
+                Field = "designation",
+            },
+        ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
         var designation = Typed.Optional(request.Designation);
-        if (!(await StepOf(work, request)).Try(out var step, out var why))
-            return why;
-        if (
-            designation is null
-            && step.Length == 0
-            && await work.Db.Clues.AnyAsync(
-                clue => clue.Id == file.ClueId && clue.SourceCode == "dept_transfer" && clue.SourceSubcode != "third_party",
-                work.Stop
-            )
-        )
-            return Refusal.OfField(
-                "transferred-already",
-                "designation",
-                $"本案是其他机关移送来的，不得再自行移送；对管辖有异议的，报请共同的上一级指定管辖（{TransferLaw.Penalties}第十六条）。"
-            );
+        var step = await StepOf(work, request);
         var track = new Referral
         {
             Sender = file.Agency.Name,
@@ -52,19 +75,24 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
     }
 
     // The ordered referral that it is; empty for none. After the decision the recipient tells, and a program that cannot say means the next one.
-    private async Task<Outcome<string>> StepOf(CaseWork work, Request request)
+    private async Task<string> StepOf(CaseWork work, Request request)
     {
-        var (file, government) = (work.Case, Referral.IsGovernment(request.Recipient.Trim()));
-        var penalty = file.Decision?.Penalty ?? file.Notice?.Penalty ?? file.Report?.Proposed;
-        var owed = ReferralMandate.Owed(law, file, penalty, await work.Tracks(), work.Today).ToList();
-        if (request.Decides is not { } by)
-            return file.Decision is null || request.ToBureau || (work.Strict && !government)
-                ? ""
-                : owed.Find(each => (each.By == ImposedBy.Government) == government)?.Referred.Step ?? "";
-        if (owed.Find(each => each.By == by) is not { } meant)
-            return Refusal.OfField("not-ordered", "decides", $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送的不选这一项。");
-        if (by == ImposedBy.Government && !government)
-            return Refusal.OfField("wrong-recipient", "recipient", $"本案须{meant.Referred.Step}，受移送机关应当是有批准权的人民政府，请核对。");
-        return meant.Referred.Step;
+        var (government, owed) = (Referral.IsGovernment(request.Recipient.Trim()), await Owed(work));
+        if (request.Decides is { } by)
+            return owed.First(each => each.By == by).Referred.Step;
+        return work.Case.Decision is null || request.ToBureau || (work.Db.Strict && !government)
+            ? ""
+            : owed.Find(each => (each.By == ImposedBy.Government) == government)?.Referred.Step ?? "";
     }
+
+    private async Task<List<OwedReferral>> Owed(CaseWork work) =>
+        [
+            .. ReferralMandate.Owed(
+                law,
+                work.Case,
+                work.Case.Decision?.Penalty ?? work.Case.Notice?.Penalty ?? work.Case.Report?.Proposed,
+                await work.Tracks(),
+                work.Today
+            ),
+        ];
 }

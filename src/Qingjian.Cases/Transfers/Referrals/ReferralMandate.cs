@@ -17,7 +17,6 @@ internal sealed class ReferralMandate(CaseLaw law) : IMandate
         )
         {
             Kinds = each.Kinds,
-            StrictOnly = true,
             Later = file.Decision is null,
         };
 

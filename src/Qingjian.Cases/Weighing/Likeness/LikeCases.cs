@@ -103,9 +103,9 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
                 var penalty = each.Decision.Penalty;
                 var fine =
                     imported && !each.Decision.NoPenalty ? penalty.Fine
-                    : penalty.Fine is null || penalty.PardonOf(1) is not null ? 0
+                    : penalty.Fine is null || penalty.PardonOf(1) is not null ? Money.Zero
                     : penalty.FineFor(1);
-                return Compare(each.Decision.Number, imported ? LikeOrigin.Imported : LikeOrigin.House, $"/cases/{each.Id}", fine, traits);
+                return Compare(each.Decision.Number, imported ? LikeOrigin.Imported : LikeOrigin.House, $"/cases/{each.Id}", fine?.Yuan, traits);
             })
             .DistinctBy(each => each.Name)
             .ToList();

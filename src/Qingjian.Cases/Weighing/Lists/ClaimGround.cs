@@ -20,7 +20,24 @@ internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing we
 
     internal sealed record Shown(string ConditionId, string Note, IReadOnlyList<string> EvidenceIds);
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, .. CaseRules.Officers];
+
+    protected override IEnumerable<RuleHeading> ResultRules => ConditionRules;
+
+    private sealed record Claimed(string Article, ConditionFit Condition, string Note, int Pieces, bool OnFile);
+
+    private static readonly Rule<Claimed>[] ConditionRules =
+    [
+        new("condition-unmet", Lawful, "案卷的记载不与清单事项的条件相反", "", it =>
+            it.Condition.Met == false ? $"不符合{it.Article}的条件“{it.Condition.Text}”：{it.Condition.By!.Said}。记载有误的，请先更正。" : null
+        ),
+        new("condition-unproven", Lawful, "清单事项的每个条件都有本案证据证明", "", it =>
+            !it.OnFile || (it.Condition.Met is null && it.Pieces == 0)
+                ? $"{it.Article}的条件“{it.Condition.Text}”须有本案证据证明（如{it.Condition.Proof}），请登记并选定证据。"
+                : null
+        ),
+        new("too-long", Lawful, $"每个条件的说明不超过{LongestNote}字", "", it => it.Note.Length > LongestNote, $"说明不能超过{LongestNote}字，请缩短。"),
+    ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
@@ -35,20 +52,8 @@ internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing we
         {
             var given = request.Proofs.FirstOrDefault(each => each.ConditionId == condition.Id);
             var (note, evidence) = (given?.Note.Trim() ?? "", given?.EvidenceIds ?? []);
-            if (condition.Met == false)
-                return Refusal.OfField(
-                    "condition-unmet",
-                    condition.Id,
-                    $"不符合{item.Article}的条件“{condition.Text}”：{condition.By!.Said}。记载有误的，请先更正。"
-                );
-            if (!evidence.All(onFile.Contains) || (condition.Met is null && evidence.Count == 0))
-                return Refusal.OfField(
-                    "condition-unproven",
-                    condition.Id,
-                    $"{item.Article}的条件“{condition.Text}”须有本案证据证明（如{condition.Proof}），请登记并选定证据。"
-                );
-            if (note.Length > LongestNote)
-                return Refusal.OfField("too-long", condition.Id, $"说明不能超过{LongestNote}字，请缩短。");
+            if (await work.Check(ConditionRules, new(item.Article, condition, note, evidence.Count, evidence.All(onFile.Contains))) is { } unmet)
+                return Refusal.OfField(unmet.Code, condition.Id, unmet.Message);
             shown.Add(new(condition.Text, note.Length > 0 ? note : condition.By?.Said ?? "", [.. evidence.Union(condition.By?.EvidenceIds ?? [])]));
         }
         work.Db.RemoveRange((await CaseGround.Of(work, one)).Where(each => each.ItemId == item.Id));

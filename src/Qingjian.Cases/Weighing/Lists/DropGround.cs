@@ -13,7 +13,7 @@ internal sealed class DropGround(CaseOffice office) : ActOnCase<DropGround.Reque
 
     protected override async Task<bool> Useful(CaseWork work) => (await CaseGround.Of(work)).Count > 0;
 
-    protected override Task<Refusal?> Not(CaseWork work) => work.Uncertified();
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -31,7 +31,7 @@ internal static class LoadCalendarYear
 
     public static void Map(RouteGroupBuilder calendar)
     {
-        calendar.MapPost("/", Handle).Requires(Duty.ManageSettings).ForWholeInstallation(released: true);
+        calendar.MapPost("/", Handle).Requires(Duty.ManageSettings).ForWholeInstallation();
         calendar.MapPost("/preview", Preview).Requires(Duty.ManageSettings).WithSummary("载入之前看日历文件读成了什么");
     }
 

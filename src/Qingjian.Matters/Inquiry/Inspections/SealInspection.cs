@@ -8,11 +8,33 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Strict">Refuses an interview that ends after the inspection, and a checklist that is not answered.</param>
-    internal sealed record Request(long Version, bool Strict = false) : IAsk;
+    internal sealed record Request(long Version, bool Strict = false) : IAsk, IStrictAsk;
 
     internal sealed record Answer(string Sha256);
 
     internal sealed record Readiness(IReadOnlyList<SealCheck.Fault> Faults);
+
+    // Its refusal lists all that the record lacks, so that the officers see it at once.
+    private static readonly Rule<(Inspection Record, IReadOnlyList<InspectionPhoto> Photos, DateTimeOffset Now)> Checklist = new(
+        "record-incomplete",
+        AddedLater,
+        "检查清单已经答完",
+        "",
+        it =>
+            SealCheck.Of(it.Record, it.Photos, it.Now) is var all && all.Count > SealCheck.Of(it.Record, it.Photos, it.Now, false).Count
+                ? SealCheck.AsRefusal(all)
+                : null
+    )
+    {
+        BoundByField = true,
+    };
+
+    private static readonly Rule<Inspection> Interviews = new("record-incomplete", AddedLater, "询问不晚于检查结束", "", record =>
+        SealCheck.AsRefusal([.. SealCheck.LateInterviews(record)])
+    )
+    {
+        BoundByField = true,
+    };
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Duty.ReadClues);
 
@@ -30,7 +52,10 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
     public override Refusal? Closed(Inspection thing) => thing.Closed();
 
     public override async Task<Refusal?> Not(Inspection thing, Work work) =>
-        thing.NotOfCrew(work.Caller) ?? thing.Closed() ?? await Lacks(thing, work, checklist: work.Strict);
+        thing.NotOfCrew(work.Caller)
+        ?? thing.Closed()
+        ?? await work.Check([Checklist], (thing, await db.Photos(thing.Id, work.Stop), work.Now))
+        ?? await Lacks(thing, work, checklist: false);
 
     /// <summary>What stands in the way whoever seals it.</summary>
     public async Task<Refusal?> Lacks(Inspection thing, Work work, bool checklist = true) =>
@@ -38,12 +63,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
         ?? await Unqualified(thing, work.Stop)
         ?? await OnePlaceAtATime.Overlap(db, thing.Id, thing.LeadPersonId, thing.SecondPersonId, thing.StartedAt, thing.EndedAt!.Value, work.Stop);
 
-    public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work) =>
-        (
-            ask.Strict || work.Strict
-                ? SealCheck.AsRefusal([.. SealCheck.Of(thing, await db.Photos(thing.Id, work.Stop), work.Now), .. SealCheck.LateInterviews(thing)])
-                : null
-        ) ?? await Seal(thing, work);
+    public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work) => await work.Check([Interviews], thing) ?? await Seal(thing, work);
 
     /// <summary>Seals a record that lacks nothing.</summary>
     public async Task<Refusal?> Seal(Inspection thing, Work work)

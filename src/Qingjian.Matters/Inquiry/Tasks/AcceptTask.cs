@@ -7,7 +7,7 @@ internal sealed class AcceptTask(MattersDb db) : ActOn<FieldTask, Plain>
     {
         if ((thing.NotOfCrew(work.Caller) ?? thing.StepFault(work.Caller)) is { } why)
             return why;
-        return work.Strict && (await db.StandingRecusals(thing.EnterpriseId, work.Stop)).Against(thing) is { } recusal
+        return (await db.StandingRecusals(thing.EnterpriseId, work.Stop)).Against(thing) is { } recusal
             ? Refusal.Of("officer-recused", $"{recusal.Name}已申报对这家企业回避，请派发人改派。")
             : null;
     }

@@ -8,6 +8,18 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
 {
     private static readonly string[] Fields = ["lead", "second"];
 
+    private static readonly Rule<bool> OneWrites = new(
+        "crew-cannot-write",
+        AddedLater,
+        "两人中有一人能够制作笔录",
+        "",
+        bothUnable => bothUnable,
+        $"两人都{RecordWriters.Lacking}。请更换一人，或者请管理员给其中一人加上这个岗位。"
+    )
+    {
+        Field = "second",
+    };
+
     public static string Lacks(IEnumerable<TaskDevice> devices) => $"没有{string.Join("、", devices.Select(each => each.Name))}的操作资格";
 
     /// <summary>Lets the task name these kinds of device; null leaves those it has.</summary>
@@ -32,8 +44,8 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
             if (task.Devices.Count > 0 && !task.Devices.Any(device => held[member.PersonId].Contains(device.Code)))
                 return Refusal.OfField("device-unqualified", field, $"{member.Name}{Lacks(task.Devices)}，请另选一人。");
         }
-        if (db.Strict && (await holders.UnableToWriteRecords(stop)).IsSupersetOf(people))
-            return Refusal.OfField("crew-cannot-write", "second", $"两人都{RecordWriters.Lacking}。请更换一人，或者请管理员给其中一人加上这个岗位。");
+        if (db.CheckNow([OneWrites], (await holders.UnableToWriteRecords(stop)).IsSupersetOf(people)) is { } unable)
+            return unable;
         var unmanned = task.Devices.Where(device => !people.Exists(person => held[person].Contains(device.Code))).ToList();
         return unmanned.Count == 0 ? null : Refusal.OfField("device-unqualified", "second", $"两人都{Lacks(unmanned)}，请更换一人。");
     }

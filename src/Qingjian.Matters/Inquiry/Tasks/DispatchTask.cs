@@ -25,7 +25,7 @@ internal sealed class DispatchTask(
     /// <param name="Partners">People of other units who come along: another bureau, police, market regulation.</param>
     /// <param name="Samplers">The sampling team.</param>
     /// <param name="Devices">Codes of the kinds of device that the visit needs; null leaves those of the task.</param>
-    /// <param name="Strict">An officer whose training has lapsed or who is lent out is refused; so he is wherever the task needs a device.</param>
+    /// <param name="Strict">Has no effect any more: what it asked for binds every caller.</param>
     internal sealed record Request(
         long Version,
         string Lead,
@@ -54,11 +54,11 @@ internal sealed class DispatchTask(
             Typed.Text(ask.Partners) is { Length: > 0 } others ? others : null,
             Typed.Text(ask.Samplers) is { Length: > 0 } team ? team : null
         );
-        return fitness.Need(thing, ask.Devices) ?? await Send(thing, ask.Lead, ask.Second, ask.VisitOn, ask.Instruction, ask.Strict, work);
+        return fitness.Need(thing, ask.Devices) ?? await Send(thing, ask.Lead, ask.Second, ask.VisitOn, ask.Instruction, work);
     }
 
     /// <summary>Names the two officers and approves their visit.</summary>
-    internal async Task<Refusal?> Send(FieldTask thing, string lead, string second, DateOnly? visitOn, string? instruction, bool strict, Work work)
+    internal async Task<Refusal?> Send(FieldTask thing, string lead, string second, DateOnly? visitOn, string? instruction, Work work)
     {
         var day = visitOn ?? work.Today;
         if (day < work.Today)
@@ -69,7 +69,7 @@ internal sealed class DispatchTask(
             return full;
         if (!(await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Stop)).Try(out var crew, out var why))
             return why;
-        if ((strict || work.Strict || thing.Devices.Count > 0) && await fitness.Refuse(thing, crew, day, work.Stop) is { } unfit)
+        if (await fitness.Refuse(thing, crew, day, work.Stop) is { } unfit)
             return unfit;
         foreach (var (field, member) in new[] { ("lead", crew[0]), ("second", crew[1]) })
             if (await db.IsSealedFrom(thing.Id, member.PersonId, work.Stop))

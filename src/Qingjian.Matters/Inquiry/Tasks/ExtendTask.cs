@@ -8,20 +8,35 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
     /// <param name="Reason">Why.</param>
     internal sealed record Request(long Version, DateTimeOffset Until, string Reason) : IAsk, IReasoned;
 
+    private static readonly Rule<(FieldTask Task, DateTimeOffset Until, DateTimeOffset Now)>[] Rules =
+    [
+        new(
+            "extension-backwards",
+            Lawful,
+            "延期后的期限晚于现在和原期限",
+            "",
+            it => it.Until <= it.Now || it.Until <= it.Task.StepDue,
+            "延期后的期限须晚于现在和原期限。"
+        )
+        {
+            Field = "until",
+        },
+        new("complaint-beyond-outer", AddedLater, "不晚于来源平台的期限", "", it =>
+            it.Task is { OuterDueAt: { } last } thing && last > it.Now && it.Until > last
+                ? $"不能晚于{thing.OuterChannel}的期限（{OuterLimit.Moment(last)}）。请先在举报件上登记热线延期。"
+                : null
+        )
+        {
+            Field = "until",
+        },
+    ];
+
     public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.OwnTask(work.Caller));
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (ask.Until <= work.Now || ask.Until <= thing.StepDue)
-            return Task.FromResult<Refusal?>(Refusal.OfField("extension-backwards", "until", "延期后的期限须晚于现在和原期限。"));
-        if (work.Strict && thing.OuterDueAt is { } last && last > work.Now && ask.Until > last)
-            return Task.FromResult<Refusal?>(
-                Refusal.OfField(
-                    "complaint-beyond-outer",
-                    "until",
-                    $"不能晚于{thing.OuterChannel}的期限（{OuterLimit.Moment(last)}）。请先在举报件上登记热线延期。"
-                )
-            );
+        if (work.CheckNow(Rules, (thing, ask.Until, work.Now)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         (thing.StepDue, thing.UncappedDue) = (ask.Until, null);
         if (thing.FeedbackBy < ask.Until)
             thing.FeedbackBy = ask.Until;

@@ -28,7 +28,7 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         if (same && (ask.VisitOn ?? thing.VisitOn) == thing.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
         var (before, day) = (string.Join("、", thing.Crew.Select(member => member.Name)), thing.VisitOn);
-        if ((fitness.Need(thing, ask.Devices) ?? await dispatch.Send(thing, ask.Lead, ask.Second, ask.VisitOn, null, ask.Strict, work)) is { } why)
+        if ((fitness.Need(thing, ask.Devices) ?? await dispatch.Send(thing, ask.Lead, ask.Second, ask.VisitOn, null, work)) is { } why)
             return why;
         // The state stays, so nothing else gives the new crew, or the new day, its own time to accept.
         if (thing.State == TaskState.Dispatched)

@@ -15,7 +15,7 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
     {
         if (work.Caller.HeadsVisits)
         {
-            if (await dispatch.Send(thing, ask.Lead, ask.Second, ask.Day, null, strict: false, work) is { } refused)
+            if (await dispatch.Send(thing, ask.Lead, ask.Second, ask.Day, null, work) is { } refused)
                 return refused;
             if (thing.State == TaskState.Dispatched)
                 clock.Start(thing, work.Now);

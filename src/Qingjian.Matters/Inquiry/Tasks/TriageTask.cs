@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>研判 (统筹调度): priority, alert mode, limit and what to look at.</summary>
-internal sealed class TriageTask : ActOn<FieldTask, TriageTask.Request>
+internal sealed class TriageTask(MattersDb db) : ActOn<FieldTask, TriageTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Priority">normal, urgent or critical; the latter shorten the steps.</param>
@@ -18,7 +18,7 @@ internal sealed class TriageTask : ActOn<FieldTask, TriageTask.Request>
             return Task.FromResult<Refusal?>(Refusal.OfField("due-past", "dueOn", "办结期限不能早于今天。"));
         work.Because(ask.Instruction);
         // Triage does not take a task out of an alert that is in force.
-        var alert = ask.Alert || (work.Strict && thing.Alert);
+        var alert = ask.Alert || (db.Strict && thing.Alert);
         (thing.Priority, thing.Alert, thing.TriagedBy, thing.Instruction) = (ask.Priority, alert, work.Caller.PersonId, work.Act.Reason);
         thing.DueAt = ask.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         work.Say(

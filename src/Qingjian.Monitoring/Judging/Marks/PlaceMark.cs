@@ -70,11 +70,8 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
             mark.State = part.Late || kind.ReviewNeeded || mark.Doubtful ? MarkState.Waiting : MarkState.Standing;
             if (await RenewsAllowance(mark, kind, outlet, stop) is { } renewed)
             {
-                // For a client of an earlier release it still takes effect, and an officer looks at it afterwards.
                 mark.Doubts = [.. mark.Doubts.Where(doubt => doubt.Code != renewed.Code), renewed];
-                mark.Doubtful = true;
-                if (db.Strict)
-                    mark.State = MarkState.Waiting;
+                (mark.Doubtful, mark.State) = (true, MarkState.Waiting);
             }
             rows.Add(mark);
         }

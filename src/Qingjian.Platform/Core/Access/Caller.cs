@@ -113,8 +113,14 @@ public sealed class CallerContext
     /// <summary>Label of sources that the request is narrowed to: only what belongs to one that bears it is seen. Null for all.</summary>
     public string? Segment { get; set; }
 
-    /// <summary>Whether the statutory guards that came after a release bind the present request.</summary>
+    /// <summary>Whether the rules that were added after a release bind the present request.</summary>
     public bool Strict { get; set; }
+
+    /// <summary>Whether the body of the running action asks for some of them.</summary>
+    internal bool StrictByField { get; set; }
+
+    /// <summary>Notes on those that were broken and did not bind, until a line of the history takes them.</summary>
+    internal List<string> Skipped { get; set; } = [];
 
     /// <summary>Id of the thing whose page the request reads: it is found although it was withdrawn.</summary>
     internal string? OpenedId { get; set; }

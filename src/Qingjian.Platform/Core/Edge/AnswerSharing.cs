@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Rules;
 
 namespace Qingjian.Platform.Edge;
 
@@ -35,7 +36,7 @@ internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
 
     private Request? Of(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method)
-        && http.Request.Headers.ContainsKey(Strictness.Header)
+        && Strictness.AsPages(http)
         && http.RequestServices.GetRequiredService<CallerContext>()
             is { Segment: null, OpenedId: null, Current: { Role: not null, Granted: null, EnterpriseId: null, IsOutside: false, OnlyReports: false } caller }
             ? new(kept, caller, http.RequestServices)

@@ -1,16 +1,23 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
 
-/// <summary>A field of a request that people fill in. From it come the form in the page and the refusal of what is empty, too long or out of bounds.</summary>
+/// <summary>
+/// A field that people fill in. From it come the form in the page and the refusal of what is empty, too long or out of bounds. A field that an entity
+/// stores is declared on the entity's property: requests refer to it by <see cref="AsksAttribute{TEntity}"/>, and imports and corrections read it there.
+/// </summary>
 /// <param name="label">Chinese label, e.g. 来访人.</param>
-[AttributeUsage(AttributeTargets.Parameter)]
-public sealed class AsksAttribute(string label) : Attribute
+[AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
+public class AsksAttribute(string label) : Attribute
 {
+    /// <summary>The limit of a text of several paragraphs.</summary>
+    public const int Paragraphs = 8000;
+
     /// <summary>Chinese label.</summary>
-    public string Label => label;
+    public string Label { get; private set; } = label;
 
     /// <summary>May stay empty.</summary>
     public bool Optional { get; set; }
@@ -43,8 +50,39 @@ public sealed class AsksAttribute(string label) : Attribute
     public string Example { get; set; } = "";
 
     /// <summary>Code of the refusal.</summary>
-    public string Code { get; set; } = "field-unfit";
+    public string Code { get; set; } = Unfit;
+
+    internal const string Unfit = "field-unfit";
+
+    /// <summary>What is declared on a property of an entity.</summary>
+    /// <exception cref="InvalidOperationException">Nothing is.</exception>
+    public static AsksAttribute Of(Type entity, string property) =>
+        entity?.GetProperty(property)?.GetCustomAttribute<AsksAttribute>() ?? throw new InvalidOperationException($"{entity}.{property} has no [Asks].");
+
+    internal virtual AsksAttribute For(string property) => this;
+
+    private protected AsksAttribute Like(AsksAttribute stored)
+    {
+        (Label, Most, From, To) = (Label.Length > 0 ? Label : stored.Label, stored.Most, stored.From, stored.To);
+        (Past, DaysAhead, Phone, Picks) = (stored.Past, stored.DaysAhead, stored.Phone, stored.Picks);
+        return this;
+    }
 }
+
+/// <summary>A field of a request that is stored in the property of the same name, from which it takes label, limits and register. Whether it may be empty,
+/// its hint and its example are the request's own.</summary>
+/// <param name="label">Only where this form calls it something else.</param>
+/// <typeparam name="TEntity">The entity.</typeparam>
+[AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
+public sealed class AsksAttribute<TEntity>(string label = "") : AsksAttribute(label)
+{
+    internal override AsksAttribute For(string property) => Like(Of(typeof(TEntity), property));
+}
+
+/// <summary>On a request that was released before its fields were declared. An empty field keeps the code <c>required</c>, and the limits of its texts are
+/// a rule that was added later.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+public sealed class AsksSinceReleaseAttribute : Attribute;
 
 /// <summary>Holds what was sent against its <see cref="AsksAttribute"/>s.</summary>
 public static class AskedFields
@@ -52,15 +90,16 @@ public static class AskedFields
     private static readonly ConcurrentDictionary<Type, IReadOnlyList<(AsksAttribute Asks, PropertyInfo Property)>> Known = new();
 
     /// <summary>The fields of a request type, in their order; empty when it asks for none.</summary>
-    public static IReadOnlyList<(AsksAttribute Asks, PropertyInfo Property)> Of(Type request) =>
-        Known.GetOrAdd(request, type =>
-            [
+    public static IReadOnlyList<(AsksAttribute Asks, PropertyInfo Property)> Of(Type request) => Known.GetOrAdd(request, type => [
                 .. type.GetConstructors()
                     .SelectMany(constructor => constructor.GetParameters())
                     .Where(parameter => parameter.IsDefined(typeof(AsksAttribute)))
-                    .Select(parameter => (parameter.GetCustomAttribute<AsksAttribute>()!, type.GetProperty(parameter.Name!)!)),
-            ]
-        );
+                    .Select(parameter => (parameter.GetCustomAttribute<AsksAttribute>()!.For(parameter.Name!), type.GetProperty(parameter.Name!)!)),
+                // The properties of an entity say what its fields are, but an entity is no request.
+                .. type.GetProperties()
+                    .Where(property => property.IsDefined(typeof(AsksAttribute)) && !type.IsAssignableTo(typeof(IVersioned)))
+                    .Select(property => (property.GetCustomAttribute<AsksAttribute>()!.For(property.Name), property)),
+            ]);
 
     /// <summary>What is missing, too long or out of bounds, each beside its field; null when nothing is.</summary>
     /// <param name="request">What was sent.</param>
@@ -69,26 +108,39 @@ public static class AskedFields
     public static Refusal? Fault(object request, DateOnly? today = null)
     {
         ArgumentNullException.ThrowIfNull(request);
+        var released = request.GetType().IsDefined(typeof(AsksSinceReleaseAttribute));
+        return Fault(request, released ? "required" : AsksAttribute.Unfit, (asks, value) =>
+            released && Beyond(asks, value) is not null ? null : Why(asks, value, today)
+        );
+    }
+
+    /// <summary>The texts that are too long, each beside its field; null when none is.</summary>
+    internal static Refusal? TooLong(object request) => Fault(request, AsksAttribute.Unfit, Beyond);
+
+    private static string? Beyond(AsksAttribute asks, object? value) =>
+        value is string text && Typed.Text(text).Length is var length && length > asks.Most ? $"{asks.Label}不超过{asks.Most}个字，现为{length}个字。" : null;
+
+    private static Refusal? Fault(object request, string code, Func<AsksAttribute, object?, string?> why)
+    {
         var faults = Of(request.GetType())
-            .Select(field => (field.Asks, field.Property.Name, Why: Why(field.Asks, field.Property.GetValue(request), today)))
+            .Select(field => (field.Asks, field.Property.Name, Why: why(field.Asks, field.Property.GetValue(request))))
             .Where(field => field.Why is not null)
             .ToList();
         return faults.Count == 0
             ? null
             : new(
-                faults[0].Asks.Code,
+                faults[0].Asks.Code == AsksAttribute.Unfit ? code : faults[0].Asks.Code,
                 faults[0].Why!,
                 faults.ToDictionary(field => char.ToLowerInvariant(field.Name[0]) + field.Name[1..], field => new[] { field.Why! })
             );
     }
 
-    internal static string? Why(AsksAttribute asks, object? value, DateOnly? today) =>
+    /// <summary>Why a value does not fit a field, or null.</summary>
+    public static string? Why(AsksAttribute asks, object? value, DateOnly? today) =>
         value switch
         {
-            string text when Typed.Text(text) is { Length: > 0 } typed => typed.Length > asks.Most
-                ? $"{asks.Label}不超过{asks.Most}个字，现为{typed.Length}个字。"
-            : asks.Phone && !PersonalText.IsMasked(typed) && !Typed.Phone(typed).Try(out _, out var why) ? asks.Label + why.Message
-            : null,
+            string text when Typed.Text(text) is { Length: > 0 } typed => Beyond(asks, text)
+                ?? (asks.Phone && !PersonalText.IsMasked(typed) && !Typed.Phone(typed).Try(out _, out var why) ? asks.Label + why.Message : null),
             null or string or ICollection { Count: 0 } => asks.Optional ? null : $"请填写{asks.Label}。",
             int or long or decimal or double when !double.IsNaN(asks.To) => Convert.ToDouble(value, CultureInfo.InvariantCulture) is var number
             && number >= asks.From

@@ -1,5 +1,6 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
@@ -8,8 +9,7 @@ namespace Qingjian.Platform.Edge;
 public sealed record AccessRule(Duty? Duty);
 
 /// <summary>What an endpoint changes holds for the whole installation.</summary>
-/// <param name="Released">The endpoint is older than this rule, which therefore binds only callers that ask for it (<see cref="Strictness"/>).</param>
-internal sealed record WholeInstallation(bool Released);
+internal sealed record WholeInstallation;
 
 /// <summary>Every endpoint says who may call it: <c>.Requires(duty)</c> or <c>.Open()</c>. The host refuses to start with one that says neither.</summary>
 public static class Requiring
@@ -23,10 +23,8 @@ public static class Requiring
         where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new AccessRule(null));
 
     /// <summary>Changes are made only by posts whose jurisdiction covers the whole installation. Reading is left as it is.</summary>
-    /// <param name="endpoint">An endpoint or a group of them.</param>
-    /// <param name="released">It was released without this rule, so older programs get through.</param>
-    public static TBuilder ForWholeInstallation<TBuilder>(this TBuilder endpoint, bool released = false)
-        where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new WholeInstallation(released));
+    public static TBuilder ForWholeInstallation<TBuilder>(this TBuilder endpoint)
+        where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new WholeInstallation());
 
     /// <summary>403 for want of a duty, with its record in the audit trail.</summary>
     internal static async Task<ProblemHttpResult> Deny(HttpContext http, Caller caller, string why)
@@ -52,11 +50,10 @@ public static class Requiring
                 await (await Deny(http, caller, $"缺少职责 {duty}")).ExecuteAsync(http);
                 return;
             }
-            var strict = http.RequestServices.GetRequiredService<CallerContext>().Strict = Strictness.Of(http);
+            http.RequestServices.GetRequiredService<CallerContext>().Strict = Strictness.Of(http);
             if (
                 !HttpMethods.IsGet(http.Request.Method)
-                && http.GetEndpoint()!.Metadata.GetMetadata<WholeInstallation>() is { } whole
-                && (strict || !whole.Released)
+                && http.GetEndpoint()!.Metadata.GetMetadata<WholeInstallation>() is not null
                 && await http.RequestServices.GetRequiredService<IInstallationArea>().NotCovered("这项设置", "系统管理员办理", http.RequestAborted)
                     is { } narrow
             )

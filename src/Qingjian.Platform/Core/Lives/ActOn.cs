@@ -1,5 +1,6 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lives;
@@ -75,9 +76,6 @@ public sealed class Work
     /// <summary>Who acts.</summary>
     public Caller Caller => Db.Caller;
 
-    /// <summary>Whether the statutory guards that came after a release bind him (<see cref="Edge.Strictness"/>).</summary>
-    public bool Strict => Db.Strict;
-
     /// <summary>The present instant.</summary>
     public DateTimeOffset Now => Db.Now;
 
@@ -102,6 +100,12 @@ public sealed class Work
 
     /// <summary>Topics of live signals that the commit is to raise.</summary>
     internal HashSet<string> Topics { get; init; } = ["inbox"];
+
+    /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
+    public Task<Refusal?> Check<TSubject>(IEnumerable<Rule<TSubject>> rules, TSubject subject) => Db.Check(rules, subject);
+
+    /// <summary>The same for rules that read no database.</summary>
+    public Refusal? CheckNow<TSubject>(IEnumerable<Rule<TSubject>> rules, TSubject subject) => Db.CheckNow(rules, subject);
 
     /// <summary>The line of the time line, where the act's own word does not say enough.</summary>
     public Work Say(string title)

@@ -4,6 +4,7 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lives;
@@ -46,6 +47,8 @@ public enum AskKind
 public sealed class Desk<T>
     where T : class, ILiving
 {
+    private static readonly Rule<object>[] LaterLimits = [new("field-unfit", RuleClass.AddedLater, "文字不超过表单的字数限制", "", AskedFields.TooLong)];
+
     private readonly ModuleDb db;
     private readonly Life<T> life;
     private readonly IServiceProvider services;
@@ -144,6 +147,7 @@ public sealed class Desk<T>
     {
         ArgumentNullException.ThrowIfNull(work);
         var state = life.StateOf(thing);
+        work.Say(work.Act.Title + db.Context.TakeSkipped());
         Note(thing, work, db.Entry(thing).State == EntityState.Added ? null : state, state);
         await Commit(work);
     }
@@ -157,7 +161,7 @@ public sealed class Desk<T>
         var next = new List<NextAct>();
         if (thing is IWithdrawable && db.OpenedId == thing.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == thing.Id, stop))
             return next;
-        var looking = db.Caller;
+        var (looking, skipped) = (db.Caller, db.Context.Skipped.Count);
         db.StandFor(thing);
         try
         {
@@ -183,6 +187,7 @@ public sealed class Desk<T>
         finally
         {
             db.Caller = looking;
+            db.Context.TakeSkipped(skipped);
         }
         return next;
     }
@@ -190,7 +195,7 @@ public sealed class Desk<T>
     /// <summary>Whether there is anything to do an open act to, and what stands in the caller's way.</summary>
     internal async Task<(bool Useful, Refusal? Why)> Barred(ActRow<T> row, T thing, CancellationToken stop)
     {
-        var looking = db.Caller;
+        var (looking, skipped) = (db.Caller, db.Context.Skipped.Count);
         db.StandFor(thing);
         try
         {
@@ -202,6 +207,7 @@ public sealed class Desk<T>
         finally
         {
             db.Caller = looking;
+            db.Context.TakeSkipped(skipped);
         }
     }
 
@@ -333,7 +339,22 @@ public sealed class Desk<T>
         return (work, null);
     }
 
+    // An act that goes along with another has its own request and its own line.
     private async Task<Refusal?> Try(ActRow<T> row, T thing, object ask, Work work)
+    {
+        var outer = (db.Context.StrictByField, db.Context.Skipped);
+        (db.Context.StrictByField, db.Context.Skipped) = (Strictness.Of(ask), []);
+        try
+        {
+            return await Run(row, thing, ask, work);
+        }
+        finally
+        {
+            (db.Context.StrictByField, db.Context.Skipped) = outer;
+        }
+    }
+
+    private async Task<Refusal?> Run(ActRow<T> row, T thing, object ask, Work work)
     {
         if (!row.Opens(thing))
             return await Closed(row, thing, work.Stop);
@@ -347,7 +368,7 @@ public sealed class Desk<T>
         }
         if (await row.Not(services, thing, work) is { } blocked)
             return blocked;
-        if (AskedFields.Fault(ask, work.Today) is { } unfit)
+        if ((AskedFields.Fault(ask, work.Today) ?? work.CheckNow(LaterLimits, ask)) is { } unfit)
             return unfit;
         var was = life.StateOf(thing);
         if (await row.Do(services, thing, ask, work) is { } refused)
@@ -355,6 +376,7 @@ public sealed class Desk<T>
         if (services.GetService<IAfterEachAct<T>>() is { } after)
             await after.Run(thing, work);
         row.Lead(thing, was);
+        work.Say(work.Act.Title + db.Context.TakeSkipped());
         Note(thing, work, was, life.StateOf(thing));
         return null;
     }

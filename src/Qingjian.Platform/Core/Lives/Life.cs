@@ -30,6 +30,14 @@ public sealed class Way<TState>
     public Way<TState> Or(params TState[] states) => new(from) { Leads = Leads, Else = states };
 }
 
+/// <summary>One act of a state machine.</summary>
+/// <param name="Kind">As the history names it, e.g. <c>order.accept</c>.</param>
+/// <param name="Word">Chinese word.</param>
+/// <param name="Class">Its class, which the services make.</param>
+/// <param name="Duty">Of whoever may take it; null for the program itself.</param>
+/// <param name="From">The states that allow it.</param>
+public sealed record LifeAct(string Kind, string Word, Type Class, Duty? Duty, IReadOnlyList<Enum> From);
+
 /// <summary>A state machine of any entity type, for code that goes through all of them.</summary>
 public interface ILife
 {
@@ -70,6 +78,9 @@ public abstract class Life<T> : ILife
     public string Trail { get; }
 
     internal List<ActRow<T>> Acts { get; } = [];
+
+    /// <summary>Its acts in the order of their declaration, for code that describes them.</summary>
+    public IEnumerable<LifeAct> Declared => Acts.Select(row => new LifeAct($"{Trail}.{row.Name}", row.Word, row.Act, row.Duty, [.. row.Starts.Cast<Enum>()]));
 
     // Acts that are one act on many, and why all acts are taken singly (ManyRules).
     internal List<(string Name, string Word, List<ActRow<T>> Rows)> Chains { get; } = [];

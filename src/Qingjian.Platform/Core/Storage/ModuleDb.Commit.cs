@@ -2,6 +2,7 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Measuring;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Submissions;
 
 namespace Qingjian.Platform.Storage;
@@ -26,6 +27,8 @@ public abstract partial class ModuleDb
     {
         ArgumentNullException.ThrowIfNull(acts);
         UnfitBody.BarCommit();
+        if (caller.TakeSkipped() is { Length: > 0 } skipped)
+            acts = [acts[0] with { Title = acts[0].Title + skipped }, .. acts.Skip(1)];
         await Signed(acts[0], stop);
         ChangeTracker.DetectChanges();
         // From here on nothing changes but through its entry: each further look at all of them would cost as much as the commit.

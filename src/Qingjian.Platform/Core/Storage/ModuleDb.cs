@@ -23,8 +23,10 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         internal set => caller.Current = value;
     }
 
-    /// <summary>Whether the statutory guards that came after a release bind him.</summary>
+    /// <summary>Whether the request calls as the pages do. Only the few places that choose a value by it may ask; a refusal is a rule with its class.</summary>
     public bool Strict => caller.Strict;
+
+    internal CallerContext Context => caller;
 
     /// <summary>Whom new lines of time lines name instead of the caller.</summary>
     internal Lives.Doer? Doer { get; set; }
@@ -134,6 +136,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public async Task Forget()
     {
         ChangeTracker.Clear();
+        caller.Skipped.Clear();
         if (numbering is not { } open)
             return;
         numbering = null;

@@ -51,7 +51,7 @@ internal static class EvidenceEndpoints
         evidence.MapGet("/export", ExportEvidence.Handle).Requires(Duty.ReadEvidence);
         evidence.MapGet("/status", Status).Requires(Duty.ReadEvidence);
         evidence.MapGet("/{objectType}/{objectId}/bundle", Bundle).Requires(Duty.ReadEvidence).Produces<string>(StatusCodes.Status200OK, "application/zip");
-        evidence.MapPost("/keys", ChangeKey).Requires(Duty.ManageSettings).ForWholeInstallation(released: true).WithMetadata(AskAgain.ByPolicy);
+        evidence.MapPost("/keys", ChangeKey).Requires(Duty.ManageSettings).ForWholeInstallation().WithMetadata(AskAgain.ByPolicy);
         AskHouseCheck.Map(evidence);
     }
 

@@ -2,6 +2,7 @@ using System.Net.Mail;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Live;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
 
@@ -142,8 +143,8 @@ internal static class ChannelActs
         if (Wrong(request) is { } why)
             return why.ToProblem();
         var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
-        if (tooLong is not null && db.Strict)
-            return RefuseLength(tooLong);
+        if (db.CheckNow([ShortEnough], tooLong) is { } longer)
+            return longer.ToProblem();
         var channel = new MessageChannel
         {
             Id = NewId.Make(),
@@ -174,8 +175,8 @@ internal static class ChannelActs
             return why.ToProblem();
         var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
         // A channel that was stored so can still be switched off or given a new key.
-        if (tooLong is not null && db.Strict && tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds))
-            return RefuseLength(tooLong);
+        if (tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds) && db.CheckNow([ShortEnough], tooLong) is { } longer)
+            return longer.ToProblem();
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
         return await Write(channel, request, db, box, tooLong, options.Value.Guarded, "message.channel.edit", "修改消息通道", stop);
     }
@@ -311,5 +312,10 @@ internal static class ChannelActs
         return TemplateParameters.Wrong(settings.Parameters, named: kind == ChannelKind.AliyunSms);
     }
 
-    private static ProblemHttpResult RefuseLength(string why) => Refusal.OfField("channel-length", "settings.parameters", why).ToProblem();
+    private static readonly Rule<string?> ShortEnough = new("channel-length", RuleClass.AddedLater, "模板变量不超过服务商的字数限制", "", string? (tooLong) =>
+        tooLong
+    )
+    {
+        Field = "settings.parameters",
+    };
 }

@@ -29,9 +29,9 @@ internal static class MessagesModule
     public static void MapMessages(this IEndpointRouteBuilder app)
     {
         var messages = app.MapGroup("/api/messages").WithTags("messages");
-        ChannelActs.Map(messages.MapGroup("/channels").ForWholeInstallation(released: true));
+        ChannelActs.Map(messages.MapGroup("/channels").ForWholeInstallation());
         TestChannel.Map(messages.MapGroup("/channels"));
-        TemplateActs.Map(messages.MapGroup("/templates").ForWholeInstallation(released: true));
+        TemplateActs.Map(messages.MapGroup("/templates").ForWholeInstallation());
         SubscriptionActs.Map(messages.MapGroup("/subscriptions"));
         MessageRecords.Map(messages.MapGroup("/records"));
         Receipts.Map(messages.MapGroup("/receipts"));

@@ -59,7 +59,7 @@ internal static class JobEndpoints
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        var jobs = app.MapGroup("/api/jobs").WithTags("running").ForWholeInstallation(released: true);
+        var jobs = app.MapGroup("/api/jobs").WithTags("running").ForWholeInstallation();
         Register.Map(jobs);
         jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings);
     }

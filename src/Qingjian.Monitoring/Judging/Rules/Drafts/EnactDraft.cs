@@ -14,7 +14,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     {
         if (!RuleDraft.MayEnact(work.Caller))
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
-        if (await area.NotCovered(thing, work.Stop) is { } beyond)
+        if (await area.NotCovered(work.Stop) is { } beyond)
             return beyond;
         if (work.Caller.Is(thing.DraftedBy))
             return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或者局领导核对后施行。");

@@ -27,7 +27,7 @@ internal static class ProposeDraft
         CancellationToken stop
     )
     {
-        if (db.Strict && await area.NotCovered(stop) is { } beyond)
+        if (await area.NotCovered(stop) is { } beyond)
             return beyond.ToProblem(StatusCodes.Status403Forbidden);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。").ToProblem();

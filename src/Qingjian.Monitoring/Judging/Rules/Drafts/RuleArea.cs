@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>A rule holds for the whole installation, so it is brought in and put in force only by posts whose jurisdiction covers its whole area.</summary>
-internal sealed class RuleArea(MonitoringDb db, IHome home, IInstallationArea area)
+internal sealed class RuleArea(IHome home, IInstallationArea area)
 {
     /// <summary>The field in which an uploaded law file names the installation's division.</summary>
     public const string Field = "brought_in_for";
@@ -19,7 +19,4 @@ internal sealed class RuleArea(MonitoringDb db, IHome home, IInstallationArea ar
     /// <summary>Why the caller's jurisdiction is too small, or null.</summary>
     public async Task<Refusal?> NotCovered(CancellationToken stop) =>
         await area.NotCovered("规则施行后", Who, stop) is { } beyond ? Refusal.OfCaller("rule-beyond-area", beyond.Message) : null;
-
-    /// <summary>The same for a draft. Programs that wrote their own drafts before this was asked are bound only if they ask for it.</summary>
-    public async Task<Refusal?> NotCovered(RuleDraft draft, CancellationToken stop) => draft.Uploaded || db.Strict ? await NotCovered(stop) : null;
 }

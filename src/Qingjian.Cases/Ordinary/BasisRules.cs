@@ -1,0 +1,194 @@
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>A tier of the catalogue as it is applied to a party, with the fine where one is known.</summary>
+/// <param name="Compared">How it stands to the other law; null where the law has not changed.</param>
+/// <param name="Foreign">Why the agency may not punish under it in its own name; null where it may.</param>
+internal sealed record AppliedBasis(LawChoice Choice, Party Party, LawComparison? Compared, string? Foreign)
+{
+    public LawCandidate Chosen => Choice.Chosen;
+    public Money? Fine { get; init; }
+
+    /// <summary>The confiscated gains, where the case has no other violation that they could belong to.</summary>
+    public Money? Confiscated { get; init; }
+
+    /// <summary>The fine was weighed as 减轻处罚.</summary>
+    public bool Mitigated { get; init; }
+
+    /// <summary>The officers have typed the duty that was broken.</summary>
+    public bool DutyTyped { get; init; }
+
+    /// <summary>The facts of its condition may wait: no penalty is proposed yet, or a re-inspection has shown them.</summary>
+    public bool ConditionWaits { get; init; }
+}
+
+/// <summary>What the law demands of a basis and of a fine under it. The filing, the choice, the weighing, the report, the decision and the penalty on the
+/// spot each take those that they can know.</summary>
+internal static class BasisRules
+{
+    private const decimal MostCounted = 1_000_000_000_000;
+
+    public static readonly Rule<AppliedBasis> OurPower = new("not-our-power", Lawful, "本机关有权依据该条款处罚", "行政处罚法第十七条", it => it.Foreign)
+    {
+        Field = "key",
+        Lasts = true,
+    };
+
+    public static readonly Rule<AppliedBasis> FitsParty = new("tier-party", Lawful, "所选档次适用于这一类当事人", "", it =>
+        it.Chosen.Fits(it.Party)
+            ? null
+            : $"{it.Chosen.PenaltyLaw}的这一档不适用于这一类当事人。它只适用于{string.Join('、', it.Chosen.Terms().Parties.Select(each => each.InChinese()))}。"
+                + "请在调查阶段改选适用于本案当事人的档次；当事人类别有误的，请先更正当事人信息。"
+    )
+    {
+        Field = "key",
+        Lasts = true,
+        Defect = 10,
+    };
+
+    public static readonly Rule<AppliedBasis> FitsAmount = new("tier-amount", Lawful, "违法所得、货值金额在所选档次的范围内", "", it =>
+        TierAmounts.Outside(it.Choice, it.Confiscated)
+    )
+    {
+        Field = "counted",
+        Lasts = true,
+    };
+
+    public static readonly Rule<AppliedBasis> NotNewerHeavier = new("newer-heavier", Lawful, "行为以后施行的法律，只在处罚较轻时适用", OldOrLighter.Rule, it =>
+        it.Chosen.InForceOnActDay || it.Compared is not { OtherIsLighter: true } compared ? null
+        : compared.Other is null ? $"{compared.Said}不能适用行为以后施行的法律。"
+        : $"适用了行为发生后施行的{it.Chosen.PenaltyLaw}，其罚款幅度高于行为时的{compared.Other.PenaltyLaw}（{OldOrLighter.Rule}）。请选定行为时有效的依据。"
+    )
+    {
+        Field = "key",
+        Lasts = true,
+        Defect = 10,
+    };
+
+    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", Lawful, "违反的条款在行为发生时已经施行", "", it =>
+        it.Choice.Broken().InForceOnActDay || (it.DutyTyped && !it.Choice.NamesLaterLaw()) ? null
+        : it.DutyTyped ? Refusal.OfField("duty-later", "violated", "所填法律在行为发生时尚未施行。请填写行为发生时有效的条款，处罚仍依据所选的新法。")
+        : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。")
+    );
+
+    /// <summary>Whether a tier may be chosen, at the filing or later.</summary>
+    public static readonly Rule<AppliedBasis>[] Choice =
+    [
+        OurPower,
+        FitsParty,
+        new(
+            "base-missing",
+            Lawful,
+            "罚款基数大于零，次数、辆数是整数",
+            "",
+            it =>
+                it.Choice.Counted is <= 0 or > MostCounted
+                || (it.Chosen.Terms().Fine?.UnitName() is "次" or "辆" or "辆（艘）" or "台" && it.Choice.Counted % 1 > 0),
+            "金额应大于零、不超过一万亿元，次数、辆数应为整数，请核对。"
+        )
+        {
+            Field = "counted",
+        },
+        new("base-missing", Lawful, "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : Uncounted(it))
+        {
+            Field = "counted",
+        },
+        new("base-missing", AddedLater, "罚款按次计算的，写明次数", "", Uncounted) { Field = "counted" },
+        FitsAmount,
+        new(
+            "no-candidate",
+            Lawful,
+            "对照的档次与本案对应",
+            "",
+            it => it.Choice.Compared is { } key && it.Compared?.Options.Any(each => each.Key == key) != true,
+            "所选的对照档次与本案不对应，请重新选择。"
+        )
+        {
+            Field = "compared",
+        },
+        new("base-missing", Lawful, "另一部法律按基数罚款的，写明该基数", "", it =>
+            it.Compared?.Other is { } other && FineRange.IsCounted(other.FineBasis) ? OtherUncounted(it) : null
+        )
+        {
+            Field = "counted",
+        },
+        new("base-missing", AddedLater, "另一部法律按数量罚款的，写明数量", "", OtherUncounted) { Field = "counted" },
+        NotNewerHeavier,
+    ];
+
+    /// <summary>What a choice must say before a penalty rests on it.</summary>
+    public static readonly Rule<AppliedBasis>[] Reasons =
+    [
+        new("condition-unsaid", AddedLater, "适用有条件的档次的，写明认定该情形的事实", "", it =>
+            it.Choice is { Condition: null } choice && (choice.Found.Count > 0 || (it.Chosen.Terms().If is not null && !it.ConditionWaits))
+                ? $"适用了“{choice.Conditions()}”的规定，没有写明认定这一情形的事实。请在“选定法律依据”中写明。"
+                : null
+        )
+        {
+            Field = "condition",
+            Lasts = true,
+            Defect = 6,
+        },
+        new(
+            "compared-unsaid",
+            AddedLater,
+            "新旧法的档次不一一对应的，选出对照的一档",
+            "",
+            it => it.Compared is { Undecided: true },
+            "新旧法的档次不一一对应，须在“选定法律依据”中选出本案对照的一档。"
+        )
+        {
+            Field = "compared",
+            Lasts = true,
+        },
+        new("old-law-unsaid", AddedLater, "新法较轻而仍适用旧法的，写明理由", OldOrLighter.Rule, it =>
+            it is { Compared.NeedsReason: true, Choice.OldLawReason: null }
+                ? $"{it.Compared.Said.TrimEnd('。')}；适用了旧法，没有写明理由。请在“选定法律依据”中写明，理由会写入决定书（{OldOrLighter.Rule}）。"
+                : null
+        )
+        {
+            Field = "oldLawReason",
+            Lasts = true,
+            Defect = 10,
+        },
+    ];
+
+    public static readonly Rule<AppliedBasis> NotOverLighter = new("fine-over-lighter", Lawful, "新旧法不同的，罚款不重于较轻的一方", OldOrLighter.Rule, it =>
+        it.Compared?.Exceeded(it.Fine)
+    )
+    {
+        Field = "fine",
+        Lasts = true,
+        Defect = 10,
+    };
+
+    /// <summary>The range of the article.</summary>
+    public static readonly Rule<AppliedBasis>[] Range =
+    [
+        new("fine-over", Lawful, "罚款不高于法定最高额", "", it =>
+            it.Fine?.Yuan > it.Choice.Most() ? $"罚款{it.Fine}元高于法定最高额。{it.Chosen.PenaltyLaw}规定的最高额是 {it.Choice.Most():#,0.##} 元。" : null
+        )
+        {
+            Field = "fine",
+            Lasts = true,
+            Defect = 12,
+        },
+        new("fine-under", Lawful, "罚款低于法定最低额的，有减轻处罚的依据", "行政处罚法第三十二条", it =>
+            it.Choice.Range() is { } range && it.Fine?.Yuan < range.Min && !it.Mitigated
+                ? $"罚款{it.Fine}元低于法定最低额，裁量中没有减轻处罚的依据。法定最低额是 {range.Min:#,0.##} 元。"
+                : null
+        )
+        {
+            Field = "fine",
+            Lasts = true,
+            Defect = 12,
+        },
+    ];
+
+    private static string? Uncounted(AppliedBasis it) =>
+        it.Choice.Counted is null && it.Chosen.Counts() is { } from ? $"{it.Chosen.PenaltyLaw}的罚款按{from}计算，请填写{from}。" : null;
+
+    private static string? OtherUncounted(AppliedBasis it) =>
+        it.Choice.Counted is null && it.Compared?.Other?.Counts() is { } what ? $"新旧法的罚款基数不同，请填写{what}，换算后才能比较轻重。" : null;
+}

@@ -1,0 +1,167 @@
+using Qingjian.Cases.Ordinary.Proving;
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>A penalty that is proposed or decided in a case.</summary>
+internal sealed record Proposal(CaseWork Work, Penalty Penalty)
+{
+    public Case Case => Work.Case;
+
+    /// <summary>The Beijing day whose law it is held against: that of the decision, or today before it.</summary>
+    public DateOnly On => Case.FirstDecision()?.On ?? Work.Today;
+
+    /// <summary>It punishes, and rests on a report that was made here. What was investigated elsewhere has its proof in the paper file.</summary>
+    public bool OnOwnReport => !Penalty.IsNone() && Case.Report is not { PaperId: Elsewhere.Id };
+
+    /// <summary>What was decided, told or proposed last.</summary>
+    public static Proposal Latest(CaseWork work) => new(work, work.Case.Decision?.Penalty ?? work.Case.Notice?.Penalty ?? work.Case.Report!.Proposed);
+
+    /// <summary>The basis of each violation that it punishes. That of a daily fine was judged in the case of the first fine.</summary>
+    public IEnumerable<(AppliedBasis, string)> Bases() =>
+        from one in Case.Daily is null && !Penalty.IsNone() ? Case.Punished(Penalty) : []
+        where one.Law is not null
+        let basis = Work.Law.Applied(Case, one, On) with
+        {
+            Fine = Penalty.FineFor(one.Number),
+            Confiscated = Case.Further.Count == 0 ? Penalty.Confiscated : null,
+            Mitigated = one.Assessment?.Adjustment == "减轻",
+            ConditionWaits = one.Law!.Chosen.Terms().If == Aggravation.Defied && Case.Defied(),
+        }
+        select (basis, Case.About(one.Number, ""));
+}
+
+/// <summary>What a penalty has to be. The report and the decision both test these lists, and so does the check of the file.</summary>
+internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements)
+{
+    /// <summary>What would make the decision unlawful by its content.</summary>
+    public Rule<Proposal>[] Content =>
+        [
+            new(
+                "exceedance-unproven",
+                Lawful,
+                "自动监测数据被排除的，认定超标须有监测报告",
+                "行政处罚法第四十条、第四十一条",
+                async it =>
+                    it.OnOwnReport
+                    && it.Case.MonitorReview is { Faults.Count: > 0 }
+                    && it.Case.Punished(it.Penalty).Any(one => elements.OfCause(one).Any(element => element.Id == "exceeded"))
+                    && !(await it.Work.Evidence()).Any(each => each.MonitoringReport),
+                "自动监测数据没有通过审核，已经排除，案卷中又没有监测报告，不能认定超标。审核结论填错的，请重新“审核监控记录”；否则请登记监测报告，或者建议不予处罚。"
+            )
+            {
+                Lasts = true,
+            },
+            CaseRules.InTime.For<Proposal>(it => it.Work).When(it => !it.Penalty.IsNone()) with
+            {
+                Lasts = true,
+                Defect = 20,
+            },
+            .. OfEachBasis([
+                BasisRules.FitsParty,
+                BasisRules.OurPower,
+                BasisRules.FitsAmount,
+                BasisRules.NotNewerHeavier,
+                BasisRules.NotOverLighter,
+                .. BasisRules.Range,
+            ]),
+        ];
+
+    /// <summary>What the report has to say. Released programs did not know these fields and steps.</summary>
+    public static Rule<Proposal>[] Particulars =>
+        [
+            new(
+                "confiscation",
+                AddedLater,
+                "没收违法所得的，写明数额",
+                "行政处罚法第二十八条第二款",
+                it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Confiscation) && it.Penalty.Confiscated is null,
+                "没收违法所得须写明数额。"
+            )
+            {
+                Field = "confiscated",
+                Lasts = true,
+            },
+            new(
+                "gains-unfound",
+                AddedLater,
+                "没收违法所得的，写明数额是怎样认定的",
+                "",
+                it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Confiscation) && it.Penalty.GainsFound is null,
+                "没收违法所得须写明数额是怎样认定的：所得的款项、算法和证据。"
+            )
+            {
+                Field = "gainsFound",
+                Lasts = true,
+            },
+            new(
+                "goods",
+                AddedLater,
+                "没收非法财物的，写明名称和数量",
+                "",
+                it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Goods) && it.Penalty.Goods is null,
+                "没收非法财物须写明名称和数量。"
+            )
+            {
+                Field = "goods",
+                Lasts = true,
+            },
+            new(
+                "licence",
+                AddedLater,
+                "暂扣或者吊销许可证件的，写明名称和编号",
+                "",
+                it => it.OnOwnReport && it.Penalty.Other.Any(PenaltyKinds.TakesLicence) && it.Penalty.Licence is null,
+                "暂扣或者吊销许可证件须写明证件的名称和编号。"
+            )
+            {
+                Field = "licence",
+                Lasts = true,
+            },
+            .. OfEachBasis(BasisRules.Reasons).Select(rule => rule.When(it => it.OnOwnReport)),
+        ];
+
+    public static readonly Rule<CaseWork> MonitorReviewed = new(
+        "monitor-unreviewed",
+        AddedLater,
+        "作为证据的自动监测数据已经审核",
+        "行政处罚法第四十一条",
+        async it => it.Case is { Daily: null, Report: not { PaperId: Elsewhere.Id } } && it.Case.RestsOnUnreviewedData(await it.Evidence()),
+        "自动监测数据未经审核，不得作为处罚的证据。请先“审核监控记录”，或者排除该项证据。"
+    )
+    {
+        Lasts = true,
+        BoundByField = true,
+    };
+
+    public Rule<Proposal> NothingOmitted =>
+        new("ordered-by-law", Lawful, "条文规定应当作出的处罚都已作出，或者写明了理由", "", async it => (await Unmet(it)).Find(each => each.Act is null)?.Why)
+        {
+            Lasts = true,
+            Defect = 12,
+        };
+
+    public Rule<Proposal> PersonsFiled =>
+        new("ordered-by-law", AddedLater, "条文规定应当处罚责任人员的，已经立案或者写明理由", "", async it => (await Unmet(it)).Find(each => each.Early)?.Why)
+        {
+            Lasts = true,
+        };
+
+    public Rule<Proposal> ElementsProven =>
+        new("elements-unproven", AddedLater, "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
+            it.OnOwnReport && ElementProof.Gaps((await Proofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.Punished(it.Penalty)) is { } gaps
+                ? $"{gaps}还没有证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；无须另行取证的，请在报告中写明理由。"
+                : null
+        )
+        {
+            Lasts = true,
+        };
+
+    public async Task<IReadOnlyList<ElementProof>> Proofs(CaseWork work) => await elements.Proven(work.Case, await work.Evidence(), work.Db, work.Stop);
+
+    private async Task<List<Mandate>> Unmet(Proposal it) => mandates.Ahead(it.Case, it.Penalty, await it.Work.Tracks(), it.Work.Today);
+
+    // The form of a report or decision has none of the fields in which a basis is chosen.
+    private static IEnumerable<Rule<Proposal>> OfEachBasis(IEnumerable<Rule<AppliedBasis>> rules) =>
+        rules.Select(rule => rule.ForEach<Proposal>(it => it.Bases()) with { Field = rule.Field == "fine" ? "fine" : null });
+}

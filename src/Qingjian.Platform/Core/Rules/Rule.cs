@@ -1,0 +1,129 @@
+using System.Text.RegularExpressions;
+
+namespace Qingjian.Platform.Rules;
+
+/// <summary>What people read of a rule, whatever it is a rule about.</summary>
+public abstract partial record RuleHeading
+{
+    private protected RuleHeading(string code, RuleClass kind, string condition, string article) =>
+        (Code, Class, Condition, Article) = (code, kind, condition, article);
+
+    /// <summary>Code of its refusal. A rule that passes on the refusal of another service keeps that one's code.</summary>
+    public string Code { get; init; }
+
+    /// <summary>Whom it binds.</summary>
+    public RuleClass Class { get; init; }
+
+    /// <summary>What has to be true, in Chinese and without a full stop, e.g. 案卷中有证据.</summary>
+    public string Condition { get; init; }
+
+    /// <summary>The article that demands it, as people read it; empty for a rule of this program.</summary>
+    public string Article { get; init; }
+
+    /// <summary>The field of the request beside which the refusal is shown, in camel case.</summary>
+    public string? Field { get; init; }
+
+    /// <summary>A sentence that is added to the message where the remedy depends on the step.</summary>
+    public string Advice { get; init; } = "";
+
+    /// <summary>The work that meets it, as an inbox item names it.</summary>
+    public string? Todo { get; init; }
+
+    /// <summary>It is about the person who asks: he is offered no button, and an attempt is audited.</summary>
+    public bool OfCaller { get; init; }
+
+    /// <summary>While it is broken the action is not offered at all. Its test must not rely on the rules before it.</summary>
+    public bool Hides { get; init; }
+
+    /// <summary>It has to hold after the step too, so the check of the file tests it again.</summary>
+    public bool Lasts { get; init; }
+
+    /// <summary>Number of the fatal defect (评查细则) that a decided case has if it breaks this lasting rule.</summary>
+    public int? Defect { get; init; }
+
+    /// <summary>Of a rule that was added later: a request can ask for it by its released field <c>strict</c>.</summary>
+    public bool BoundByField { get; init; }
+
+    /// <summary>What the line of an action ends with when the rule was skipped for it.</summary>
+    public string SkippedNote => $"（未满足：{Condition}）";
+
+    [GeneratedRegex("第[0-9一二三四五六七八九十百千零]+条")]
+    private static partial Regex AnyArticle { get; }
+
+    // The first sentence of a message says what is wrong, so the article goes there.
+    private protected Refusal Worded(Refusal why)
+    {
+        var (message, end) = (why.Message, why.Message.IndexOf('。', StringComparison.Ordinal));
+        if (Article.Length > 0 && end >= 0 && !AnyArticle.IsMatch(message) && !message.Contains(Article, StringComparison.Ordinal))
+            message = message.Insert(end, $"（{Article}）");
+        if (!message.EndsWith(Advice, StringComparison.Ordinal))
+            message += Advice;
+        var fields = Field is null
+            ? why.Fields?.ToDictionary(each => each.Key, each => each.Value is [var only] && only == why.Message ? [message] : each.Value)
+            : new() { [Field] = [message] };
+        return why with { Message = message, Fields = fields, OfPerson = why.OfPerson || OfCaller };
+    }
+}
+
+/// <summary>
+/// One condition of an action. Rules stand in lists, and every way in reads the same list through <see cref="RuleChecks"/>. The first sentence of a
+/// message says what is wrong, and the rest what to do.
+/// </summary>
+/// <typeparam name="T">What it looks at.</typeparam>
+public sealed record Rule<T> : RuleHeading
+{
+    private readonly Func<T, ValueTask<Refusal?>> test;
+
+    /// <summary>With a test that is true when the rule is broken.</summary>
+    public Rule(string code, RuleClass kind, string condition, string article, Func<T, bool> broken, string message)
+        : this(code, kind, condition, article, it => broken(it) ? message : null) { }
+
+    /// <summary>The same where the test reads the database.</summary>
+    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Task<bool>> broken, string message)
+        : this(code, kind, condition, article, async it => await broken(it) ? message : null) { }
+
+    /// <summary>With a test that gives the message, or null when the rule holds.</summary>
+    public Rule(string code, RuleClass kind, string condition, string article, Func<T, string?> why)
+        : this(code, kind, condition, article, it => why(it) is { } message ? Refusal.Of(code, message) : null) { }
+
+    /// <summary>The same where the test reads the database.</summary>
+    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Task<string?>> why)
+        : this(code, kind, condition, article, async it => await why(it) is { } message ? Refusal.Of(code, message) : null) { }
+
+    /// <summary>With a test that gives the whole refusal, because its field or path varies or another service words it.</summary>
+    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Refusal?> why)
+        : base(code, kind, condition, article) => test = it => new(why(it));
+
+    /// <summary>The same where the test reads the database.</summary>
+    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Task<Refusal?>> why)
+        : base(code, kind, condition, article) => test = it => new(why(it));
+
+    private Rule(RuleHeading heading, Func<T, ValueTask<Refusal?>> test)
+        : base(heading) => this.test = test;
+
+    /// <summary>Why it is broken, whoever asks; null when it holds.</summary>
+    public async ValueTask<Refusal?> Why(T subject) => await test(subject) is { } why ? Worded(why) : null;
+
+    /// <summary>The same for a rule that reads no database.</summary>
+    /// <exception cref="InvalidOperationException">It does.</exception>
+    public Refusal? WhyNow(T subject) =>
+        Why(subject) is { IsCompleted: true } done ? done.Result : throw new InvalidOperationException($"The rule {Code} has to be awaited.");
+
+    /// <summary>The same rule in a list about something else, from which its own subject is taken.</summary>
+    public Rule<TOuter> For<TOuter>(Func<TOuter, T> subject) => new(this, outer => test(subject(outer)));
+
+    /// <summary>The same where the subject has to be read first.</summary>
+    public Rule<TOuter> For<TOuter>(Func<TOuter, Task<T>> subject) => new(this, async outer => await test(await subject(outer)));
+
+    /// <summary>The same rule for each of several subjects, with the words that say which one breaks it. Without any it holds.</summary>
+    public Rule<TOuter> ForEach<TOuter>(Func<TOuter, IEnumerable<(T Subject, string Which)>> subjects) => new(this, async outer =>
+        {
+            foreach (var (subject, which) in subjects(outer))
+                if (await test(subject) is { } why)
+                    return why with { Message = which + why.Message };
+            return null;
+        });
+
+    /// <summary>The same rule where it applies only while something holds.</summary>
+    public Rule<T> When(Func<T, bool> applies) => new(this, subject => applies(subject) ? test(subject) : default);
+}
