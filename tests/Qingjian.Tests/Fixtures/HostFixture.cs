@@ -11,6 +11,7 @@ using Microsoft.Extensions.Logging;
 using Qingjian.Host;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Xunit;
@@ -84,8 +85,6 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     // A test that switches live video on neither starts the machine's MediaMTX nor calls one that runs there.
                     ["Media:Program"] = "",
                     ["Media:ControlPort"] = $"{Ports.Free(3)}",
-                    // A client that calls itself strict shares answers, as pages do in a crowd.
-                    ["Web:ShareAnswersFrom"] = "0",
                     ["Urls"] = "http://127.0.0.1:0",
                 }
             );
@@ -193,12 +192,13 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
         return client;
     }
 
-    /// <summary>A client that is not signed in but marks its writes as the pages do.</summary>
+    /// <summary>A client that is not signed in. It calls as the pages do.</summary>
     public HttpClient Anonymous()
     {
         // The limit only ends a call that hangs: beside the other suites a call may wait long for a core.
         var client = new HttpClient { BaseAddress = Address, Timeout = TimeSpan.FromMinutes(15) };
         client.DefaultRequestHeaders.Add("X-Requested-With", "qingjian");
+        client.DefaultRequestHeaders.Add(Strictness.Header, "1");
         return client;
     }
 

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
@@ -48,7 +47,6 @@ public abstract class JoinedAccountTests(HostFixture host)
 
         await host.Join(loose, scene.Li);
 
-        li.DefaultRequestHeaders.Add(Strictness.Header, "1");
         (await li.Take(task, "accept").Refused()).Problem.Text("title").ShouldBe("李执法已申报对这家企业回避，请派发人改派。");
     }
 

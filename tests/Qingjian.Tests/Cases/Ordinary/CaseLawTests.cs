@@ -7,8 +7,10 @@ using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Cases.Summary;
 using Qingjian.Cases.Weighing.Sheets;
 using Qingjian.Judgement;
+using Qingjian.Platform.Rules;
 using Qingjian.Tests.Judgement;
 using Qingjian.Tests.Registry.Rivers;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -23,7 +25,13 @@ public sealed class CaseLawTests
 
     private static IReadOnlyList<LawCandidate> Candidates(string code) => Laws.Candidates(code, new(2026, 7, 1), new(2026, 9, 15));
 
-    private static string? Choose(string code, string key, decimal? counted = null) => BasisChoosing.Refuse(Choice(code, key, counted), Firm)?.Code;
+    private static AppliedBasis Applied(LawChoice basis, Party? party = null) => new(basis, party ?? Firm, Compared(basis, party), null);
+
+    private static Refusal? Refuse(LawChoice basis, Party party) => BasisRules.Choice.WhyNow(Applied(basis, party));
+
+    private static Refusal? LaterDuty(LawChoice basis, bool written) => BasisRules.DutyOfActDay.WhyNow(Applied(basis) with { DutyTyped = written });
+
+    private static string? Choose(string code, string key, decimal? counted = null) => Refuse(Choice(code, key, counted), Firm)?.Code;
 
     private static LawChoice Choice(string code, string key, decimal? counted = null) =>
         new(Candidates(code).Single(c => c.Key == key), Candidates(code), "", "", CaseStory.Beijing(2026, 9, 15, 10)) { Counted = counted };
@@ -41,15 +49,15 @@ public sealed class CaseLawTests
     [InlineData("V463/code", 99_999, true)]
     [InlineData("V003/code", 1, false)]
     public void A_tier_that_parts_at_an_amount_holds_on_its_own_side_only(string key, int yuan, bool outside) =>
-        (TierAmounts.Outside(Choice(key[..4], key, yuan), yuan, "counted") is not null).ShouldBe(outside);
+        (TierAmounts.Outside(Choice(key[..4], key, yuan), new Money(yuan)) is not null).ShouldBe(outside);
 
     [Fact]
     public void The_gains_that_a_fine_counts_from_fit_its_tier_and_are_those_that_are_confiscated()
     {
         const string key = "V305/regulation/sample#gains";
-        BasisChoosing.Refuse(Choice("V305", key, 250_000), Firm, strict: true)!.Code.ShouldBe("tier-amount");
-        Cautions.Gains(Choice("V305", key, 600_000), 600_000).ShouldBeNull();
-        Cautions.Gains(Choice("V305", key, 600_000), 36_000)!.ShouldContain("没收的却是");
+        Refuse(Choice("V305", key, 250_000), Firm)!.Code.ShouldBe("tier-amount");
+        Cautions.Gains(Choice("V305", key, 600_000), new Money(600_000)).ShouldBeNull();
+        Cautions.Gains(Choice("V305", key, 600_000), new Money(36_000))!.ShouldContain("没收的却是");
         Cautions.Gains(Choice("V305", key, 600_000), null)!.ShouldContain("却没有没收");
     }
 
@@ -76,7 +84,7 @@ public sealed class CaseLawTests
     [InlineData("V210/code", "611000", true)]
     [InlineData("V210/code", "610000", false)]
     public void A_fine_of_the_government_or_the_province_is_not_the_bureaus(string key, string agency, bool refused) =>
-        (Laws.NotOurs(Candidates(key[..4]).Single(c => c.Key == key), agency, "key", new(2026, 9, 15)) is not null).ShouldBe(refused);
+        (Laws.NotOurs(Candidates(key[..4]).Single(c => c.Key == key), agency, new(2026, 9, 15)) is not null).ShouldBe(refused);
 
     [Fact]
     public void Text_without_cells_is_named_as_copied_from_a_PDF()
@@ -149,11 +157,11 @@ public sealed class CaseLawTests
         BasisText.Changed(Choice("V040", "V040/code/plan"), Firm, false).ShouldContain("新的规定处罚较轻");
         BasisText.Changed(Choice("V040", "V040/pre_code/plan"), Firm, false).ShouldNotContain("较轻");
         var fresh = stored with { NamesEarlierDuty = true };
-        BasisChoosing.LaterDuty(fresh, written: false).ShouldBeNull();
+        LaterDuty(fresh, written: false).ShouldBeNull();
         var unknown = fresh with { Candidates = [.. fresh.Candidates.Select(each => each with { ViolatedLaw = "" })] };
-        BasisChoosing.LaterDuty(unknown, written: false)!.Message.ShouldContain("请勾选");
-        BasisChoosing.LaterDuty(unknown, written: true)!.Message.ShouldContain("尚未施行");
-        BasisChoosing.LaterDuty(unknown with { Chosen = fresh.Chosen with { ViolatedLaw = "固体废物污染环境防治法第78条" } }, written: true).ShouldBeNull();
+        LaterDuty(unknown, written: false)!.Message.ShouldContain("请勾选");
+        LaterDuty(unknown, written: true)!.Message.ShouldContain("尚未施行");
+        LaterDuty(unknown with { Chosen = fresh.Chosen with { ViolatedLaw = "固体废物污染环境防治法第78条" } }, written: true).ShouldBeNull();
         var vented = Choice("V209", "V209/code/vented") with { NamesEarlierDuty = true, DutyReason = "当时的条款" };
         var written = vented with { Chosen = vented.Chosen with { ViolatedLaw = "大气污染防治法第49条第2款" } };
         BasisText.Earlier(written, Firm, false).ShouldStartWith("行为发生时的处罚依据是");
@@ -171,7 +179,9 @@ public sealed class CaseLawTests
     public void A_lighter_new_law_or_a_confiscation_of_goods_is_not_passed_over_on_the_spot(string code, string key, string? refusal)
     {
         var choice = Choice(code, key);
-        (DecideOnSpot.NeedsCase(choice.Chosen, Compared(choice))?.Code).ShouldBe(refusal);
+        (
+            SpotRules.OfBasis.Where(rule => rule is { Code: "spot-lighter" or "ordered-by-law", Field: "basisKey" }).WhyNow((Applied(choice), false))?.Code
+        ).ShouldBe(refusal);
     }
 
     [Theory]
@@ -226,27 +236,26 @@ public sealed class CaseLawTests
         Compared(old, Trader)!.Ceiling.ShouldBe(100_000);
         Compared(old with { Found = [Aggravation.Serious] }, Trader)!.Ceiling.ShouldBe(500_000);
         Compared(old)!.Ceiling.ShouldBeNull();
-        BasisChoosing.Unsaid(old, Compared(old))!.Code.ShouldBe("compared-unsaid");
+        BasisRules.Reasons.WhyNow(Applied(old))!.Code.ShouldBe("compared-unsaid");
         Compared(old with { Compared = "V042/code#collect" })!.Ceiling.ShouldBe(1_000_000);
-        BasisChoosing.Refuse(old with { Compared = "V042/code#other-operator" }, Firm)!.Code.ShouldBe("no-candidate");
+        Refuse(old with { Compared = "V042/code#other-operator" }, Firm)!.Code.ShouldBe("no-candidate");
     }
 
     [Fact]
     public void A_new_law_is_no_basis_where_the_old_one_did_not_punish()
     {
         var basis = Choice("V039", "V039/code/waste");
-        BasisChoosing.Refuse(basis with { Candidates = [basis.Chosen] }, Firm)!.Message.ShouldContain("没有规定处罚");
+        Refuse(basis with { Candidates = [basis.Chosen] }, Firm)!.Message.ShouldContain("没有规定处罚");
         // Obstruction at sea was fined as it is now.
-        BasisChoosing.Refuse(Choice("V047", "V047/code") with { Compared = "V047/pre_code/sea" }, Firm).ShouldBeNull();
+        Refuse(Choice("V047", "V047/code") with { Compared = "V047/pre_code/sea" }, Firm).ShouldBeNull();
     }
 
     [Fact]
-    public void A_tier_for_enterprises_is_not_for_a_trader_but_a_guessed_kind_binds_no_older_program()
+    public void A_tier_for_enterprises_is_not_for_a_trader_also_where_his_kind_is_guessed()
     {
         var (basis, guessed) = (Choice("V042", "V042/code"), Firm with { Kind = PartyKind.Person, Form = null });
-        BasisChoosing.Refuse(basis, Trader)!.Code.ShouldBe("tier-party");
-        BasisChoosing.Refuse(basis, guessed, strict: true)!.Code.ShouldBe("tier-party");
-        BasisChoosing.Unfitting(basis.Chosen, guessed, strict: false).ShouldBeNull();
+        Refuse(basis, Trader)!.Code.ShouldBe("tier-party");
+        Refuse(basis, guessed)!.Code.ShouldBe("tier-party");
     }
 
     [Fact]
@@ -282,8 +291,8 @@ public sealed class CaseLawTests
         {
             var party = tier.Terms().Parties is [var form, ..] ? Firm with { Form = form } : Firm;
             var basis = new LawChoice(tier, [tier], "", "", CaseStory.Beijing(2026, 9, 1, 10));
-            BasisChoosing.Refuse(basis, party, strict: true)!.Message.ShouldContain(tier.Counts()!);
-            BasisChoosing.Refuse(basis with { Counted = 1_000_000 }, party, strict: true).ShouldBeNull();
+            Refuse(basis, party)!.Message.ShouldContain(tier.Counts()!);
+            Refuse(basis with { Counted = 1_000_000 }, party).ShouldBeNull();
             (basis with { Counted = 3 }).Most().ShouldBe(tier.Terms().Fine!.Range(3)!.Max);
         }
     }

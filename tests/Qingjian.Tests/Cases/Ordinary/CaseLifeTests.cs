@@ -93,7 +93,7 @@ public class CaseLifeTests
     public void A_head_is_asked_to_decide_only_when_the_officers_have_done_their_part()
     {
         var file = In(CaseState.Notified);
-        var penalty = new Penalty(false, 300_000, []);
+        var penalty = new Penalty(false, new Money(300_000), []);
         var report = new Report("", "", penalty, false, false, "r", "", default);
         file.Report = report;
         file.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
@@ -193,15 +193,15 @@ public class CaseLifeTests
     [InlineData(PartyKind.Person, 5000, true)]
     [InlineData(PartyKind.Person, 4999, false)]
     public void The_hearing_is_offered_at_exactly_the_threshold(object kind, double fine, bool offered) =>
-        new ThresholdForCase(5000, 200000, true, "").Reached((PartyKind)kind, (decimal)fine).ShouldBe(offered);
+        new ThresholdForCase(5000, 200000, true, "").Reached((PartyKind)kind, new Money((decimal)fine)).ShouldBe(offered);
 
     [Fact]
     public void A_penalty_with_a_larger_fine_or_a_kind_not_told_is_heavier()
     {
-        var told = new Penalty(false, 200000, []);
-        CaseGuards.Heavier(told with { Fine = 200001 }, told).ShouldBeTrue();
+        var told = new Penalty(false, new Money(200000), []);
+        CaseGuards.Heavier(told with { Fine = new Money(200001) }, told).ShouldBeTrue();
         CaseGuards.Heavier(told with { Other = ["责令停产整治"] }, told).ShouldBeTrue();
-        CaseGuards.Heavier(told with { Fine = 150000 }, told).ShouldBeFalse();
+        CaseGuards.Heavier(told with { Fine = new Money(150000) }, told).ShouldBeFalse();
         CaseGuards.Heavier(told, told).ShouldBeFalse();
     }
 }

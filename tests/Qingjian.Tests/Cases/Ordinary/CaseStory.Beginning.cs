@@ -8,6 +8,7 @@ using Qingjian.Monitoring;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -25,7 +26,8 @@ internal sealed partial class CaseStory
         string contact = "贾明亮",
         decimal? factValue = 88,
         string? creditCode = null,
-        bool interviewed = false
+        bool interviewed = false,
+        bool numbersChecked = true
     )
     {
         host.Clock.SetBeijing(2026, 9, 9, 18);
@@ -34,6 +36,7 @@ internal sealed partial class CaseStory
             second = NewId.Make(),
             leader = NewId.Make(),
             deputy = NewId.Make(),
+            legal = NewId.Make(),
             enterprise = NewId.Make(),
             clue = NewId.Make(),
             order = NewId.Make();
@@ -52,6 +55,9 @@ internal sealed partial class CaseStory
                         DocumentPrefix = "演环",
                         Address = "演示市商州区环城路1号",
                         Phone = "0914-0000001",
+                        ReviewBody = "演示市人民政府",
+                        Court = "商州区人民法院",
+                        Bank = "演示银行",
                     }
                 );
             else
@@ -75,6 +81,20 @@ internal sealed partial class CaseStory
                         JobTitle = title,
                     }
                 );
+            if (numbersChecked && !await NumberBook.IsChecked(db, "611000", default))
+                NumberBook.BeginAtOne(db, "611000");
+            db.Add(
+                new Person
+                {
+                    Id = legal,
+                    Division = County,
+                    OrganisationId = bureau,
+                    Name = "罗法",
+                    JobTitle = "法制员",
+                    LegalStanding = LegalStanding.Certified,
+                    LegalProof = "A20186110020001",
+                }
+            );
             foreach (var id in new[] { officer, second })
                 db.Add(
                     new Certificate
@@ -196,7 +216,7 @@ internal sealed partial class CaseStory
             Second = await host.As(Role.EnforcementOfficer, "611000", name: "顾长河", personId: second),
             Leader = await host.As(Role.BureauLeader, "611000", name: "沈卫东", personId: leader),
             Reviewer = await host.As(Role.CaseReviewer, "611000", name: "苏婉"),
-            Legal = await host.As(Role.LegalReviewer, "611000", name: "罗法"),
+            Legal = await host.As(Role.LegalReviewer, "611000", name: "罗法", personId: legal),
             Party = await host.As(Role.Enterprise, County, enterprise, "吕桐"),
         };
     }

@@ -44,7 +44,7 @@ internal sealed partial class CaseStory
     /// <summary>Posts an act of this case and expects it to be done; the version is carried along.</summary>
     public async Task<JsonNode> Act(HttpClient who, string act, object body)
     {
-        var answer = await Try(who, act, body);
+        var answer = await Try(who, act, await Prepared(who, act, body, null));
         var text = await answer.Content.ReadAsStringAsync();
         answer.IsSuccessStatusCode.ShouldBeTrue($"{act}: {(int)answer.StatusCode} {text}");
         var done = JsonNode.Parse(text)!;
@@ -55,7 +55,7 @@ internal sealed partial class CaseStory
     /// <summary>Posts an act and expects a refusal with this code.</summary>
     public async Task Refused(HttpClient who, string act, object body, string code)
     {
-        var answer = await Try(who, act, body);
+        var answer = await Try(who, act, await Prepared(who, act, body, code));
         var text = await answer.Content.ReadAsStringAsync();
         ((int)answer.StatusCode).ShouldBe(422, $"{act}: {text}");
         JsonNode.Parse(text)!["code"]!.GetValue<string>().ShouldBe(code, text);

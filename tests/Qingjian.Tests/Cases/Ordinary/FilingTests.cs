@@ -8,7 +8,6 @@ using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -267,8 +266,8 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         async Task<CaseStory> Proposed(bool strict = true, Func<CaseStory, Task>? before = null)
         {
             var story = await CaseStory.Begin(host);
-            foreach (var who in strict ? new[] { story.Officer, story.Leader } : [])
-                who.DefaultRequestHeaders.Add(Strictness.Header, "1");
+            foreach (var who in strict ? [] : new[] { story.Officer, story.Leader })
+                who.AsReleasedProgram();
             await (before?.Invoke(story) ?? Task.CompletedTask);
             await story.ProposeFiling();
             return story;

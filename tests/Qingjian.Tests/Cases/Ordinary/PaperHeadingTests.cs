@@ -8,6 +8,7 @@ using Qingjian.Host.Backup;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -24,12 +25,15 @@ internal static class HeadingStory
     /// <summary>A case that has passed its review, of a source without address and representative.</summary>
     public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true)
     {
-        var story = await CaseStory.Begin(host);
+        var story = await CaseStory.Begin(host, numbersChecked: false);
         await host.InScope(async all =>
         {
             var db = all.GetRequiredService<RegistryDb>();
             var source = await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId);
             (source.Address, source.LegalRepresentative) = ("", "");
+            var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
+            if (!await NumberBook.IsChecked(db, bureau.Division, default))
+                (bureau.ReviewBody, bureau.Court, bureau.Bank) = (null, null, null);
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
@@ -90,7 +94,6 @@ public abstract class PaperHeadingTests(HostFixture host)
     public async Task The_pages_issue_no_notice_until_party_and_agency_are_whole_and_each_refusal_leads_to_its_field()
     {
         var story = await HeadingStory.Reviewed(host);
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         var (_, party) = await story.Try(story.Officer, "notice", new { }).Refused();
         (party.Text("code"), party.Text("path")).ShouldBe(("party-incomplete", $"/cases/{story.Case}#correct-party"));
         party.Text("title").ShouldContain("法定代表人（负责人）、地址");
@@ -207,7 +210,6 @@ public abstract class PaperHeadingTests(HostFixture host)
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         (await story.Try(story.Officer, "notice", new { }).Refused()).Problem.Text("title").ShouldContain("厂区的名称");
         await story.Act(story.Officer, "correct-party", await story.Party("演示水务集团有限公司", reason: "与营业执照核对"));
         (await story.Officer.Read($"/api/cases/{story.Case}")).GetProperty("goal").Each("lacks", "what").ShouldNotContain("补正当事人信息");
@@ -217,7 +219,6 @@ public abstract class PaperHeadingTests(HostFixture host)
     public async Task No_penalty_is_proposed_on_excluded_data_and_a_slip_in_their_review_is_put_right()
     {
         var story = await HeadingStory.Reviewed(host, report: false);
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         Task Review(bool passed) =>
             story.Act(
                 story.Officer,
@@ -278,7 +279,6 @@ public abstract class PaperHeadingTests(HostFixture host)
         var story = await HeadingStory.Reviewed(host);
         await story.Act(story.Officer, "notice", new { });
         await story.Serve(story.Officer, await story.Paper("DOC18"), new(2026, 10, 12));
-        story.Leader.DefaultRequestHeaders.Add(Strictness.Header, "1");
         var goal = (await story.Leader.Read($"/api/cases/{story.Case}")).GetProperty("goal");
         goal.Text("act").ShouldBe("decide");
         goal.Text("warning").ShouldStartWith("“违法主体”“监测数据有效”没有证据");
@@ -296,7 +296,6 @@ public abstract class PaperHeadingTests(HostFixture host)
             .ShouldBeTrue();
         using var stranger = await host.As(Role.EnforcementOfficer);
         await story.Refused(stranger, "correct-party", await story.Party(), "not-handler");
-        stranger.DefaultRequestHeaders.Add("X-Strict", "1");
         await story.Refused(stranger, "basis", new { key = "V003/code", reason = "不是本案的人" }, "not-handler");
         await story.Act(story.Officer, "basis", new { key = "V003/code", reason = "行为时有效" });
         await story.Refused(stranger, "assess", await story.ByTable(null, 150_000), "not-handler");

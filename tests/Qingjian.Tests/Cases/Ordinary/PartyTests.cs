@@ -7,7 +7,6 @@ using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
@@ -99,9 +98,7 @@ public abstract class PartyTests(HostFixture host)
         await File(story, null);
         var firms = story.Case;
         await Weigh(story, 300_000);
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         (await story.Officer.Read($"/api/cases/{firms}")).GetProperty("goal").Each("lacks", "what").ShouldContain(LinkedCases.Step);
-        story.Officer.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.Act(story.Officer, "file-responsible", new { persons = new[] { Manager }, reason = "他决定投产" });
         await story.Refused(story.Officer, "file-responsible", new { persons = new[] { Manager }, reason = "又一次" }, "act-twice");
         var his = (await story.Officer.Read($"/api/cases/{firms}/linked")).Each("cases", "id").Single();
@@ -195,9 +192,7 @@ public abstract class PartyTests(HostFixture host)
             faithful = true,
         };
         await other.Act(other.Officer, "review-monitor", sound);
-        other.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         await other.Refused(other.Officer, "submit-report", Report, "ordered-by-law");
-        other.Officer.DefaultRequestHeaders.Remove(Strictness.Header);
         await other.Act(other.Officer, "forgo-responsible", new { reason = "责任人员已死亡" });
         await other.Act(other.Officer, "submit-report", Report);
         (await other.Text("DOC16")).ShouldContain("责任人员已死亡");

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Cases.Transfers.Referrals;
 using Qingjian.Matters;
-using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Weighing.WeighingStory;
@@ -141,7 +141,6 @@ public sealed partial class TierTests
         await story.Act(story.Officer, "submit-report", Report("""{"withFine":false}"""));
         await story.ReviewAndNotify();
         story.Day(10, 23);
-        story.Leader.DefaultRequestHeaders.Add(Strictness.Header, "1");
         await story.Refused(story.Leader, "decide", new { }, "no-penalty-proposed");
     }
 
@@ -149,7 +148,6 @@ public sealed partial class TierTests
     public async Task The_governments_fine_is_not_the_bureaus_to_decide()
     {
         var story = await Under("V023", "2026-07-08", "在饮用水水源保护区内设置排污口。");
-        Strict(story);
         await story.RefusedBy(story.Officer, "basis", new { key = "V023/pre_code", reason = "行为时的法律" }, "not-our-power", "县级以上地方人民政府");
     }
 
@@ -178,7 +176,7 @@ public sealed partial class TierTests
             );
             var ofCause = elements.OfCause(file.Violations()[0]).Select(each => each.Id).ToList();
             ofCause.ShouldNotBeEmpty();
-            file.Decision = new(new(false, 1, []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
+            file.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
             ofCause.ShouldBeSubsetOf(elements.For(file).Select(each => each.Id));
             file.Law = file.Law! with { Chosen = file.Law.Chosen with { Tier = null } };
             elements.For(file).ShouldNotContain(each => ofCause.Contains(each.Id));

@@ -7,9 +7,10 @@ using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Summary;
 using Qingjian.Judgement;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Weighing.WeighingStory;
@@ -35,8 +36,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         return story;
     }
 
-    private static void Strict(CaseStory story) => story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
-
     private static async Task Weigh(CaseStory story, decimal fine) => await story.Act(story.Officer, "assess", await story.ByTable(null, fine));
 
     private static JsonObject Report(string more = "{}")
@@ -49,7 +48,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
 
     private static async Task Decide(CaseStory story)
     {
-        story.Officer.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.ReviewAndNotify();
         await Measured.Decided(story, discussed: true);
     }
@@ -71,7 +69,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         outlook["comparison"]!["other"]!["key"].Word().ShouldBe("V040/code/plan#defied");
 
         await Scored.Link(story);
-        Strict(story);
         await story.Refused(story.Officer, "submit-report", Report(), "old-law-unsaid");
         var basis = new
         {
@@ -114,7 +111,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         var story = await Under("V055", "2026-09-08", "为三十辆冒黑烟的货车出具合格报告，收费9000元。");
         await story.Basis("V055/code/vehicle");
         await story.Refused(story.Officer, "assess", await story.ByTable(null, 800_000), "fine-over");
-        Strict(story);
         var basis = new
         {
             key = "V055/code/vehicle#serious",
@@ -176,9 +172,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         notice.ShouldContain("的规定，我局还拟报请人民政府批准责令停业、关闭。");
         notice.ShouldContain("有权要求听证");
         story.Day(10, 23);
-        story.Leader.DefaultRequestHeaders.Add(Strictness.Header, "1");
         await story.Refused(story.Leader, "decide", new { }, "discussion-needed");
-        story.Leader.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.Discuss(23);
         await Measured.Decided(story, discussed: false);
 
@@ -207,10 +201,8 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         (await story.Assessment())["beyondTable"]!.GetValue<bool>().ShouldBeTrue();
 
         await Scored.Link(story);
-        Strict(story);
         await story.Refused(story.Officer, "submit-report", Report("""{"other":["没收非法财物"]}"""), "goods");
         await story.Act(story.Officer, "submit-report", Report("""{"other":["没收非法财物"],"goods":"燃煤锅炉1台"}"""));
-        story.Officer.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.ReviewAndNotify();
         await story.Discuss();
         story.Day(10, 23);
@@ -313,7 +305,10 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
                 continue;
             barred++;
             var anew = choice with { Chosen = newer, Compared = old.Key, Found = old.Tier!.If is { } condition ? [condition] : [] };
-            if (BasisChoosing.Refuse(anew, party, strict: true) is { } why)
+            if (
+                BasisRules.Choice.WhyNow(new(anew, party, OldOrLighter.Compare(anew, anew.Candidates, party, false, BeijingTime.DayOf(anew.At)), null)) is
+                { } why
+            )
                 stuck.Add($"{old.Key} {newer.Key} {why.Code}");
         }
         barred.ShouldBeGreaterThan(0);

@@ -10,6 +10,7 @@ using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Case = Qingjian.Cases.Ordinary.Case;
 
@@ -97,7 +98,7 @@ internal static class QualityStory
             await story.Meanwhile<MattersDb>(async db =>
             {
                 var file = await db.Set<Case>().SingleAsync(each => each.Id == story.Case);
-                file.Assessment = file.Assessment! with { TableId = "of-the-province", Suggested = suggested };
+                file.Assessment = file.Assessment! with { TableId = "of-the-province", Suggested = Money.Of(suggested) };
             });
             await story.Refresh();
         }

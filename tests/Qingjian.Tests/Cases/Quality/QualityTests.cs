@@ -25,6 +25,7 @@ using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using Case = Qingjian.Cases.Ordinary.Case;
@@ -251,7 +252,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
 
         var whole = await story.Whole();
         var visit = whole.Visits[0] with { Filming = FilmingState.Missing, Absent = true, Mismatches = [new(MismatchKind.Gap, "中断 9 分钟。")] };
-        whole.Case.Assessment = new("t", "", "", false, [new("F1", "超标倍数", "a", "", 0, [])], [], null, "", 1, "", "", default);
+        whole.Case.Assessment = new("t", "", "", false, [new("F1", "超标倍数", "a", "", 0, [])], [], null, "", new Money(1), "", "", default);
         DiscretionFactor[] factors = [new("F1", "超标倍数", "", false, true, []), new("F2", "持续时间", "", false, true, [])];
         var checks = Completeness
             .Of(whole with { Visits = [visit], RequiredFactors = [.. factors.Select(factor => (whole.Case.Violations()[0], factor))] })
@@ -263,7 +264,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
             .Select(each => each.Standing)
             .ShouldBe([SystemStanding.Lacking, SystemStanding.Lacking, SystemStanding.Ahead]);
 
-        whole.Case.Decision = new(new(false, 1, []), false, "", "", "", new(2026, 9, 1), "", default);
+        whole.Case.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 9, 1), "", default);
         whole.Case.Unpublished = "涉及国家秘密";
         var unpublished = ThreeSystems.Of(whole with { PublishBy = new(2026, 9, 10) })[0].Grounds[^1];
         (unpublished.Standing, unpublished.Sentence).ShouldBe((SystemStanding.NotNeeded, "决定不公开：涉及国家秘密"));
@@ -290,11 +291,10 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         var (decided, at) = (new DateOnly(2026, 10, 23), CaseStory.Beijing(2026, 10, 23, 10));
         await Finds([], file => file);
         await Finds([3], file => Changed(file, it => it.Party = it.Party with { Name = "另一家公司" }));
-        await Finds([6], file => file with { Evidence = [] });
         await Finds([9], file => Changed(file, it => it.Law = null));
         await Finds([10], file => Changed(file, it => it.Law = it.Law! with { Chosen = it.Law.Chosen with { InForceOnActDay = false } }));
-        await Finds([12], file => Changed(file, it => it.Decision = it.Decision! with { Penalty = new(false, 400000, []) }));
-        await Finds([12], file => Changed(file, it => it.Decision = it.Decision! with { Penalty = new(false, 100, []) }));
+        await Finds([12], file => Changed(file, it => it.Decision = it.Decision! with { Penalty = new(false, new Money(400000), []) }));
+        await Finds([12], file => Changed(file, it => it.Decision = it.Decision! with { Penalty = new(false, new Money(100), []) }));
         await Finds([14], file => file with { Papers = [.. file.Papers.Where(paper => paper.Code != "DOC18H")] });
         await Finds([14], file => Changed(file, _ => file.Clocks.Single(clock => clock.Key == "statement").DueOn = decided));
         await Finds([14], file => Changed(file, it => it.Notice = it.Notice! with { HearingOffered = false }));
@@ -304,7 +304,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         await Finds([17], file => Changed(file, it => it.Discussion = null));
         await Finds([18], file => Changed(file, it => it.Discussion = it.Discussion! with { Votes = [new(story.OfficerId, "秦雪峰", "", true, "")] }));
         await Finds([19], file => Changed(file, it => it.Report = it.Report! with { Complex = true }));
-        await Finds([20], file => file with { Lapsed = "超过追责期限" });
+        await Finds([20], file => Changed(file, it => (it.ActFrom, it.ActTo) = (new(2019, 1, 1), new(2019, 1, 1))));
         await Finds([21], file => Changed(file, it => it.Review = it.Review! with { ById = story.OfficerId }));
 
         Paper[] daily = [Made("DOC15", -20), Made("DOC18", 1), Made("DOC28", 9)];
@@ -324,9 +324,16 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         await Finds([16], file => Beside(file, [Made("DOC30", -10)], Clock("seizure", due: 20, done: null)));
         await Finds([25], file => Beside(file, [Made("DOC30", -40), Made("DOC31", -40)], Clock("seizure", due: -10, done: null)));
         await Finds([17], file => Beside(file, [Made("DOC18H", -30), Made("DOC35", -20)]));
+        await story.Meanwhile<MattersDb>(db => db.Set<CaseEvidence>().Where(each => each.CaseId == story.Case).ForEachAsync(each => each.Excluded = "测试"));
+        await Finds([6], file => file);
 
-        async Task Finds(int[] ordinals, Func<WholeFile, WholeFile> spoil) =>
-            FatalDefects.Of(spoil(await story.Whole())).Select(each => each.Ordinal).ShouldBe(ordinals);
+        // The rules of the steps are tested anew on the spoilt case, as reading the file does.
+        async Task Finds(int[] ordinals, Func<WholeFile, WholeFile> spoil)
+        {
+            var file = spoil(await story.Whole());
+            var broken = await Host.InScope(all => all.GetRequiredService<CaseSteps>().Broken(file.Case, file.Steps, default));
+            FatalDefects.Of(file with { Broken = broken }).Select(each => each.Ordinal).Distinct().ShouldBe(ordinals);
+        }
 
         static WholeFile Changed(WholeFile file, Action<Case> change)
         {

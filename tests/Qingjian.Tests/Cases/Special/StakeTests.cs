@@ -8,7 +8,6 @@ using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Judgement;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
@@ -113,7 +112,6 @@ public abstract class StakeTests(HostFixture host)
             version = 0,
         };
         await security.PostAsJsonAsync("/api/organisations", bureau).Done();
-        head.DefaultRequestHeaders.Add(Strictness.Header, "1");
         var found = new
         {
             sourceCode = "public_complaint",

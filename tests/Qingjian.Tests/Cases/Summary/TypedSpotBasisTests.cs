@@ -14,7 +14,6 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
     {
         var story = await CaseStory.Begin(host);
         await story.CompleteAgency();
-        story.Officer.DefaultRequestHeaders.Add("X-Strict", "1");
         var ask = new
         {
             person = new

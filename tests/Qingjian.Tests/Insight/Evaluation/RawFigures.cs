@@ -44,7 +44,7 @@ internal static class RawFigures
             ["cases.off-site-share"] = Share(filed, one => one.SourceCode == "auto_monitoring"),
             ["cases.in-time-rate"] = Share(filed, one => one.FiledOn <= Due(one, "case_filing")),
             ["decisions.count"] = decided.Count,
-            ["decisions.fines"] = decided.Sum(one => one.Decision!.Penalty.Fine ?? 0),
+            ["decisions.fines"] = decided.Sum(one => one.Decision!.Penalty.Fine?.Yuan ?? 0),
             ["decisions.per-head"] = decided.Count / heads,
             ["decisions.median-days"] = days[days.Count / 2],
             ["decisions.p90-days"] = days.First(one => days.Count(other => other <= one) >= 0.9m * days.Count),
@@ -52,7 +52,7 @@ internal static class RawFigures
             ["decisions.late-share"] = Share(decided.FindAll(one => Due(one, "decision") is not null), one => one.Decision!.On > Due(one, "decision")),
             ["decisions.deviation"] = decided
                 .Where(one => one.Assessment!.TableId != "")
-                .Average(one => 100 * ((one.Decision!.Penalty.Fine / one.Assessment!.Suggested) - 1))!
+                .Average(one => 100 * ((one.Decision!.Penalty.Fine?.Yuan / one.Assessment!.Suggested?.Yuan) - 1))!
                 .Value,
             ["head-count.average"] = heads,
             ["case-kinds.spot-fines"] = (await db.Set<SpotPenalty>().ToListAsync()).Sum(one => one.Fine ?? 0),

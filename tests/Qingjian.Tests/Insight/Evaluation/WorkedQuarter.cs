@@ -23,6 +23,7 @@ using Qingjian.Tests.Cases.Quality;
 using Qingjian.Tests.Cases.Redress;
 using Qingjian.Tests.Cases.Summary;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 using Shouldly;
 using static Qingjian.Tests.Cases.Ordinary.CaseStory;
 using Case = Qingjian.Cases.Ordinary.Case;
@@ -167,7 +168,7 @@ internal sealed record WorkedQuarter(CaseStory City, CaseStory Branch, CaseStory
                 }
             );
             (copy.FiledOn, copy.Undone, copy.Tracks, copy.Execution) = (at < 8 ? new(2026, 7, 1 + at) : new(2026, 9, 17), [], [], null);
-            copy.Decision = file.Decision! with { Penalty = file.Decision!.Penalty with { Fine = file.Law!.Range()!.Min } };
+            copy.Decision = file.Decision! with { Penalty = file.Decision!.Penalty with { Fine = new Money(file.Law!.Range()!.Min) } };
             all.GetRequiredService<Desk<Case>>().Bear(copy, "test", "测试数据");
             foreach (var clock in clocks.Where(_ => at == 8))
                 db.Add(

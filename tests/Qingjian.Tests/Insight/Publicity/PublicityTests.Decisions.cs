@@ -13,6 +13,7 @@ using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Redress;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -149,7 +150,7 @@ public sealed partial class PublicityOnSqlite
                     PaperId = NewId.Make(),
                     Number = "演环罚变〔2026〕1号",
                     On = new(2026, 10, 27),
-                    Penalty = new(false, 200000, []),
+                    Penalty = new(false, new Money(200000), []),
                 };
                 act.Tell(new CaseDecided(file.Id, file.Decision.PaperId, file.Decision.Number, file.Division, file.EnterpriseId, file.Decision.On, false));
             }
@@ -200,7 +201,7 @@ public sealed partial class PublicityOnSqlite
             {
                 (file.CauseCode, file.Decision) = (
                     "V011",
-                    new(new(false, 100000, []), false, "", "演环罚〔2026〕900号", NewId.Make(), new(2026, 12, 1), "沈卫东", default)
+                    new(new(false, new Money(100000), []), false, "", "演环罚〔2026〕900号", NewId.Make(), new(2026, 12, 1), "沈卫东", default)
                 );
                 act.Tell(new CaseDecided(file.Id, file.Decision.PaperId, file.Decision.Number, file.Division, file.EnterpriseId, file.Decision.On, false));
             }

@@ -5,7 +5,6 @@ using Qingjian.Matters;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters.Corrections;
@@ -92,7 +91,6 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
         var scene = await MattersScene.Set(host);
         using var head = await host.As(Role.EnforcementLead, personId: scene.Wang);
         using var deputy = await host.As(Role.EnforcementLead, personId: scene.Li);
-        head.DefaultRequestHeaders.Add(Strictness.Header, "1");
         (await LeftOut(head), await LeftOut(deputy)).ShouldBe((2, 0), "a released caller keeps his list");
         (await Planned(head)).ShouldBeLessThan(await Planned(deputy), "a plan counts only those whom a draw counts");
         var task = await head.PostAsJsonAsync(

@@ -5,7 +5,6 @@ using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Mending;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -337,8 +336,8 @@ public abstract class ChosenUnitTests(HostFixture host)
         host.Clock.SetBeijing(2026, 11, 18, 10);
         var scene = await MattersScene.Set(host);
         var city = await scene.Lead();
-        if (strict)
-            city.DefaultRequestHeaders.Add(Strictness.Header, "1");
+        if (!strict)
+            city.AsReleasedProgram();
         return (scene, city);
     }
 

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Matters.Permits;
-using Qingjian.Platform.Edge;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Qingjian.Tests.Registry.Entries;
@@ -18,8 +17,7 @@ public abstract partial class PermitTests(HostFixture host)
     // As a page asks, which may be given a kept answer.
     private static async Task<List<JsonElement>> Rows(HttpClient who, string list)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/permit-{list}") { Headers = { { Strictness.Header, "1" } } };
-        return [.. (await who.SendAsync(request).Done()).GetProperty("items").EnumerateArray()];
+        return [.. (await who.GetAsync($"/api/permit-{list}").Done()).GetProperty("items").EnumerateArray()];
     }
 
     private static Task<string> Permit(HttpClient desk, string id, string issued = "2023-07-01", string until = "2028-06-30") =>

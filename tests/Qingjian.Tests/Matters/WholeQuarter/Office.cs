@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
@@ -88,7 +87,6 @@ internal sealed class Office(HostFixture host)
         async Task<HttpClient> Post(Role role, int n)
         {
             var client = await host.As(role, County, name: people[n].Name, personId: people[n].Id, organisationId: BranchId);
-            client.DefaultRequestHeaders.Add(Strictness.Header, "1");
             return client;
         }
     }

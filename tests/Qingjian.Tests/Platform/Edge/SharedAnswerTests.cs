@@ -20,6 +20,16 @@ namespace Qingjian.Tests.Platform.Edge;
 /// <summary>A page, which shares answers, is told the same as a program, which never does.</summary>
 public abstract class SharedAnswerTests(HostFixture host)
 {
+    /// <summary>It shares answers from the first request on, as a host does in a crowd.</summary>
+    public abstract class Sharing(StorageKind kind) : HostFixture(kind)
+    {
+        protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Web:ShareAnswersFrom", "0")];
+    }
+
+    public sealed class OnSqlite() : Sharing(StorageKind.Embedded);
+
+    public sealed class OnPostgres() : Sharing(StorageKind.Postgres);
+
     private static readonly string[] Asked =
     [
         "/api/clues",
@@ -177,8 +187,7 @@ public abstract class SharedAnswerTests(HostFixture host)
 
     private static async Task<JsonNode> AsPage(HttpClient who, string path)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { Strictness.Header, "1" } } };
-        return JsonNode.Parse((await who.SendAsync(request).Done()).GetRawText())!;
+        return JsonNode.Parse((await who.GetAsync(path).Done()).GetRawText())!;
     }
 
     private static async Task<int> Total(HttpClient who, string path) => (int)(await AsPage(who, path))["total"]!;
@@ -207,7 +216,7 @@ public abstract class SharedAnswerTests(HostFixture host)
 }
 
 [Retold]
-public sealed class SharedAnswersOnPostgres(PostgresHost host) : SharedAnswerTests(host), IClassFixture<PostgresHost>;
+public sealed class SharedAnswersOnPostgres(SharedAnswerTests.OnPostgres host) : SharedAnswerTests(host), IClassFixture<SharedAnswerTests.OnPostgres>;
 
 [Trait("run", "full")]
-public sealed class SharedAnswersOnSqlite(SqliteHost host) : SharedAnswerTests(host), IClassFixture<SqliteHost>;
+public sealed class SharedAnswersOnSqlite(SharedAnswerTests.OnSqlite host) : SharedAnswerTests(host), IClassFixture<SharedAnswerTests.OnSqlite>;

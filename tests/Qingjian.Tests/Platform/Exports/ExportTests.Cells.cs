@@ -19,6 +19,7 @@ using Qingjian.Platform.Lists;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using Case = Qingjian.Cases.Ordinary.Case;
@@ -37,13 +38,13 @@ public abstract partial class ExportTests
                 file.Further = [Some<Violation>() with { CauseCode = TypedBasis.Code, CauseName = "堆放废渣" }];
                 file.Roles = [Some<CaseRole>() with { Role = CaseRoleKind.Investigator }];
                 file.FiledOn = file.With("ImportedOn", file.FoundOn).FoundOn;
-                file.Report = stage >= 1 ? Some<Report>() with { Proposed = new(false, 30_000, []) } : null;
-                file.Notice = stage >= 2 ? Some<Notice>() with { Penalty = new(false, 20_000, []) } : null;
-                file.Decision = stage == 3 ? Some<Decision>() with { Penalty = new(false, 10_000, []) } : null;
+                file.Report = stage >= 1 ? Some<Report>() with { Proposed = new(false, new Money(30_000), []) } : null;
+                file.Notice = stage >= 2 ? Some<Notice>() with { Penalty = new(false, new Money(20_000), []) } : null;
+                file.Decision = stage == 3 ? Some<Decision>() with { Penalty = new(false, new Money(10_000), []) } : null;
                 file.Undone = stage == 4 ? [Some<UndoneDecision>()] : [];
             });
         var rows = await AsOnPage<Case, ListCases.Row>("/api/cases");
-        rows.Select(row => row.Fine).Order().ShouldBe([null, null, 10_000, 20_000, 30_000]);
+        rows.Select(row => row.Fine?.Yuan).Order().ShouldBe([null, null, 10_000, 20_000, 30_000]);
         rows.ShouldAllBe(row => row.Cause.EndsWith("；堆放废渣" + TypedBasis.Mark, StringComparison.Ordinal));
     }
 

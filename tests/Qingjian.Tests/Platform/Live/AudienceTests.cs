@@ -135,8 +135,7 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
 
         static async Task<string> AsPage(HttpClient who, string path)
         {
-            using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { Strictness.Header, "1" } } };
-            return (await who.SendAsync(request).Done()).GetRawText();
+            return (await who.GetAsync(path).Done()).GetRawText();
         }
     }
 

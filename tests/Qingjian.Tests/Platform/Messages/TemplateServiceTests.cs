@@ -151,7 +151,6 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         await Tell(new OutsideNotice("order.overdue", "red", "督〔2026〕00023号", "611042", null, []));
         using var released = await Host.As(Role.SystemAdministrator);
         using var page = await Host.As(Role.SystemAdministrator);
-        page.DefaultRequestHeaders.Add("X-Strict", "1");
         var path = $"/api/messages/channels/{(await Shown()).Id()}";
         (await Shown()).Text("tooLong").ShouldContain("{编号}可达13个字");
 

@@ -333,14 +333,12 @@ public abstract class OfficialSealTests(HostFixture host)
             .GetProperty("items")
             .EnumerateArray()
             .First(each => each.Text("capacity") == "机关负责人");
-        wang.DefaultRequestHeaders.Add("X-Strict", "1");
         (await wang.Take($"/api/tasks/{task}", "arrive", new { }).Code()).ShouldBe("visit-unapproved");
         (await HindranceOfPhone(task)).ShouldBe("visit-unapproved");
         await story.Leader.Take($"/api/countersignatures/{head.Id()}", "sign").Done();
         (await HindranceOfPhone(task)).ShouldBeNull();
         (await story.Leader.GetStringAsync($"/api/papers/{head.Text("paperId")}/signatures")).ShouldContain("同意实施检查");
         var record = await scene.Arrived(wang, task);
-        wang.DefaultRequestHeaders.Remove("X-Strict");
         await host.InScope(async all =>
         {
             await all.GetRequiredService<WatchStampRequests>().Run(default);

@@ -125,7 +125,6 @@ public abstract class CreditTests(HostFixture host)
         host.Clock.SetBeijing(2027, 3, 1);
         using var engineer = await host.Engineer();
         using var lead = await host.As(Role.EnforcementLead, "611000");
-        lead.DefaultRequestHeaders.Add("X-Strict", "1");
         var rows = (await engineer.GetAsync("/api/credit-ratings").Done()).GetProperty("items").EnumerateArray();
         var path = $"/api/credit-ratings/{rows.Single(row => row.Text("enterpriseId") == firm).Id()}";
 

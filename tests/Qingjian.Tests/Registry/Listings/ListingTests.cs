@@ -30,7 +30,6 @@ public abstract class ListingTests(HostFixture host)
         );
         await lead.PostAsJsonAsync($"/api/listings/{id}/admit", new { version = 1, reason = "核对无误" }).Done();
         (await Exempt(firm)).ShouldBe("监督执法正面清单");
-        engineer.DefaultRequestHeaders.Add("X-Strict", "1");
         (await engineer.PostAsJsonAsync("/api/listings", Form(firm, "special")).Refused()).Problem.GetProperty("code").GetString().ShouldBe("listing-ground");
 
         (await lead.PostAsJsonAsync($"/api/listings/{id}/remove", new { version = 2, reason = "" }).Refused()).Status.ShouldBe(422);

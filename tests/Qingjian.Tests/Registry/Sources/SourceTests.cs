@@ -352,7 +352,6 @@ public abstract class SourceTests(HostFixture host)
         await engineer.PostAsJsonAsync($"/api/monitors/{second}/bindings", bind).Done();
 
         var end = $"/api/monitors/{first}/bindings/{old}/end";
-        engineer.DefaultRequestHeaders.Add("X-Strict", "1");
         (await engineer.PostAsJsonAsync(end, new { until = "2026-07-05", version = 2 }).Refused()).Status.ShouldBe(422);
         var scrapped = System.Text.Json.JsonSerializer.SerializeToNode(RegistryHosts.Monitor("010000A8900016F000169D01"))!;
         (scrapped["state"], scrapped["successorId"], scrapped["lastDay"], scrapped["version"]) = ("retired", second, "2026-06-20", 2);
@@ -360,7 +359,7 @@ public abstract class SourceTests(HostFixture host)
         (await SuccessorFrom()).ShouldBe("2026-06-21");
         await engineer.PostAsJsonAsync(end, new { until = "2026-07-05", version = 3 }).Done();
         (await SuccessorFrom()).ShouldBe("2026-07-06");
-        engineer.DefaultRequestHeaders.Remove("X-Strict");
+        engineer.AsReleasedProgram();
         await engineer.PostAsJsonAsync(end, new { until = "2026-07-01", version = 4 }).Done();
         (await SuccessorFrom()).ShouldBe("2026-07-06", "a program written for the release binds the successor itself");
 

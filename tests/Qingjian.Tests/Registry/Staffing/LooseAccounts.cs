@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
 
@@ -20,7 +19,6 @@ internal static class LooseAccounts
     {
         var account = await host.InScope(services => services.GetRequiredService<SignInDb>().Accounts.SingleAsync(each => each.PersonId == presentId));
         using var security = await host.As(Role.SecurityAdministrator);
-        security.DefaultRequestHeaders.Add(Strictness.Header, "1");
         return await security.PostAsJsonAsync($"/api/accounts/{account.Id}/person", new { personId });
     }
 }

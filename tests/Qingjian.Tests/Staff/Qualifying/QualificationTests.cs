@@ -3,7 +3,6 @@ using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -78,7 +77,6 @@ public abstract class QualificationTests(HostFixture host)
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var page = await scene.Lead();
-        page.DefaultRequestHeaders.Add(Strictness.Header, "true");
         var (task, before) = (await Planned(lead, scene), await Certified());
         // Neither is held against him while his certificate is young and his unit keeps no records.
         var old = (await Enter(lead, scene.Wang, "postTraining", "2020-05-01").Done()).Id();

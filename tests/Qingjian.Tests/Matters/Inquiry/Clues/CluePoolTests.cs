@@ -245,7 +245,6 @@ public abstract class CluePoolTests(HostFixture host)
 
         host.Clock.SetBeijing(2026, 11, 19, 9);
         using var nextDay = await scene.Officer(scene.Wang, "王执法");
-        nextDay.DefaultRequestHeaders.Add("X-Strict", "1");
         (await nextDay.PostAsJsonAsync($"/api/clues/{own}/spot-penalty", warning).Refused()).Problem.Text("code").ShouldBe("spot-late");
     }
 

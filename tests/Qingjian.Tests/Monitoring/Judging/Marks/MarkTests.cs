@@ -65,8 +65,8 @@ public abstract class MarkTests(HostFixture host)
     {
         var scene = await SupervisionScene.Kiln(host);
         using var enterprise = await scene.Enterprise();
-        if (strict)
-            enterprise.DefaultRequestHeaders.Add(Qingjian.Platform.Edge.Strictness.Header, "true");
+        if (!strict)
+            enterprise.AsReleasedProgram();
         await Make(enterprise, Mark(scene, "feeding", At(0), At(5)));
         var within = await Make(enterprise, Mark(scene, "feeding", At(5), At(8)));
         var beyond = await Make(enterprise, Mark(scene, "feeding", At(8), At(9)));

@@ -438,7 +438,6 @@ public abstract class OrderTests(HostFixture host)
         var successor = (await engineer.PostAsJsonAsync($"/api/sources/{scene.EnterpriseId}/monitors", unbound).Done()).Id();
         var scrapped = JsonSerializer.SerializeToNode(RegistryHosts.Monitor(scene.Mn, state: "retired", version: old.GetProperty("version").GetInt64()))!;
         (scrapped["successorId"], scrapped["lastDay"]) = (successor, "2026-11-17");
-        engineer.DefaultRequestHeaders.Add("X-Strict", "1");
         await engineer.PutAsJsonAsync($"/api/monitors/{old.Id()}", scrapped).Done();
 
         next.Dust(12, 20m);
