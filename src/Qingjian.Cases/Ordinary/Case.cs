@@ -269,6 +269,7 @@ internal sealed class Case : ILiving<CaseState>, IOfEnterprise
     Standing ILiving.Standing() =>
         new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseTurns.Of(this)])
         {
+            Group = WorkGroup.Cases,
             Matter = CaseTurns.Matter(this),
         };
 }

@@ -20,11 +20,11 @@ internal static class CaseTurns
     public static IEnumerable<Turn> Of(Case file)
     {
         if (file.Extension is { Open: true } && CaseLife.Undecided.Contains(file.State))
-            yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, "审批延期");
+            yield return file.Approves(Duty.DecideCases, CaseRoleKind.Decider, "审批延期");
         if (file.Recusal is { Granted: null } recusal && CaseLife.Underway.Contains(file.State))
-            yield return file.By(Duty.DecideCases, CaseRoleKind.FilingApprover, "决定回避", recusal.PersonId);
+            yield return file.Approves(Duty.DecideCases, CaseRoleKind.FilingApprover, "决定回避", recusal.PersonId);
         if (file.PartyChange is not null && PartyChange.Open.Contains(file.State))
-            yield return file.By(Duty.ApproveFiling, CaseRoleKind.FilingApprover, "审批更正当事人");
+            yield return file.Approves(Duty.ApproveFiling, CaseRoleKind.FilingApprover, "审批更正当事人");
         // A statement falls to the officers of the case wherever it reaches the file.
         if (file.Defence?.Unanswered == true && CaseLife.Answers.Contains(file.State))
             yield return file.ByOfficers("复核陈述申辩");
@@ -39,7 +39,7 @@ internal static class CaseTurns
         if (CaseLife.Underway.Contains(file.State) && PenaltyKinds.CurbDue(file))
             yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, "责令限产停产");
         if (CaseLife.Underway.Contains(file.State) && file.Rectification is { PlannedOn: { } planned, ReinspectedOn: null })
-            yield return file.ByOfficers("暗查、登记复查") with
+            yield return file.ByOfficers("暗查、登记复查", WorkGroup.Visit) with
             {
                 ShowsFrom = BeijingTime.StartOf(planned),
             };
@@ -53,13 +53,13 @@ internal static class CaseTurns
                 Box = InboxBox.Returned,
             };
         if (UnitOpinion.IsOwedAfterFiling(file))
-            yield return file.By(Duty.DispatchTasks, null, "补签机构意见");
+            yield return file.Approves(Duty.DispatchTasks, null, "补签机构意见");
         if (file.LacksPaperFile())
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
         foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
             yield return turn;
         if (CaseLife.Underway.Contains(file.State) && file.Rectification is { ServedOn: not null, PlannedOn: null, ReinspectedOn: null })
-            yield return file.ByOfficers("登记复查");
+            yield return file.ByOfficers("登记复查", WorkGroup.Visit);
         foreach (var turn in OfParty(file))
             yield return turn;
         if (file.WorkDueOn is not { } last)
@@ -95,7 +95,7 @@ internal static class CaseTurns
             case CaseState.Investigating:
                 yield return file.ByOfficers("调查取证、提交调查报告");
                 if (file.Deviating() is not null)
-                    yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, "批准偏离");
+                    yield return file.Approves(Duty.DecideCases, CaseRoleKind.Decider, "批准偏离");
                 break;
             case CaseState.Suspended:
                 yield return file.By(Duty.DecideCases, null, "恢复调查");
@@ -103,33 +103,33 @@ internal static class CaseTurns
             case CaseState.UnderReview or CaseState.LegalReview when file.LacksPaperFile():
                 break;
             case CaseState.UnderReview when file.Notice is null && file.Stands(file.Review) && file.Report!.Proposed.IsNone():
-                yield return file.Decides("作出不予处罚决定");
+                yield return file.Decides("作出不予处罚决定", WorkGroup.Approve);
                 break;
             case CaseState.UnderReview:
                 yield return file.Stands(file.Review)
                     ? file.ByOfficers(file.AwaitsConfirmation() ? "提请法制审核（自填依据）" : HearingRules.NoticeServed.Todo!)
-                    : file.By(Duty.ReviewCases, CaseRoleKind.Reviewer, "案件审查");
+                    : file.Approves(Duty.ReviewCases, CaseRoleKind.Reviewer, "案件审查");
                 break;
             case CaseState.Notified or CaseState.Hearing:
                 foreach (var turn in OfHearing(file))
                     yield return turn;
                 break;
             case CaseState.LegalReview when !file.LegalReviewStands():
-                yield return file.By(Duty.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
+                yield return file.Approves(Duty.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
                 break;
             case CaseState.LegalReview:
                 yield return file.ByOfficers(ToHear(file) ?? ToSubmit(file) ?? "期满后作出决定");
                 if (IsPrepared(file))
-                    yield return file.DecidesAfterWindow("作出决定");
+                    yield return file.DecidesAfterWindow("作出决定", WorkGroup.Approve);
                 break;
             case CaseState.Collective when !file.DiscussionStands():
-                yield return file.By(Duty.DecideCases, null, "集体讨论");
+                yield return file.Approves(Duty.DecideCases, null, "集体讨论");
                 break;
             case CaseState.Collective:
                 if ((ToHear(file) ?? ToSubmit(file)) is { } step)
                     yield return file.ByOfficers(step);
                 if (IsPrepared(file))
-                    yield return file.DecidesAfterWindow("作出决定");
+                    yield return file.DecidesAfterWindow("作出决定", WorkGroup.Approve);
                 break;
             case CaseState.Decided or CaseState.NoPenalty:
                 yield return file.ByOfficers("送达决定书");
@@ -142,7 +142,7 @@ internal static class CaseTurns
             or CaseState.Revoked
             or CaseState.Transferred:
                 yield return file.Closing is { } closing
-                    ? file.By(Duty.DecideCases, CaseRoleKind.CloseApprover, "审批结案", closing.ProposedBy)
+                    ? file.Approves(Duty.DecideCases, CaseRoleKind.CloseApprover, "审批结案", closing.ProposedBy)
                     : file.ByOfficers("执行、结案");
                 break;
         }
@@ -151,9 +151,9 @@ internal static class CaseTurns
     // The agency head hears of a filing that waits for the head of the unit once its time is nearly over: he may have to refuse it, or the post is gone.
     private static IEnumerable<Turn> OfFiling(Case file)
     {
-        var approve = file.By(Duty.ApproveFiling, CaseRoleKind.FilingApprover, "审批立案");
+        var approve = file.Approves(Duty.ApproveFiling, CaseRoleKind.FilingApprover, "审批立案");
         if (file.Filing.Unit?.Standing == UnitStanding.Asked)
-            yield return file.By(Duty.DispatchTasks, null, "签署机构意见");
+            yield return file.Approves(Duty.DispatchTasks, null, "签署机构意见");
         if (file.Filing.Unit?.Standing == UnitStanding.SentBack)
             yield return file.ByOfficers("修改后重新提请立案") with
             {
@@ -198,8 +198,11 @@ internal static class CaseTurns
         && HearingRules.Answered.WhyNow(file) is null
         && (file.Notice is null ? file.Report?.Proposed.IsNone() == true : (ToHear(file) ?? ToSubmit(file)) is null);
 
-    private static Turn DecidesAfterWindow(this Case file, string step) =>
-        file.HeardUntil is { } last && !file.WindowWaived() ? file.Decides(step) with { ShowsFrom = BeijingTime.StartOf(last.AddDays(1)) } : file.Decides(step);
+    private static Turn DecidesAfterWindow(this Case file, string step, WorkGroup? group = null) =>
+        file.Decides(step, group) with
+        {
+            ShowsFrom = file.HeardUntil is { } last && !file.WindowWaived() ? BeijingTime.StartOf(last.AddDays(1)) : null,
+        };
 
     // The right to ask the court lapses for good, so the heads hear of it too.
     private static IEnumerable<Turn> OfCourtWindow(Case file)
@@ -257,8 +260,8 @@ internal static class CaseTurns
     }
 
     // Whoever handles it, with whatever post.
-    private static Turn ByOfficers(this Case file, string step) =>
-        new(step, file.ActedAt)
+    private static Turn ByOfficers(this Case file, string step, WorkGroup? group = null) =>
+        new(step, file.ActedAt, group)
         {
             Of = Duty.ReadCases,
             People = [.. file.Investigators.Select(each => each.PersonId)],
@@ -266,13 +269,24 @@ internal static class CaseTurns
         };
 
     // The party's last day is no deadline of the heads: theirs is the time to decide.
-    private static Turn Decides(this Case file, string step) => file.By(Duty.DecideCases, CaseRoleKind.Decider, step) with { Due = file.WorkDue() };
+    private static Turn Decides(this Case file, string step, WorkGroup? group = null) =>
+        file.By(Duty.DecideCases, CaseRoleKind.Decider, step) with
+        {
+            Due = file.WorkDue(),
+            Group = group,
+        };
 
     // A limit that ends on a day off is missed only after the next working day (ruling U3). DueOn is that day unless another limit ends earlier.
     private static DateTimeOffset? WorkDue(this Case file) =>
         file.WorkDueOn is not { } last ? null
         : file.DueOn > last ? file.Due()
         : BeijingTime.EndOf(last);
+
+    private static Turn Approves(this Case file, Duty duty, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
+        file.By(duty, role, step, except) with
+        {
+            Group = WorkGroup.Approve,
+        };
 
     // Everybody with the duty whose part in the case does not exclude the role.
     private static Turn By(this Case file, Duty duty, CaseRoleKind? role, string step, params IEnumerable<string> except) =>

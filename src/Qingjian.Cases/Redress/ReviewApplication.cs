@@ -33,7 +33,10 @@ internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationSt
             State.InChinese(),
             $"/review-applications/{Id}",
             State == ReviewApplicationState.Received ? [By(Duty.LegalReview, "转送复议机关或者自行纠正")] : []
-        );
+        )
+        {
+            Group = WorkGroup.Cases,
+        };
 }
 
 internal enum ReviewApplicationState

@@ -99,7 +99,10 @@ internal sealed class SpotPenalty : ILiving<SpotState>, IOfEnterprise, IAccompan
     public IEnumerable<string> Companions() => Tracks.Select(track => track.Id);
 
     public Standing Standing() =>
-        new("spot-penalty", "当场处罚", $"{Number} {PartyName}".Trim(), ClueNumber, State.InChinese(), $"/spot-penalties/{Id}", [.. Turns()]);
+        new("spot-penalty", "当场处罚", $"{Number} {PartyName}".Trim(), ClueNumber, State.InChinese(), $"/spot-penalties/{Id}", [.. Turns()])
+        {
+            Group = WorkGroup.Cases,
+        };
 
     private IEnumerable<Turn> Turns()
     {

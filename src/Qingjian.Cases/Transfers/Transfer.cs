@@ -30,7 +30,7 @@ internal abstract class Transfer : Correspondence
             : [];
 
     protected Standing Standing(string type, string kind, string state, IEnumerable<Turn> turns) =>
-        new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. turns]);
+        new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. turns]) { Group = WorkGroup.Cases };
 
     /// <summary>A turn of the authority that got it. The officers find it too, for its answer may come on paper.</summary>
     protected IEnumerable<Turn> ByOutside(Role role, string step) =>

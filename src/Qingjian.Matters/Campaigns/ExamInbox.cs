@@ -41,6 +41,7 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
                         $"/campaigns/{campaign.Id}"
                     )
                     {
+                        Group = WorkGroup.Visit,
                         Matter = $"考点周边还有{dues.Count}个点位没有检查",
                     }
                 );

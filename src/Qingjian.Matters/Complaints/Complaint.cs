@@ -234,6 +234,7 @@ internal sealed class Complaint : ILiving<ComplaintState>, IWithdrawable
             }
         )
         {
+            Group = State == ComplaintState.Received ? WorkGroup.Dispatch : WorkGroup.Reply,
             EnterpriseId = EnterpriseId,
             Matter = $"{Kind.InChinese()}：{Headline.Of(ProposeDispatch.WithoutOpening(Text))}",
             Tag = Channel.InChinese().Replace("热线", "", StringComparison.Ordinal),

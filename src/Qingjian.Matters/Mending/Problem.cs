@@ -212,6 +212,7 @@ internal sealed class Problem : ILiving<ProblemState>, IOfEnterprise, IShared, I
             }
         )
         {
+            Group = WorkGroup.Problems,
             Matter = Headline.Of(Matter, Target),
             Tag = Source.InChinese(),
             Alike = State == ProblemState.Listed ? $"{Source}" : null,

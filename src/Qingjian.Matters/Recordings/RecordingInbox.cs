@@ -40,6 +40,7 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
             $"/inspections/{record.Id}"
         )
         {
+            Group = WorkGroup.Materials,
             EnterpriseId = record.EnterpriseId,
             Matter = "现场检查还没有上传录像",
         });

@@ -73,6 +73,7 @@ internal sealed class FieldSample : ILiving<FieldSampleState>, IHoldsFiles
     public Standing Standing() =>
         new("field-sample", "样品", $"{Bottle} {Target}", TakenBy, State.InChinese(), $"/samples/{Id}", Turns())
         {
+            Group = WorkGroup.Materials,
             EnterpriseId = EnterpriseId,
             Matter = $"现场采的样品{State.InChinese()}",
         };

@@ -1,9 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Reflection;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
@@ -16,10 +18,31 @@ namespace Qingjian.Tests.Released;
 /// <summary>What somebody stored with the released program opens whole in this one.</summary>
 public abstract class ReleasedDataTests(ReleasedHost host)
 {
+    private static readonly MethodInfo All = typeof(DbContext).GetMethod(nameof(DbContext.Set), [])!;
+
     protected ReleasedHost Fixture => host;
 
     [Fact]
     public void Migrations_keep_every_released_row() => host.Lost.ShouldBeEmpty();
+
+    // The migration reads the group from the labels, as the released pages did. The entities declare it.
+    [Fact]
+    public async Task Stored_inbox_items_stand_in_the_groups_that_their_entities_declare()
+    {
+        await using var scope = host.Services.AsHouse();
+        var open = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.Box != InboxBox.Done);
+        var stored = (await open.AsNoTracking().ToListAsync()).ToLookup(row => (row.ObjectId, row.Step));
+        var things = new List<ILiving>();
+        foreach (var store in host.Services.GetServices<LifeStore>())
+            things.AddRange(await ((IQueryable<ILiving>)All.MakeGenericMethod(store.Thing).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
+        var pairs = (
+            from declared in things.SelectMany(thing => TurnRow.Of(thing, host.Clock.GetUtcNow()))
+            from row in stored[(declared.ObjectId, declared.Step)]
+            select (row.Kind, row.Step, Stored: row.WorkGroup, Declared: declared.WorkGroup)
+        ).ToHashSet();
+        pairs.Where(each => each.Stored != each.Declared).ShouldBeEmpty();
+        pairs.ShouldContain(each => each.Stored != WorkGroup.Other);
+    }
 
     [Fact]
     public async Task The_check_of_the_house_finds_released_data_whole()

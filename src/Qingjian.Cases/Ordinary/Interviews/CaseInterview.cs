@@ -26,7 +26,10 @@ internal sealed class CaseInterview : SideTrack, ILiving<InterviewState>
     public override string? BeforeClosing() => Step() is null ? null : "把询问笔录入卷或者作废";
 
     public override Standing Standing() =>
-        new("interview", "询问笔录", $"{Number} {PartyName}", "", State.InChinese(), $"/interviews/{Id}", Step() is { } step ? [ByOfficers(step)] : []);
+        new("interview", "询问笔录", $"{Number} {PartyName}", "", State.InChinese(), $"/interviews/{Id}", Step() is { } step ? [ByOfficers(step)] : [])
+        {
+            Group = WorkGroup.Cases,
+        };
 
     private string? Step() =>
         State switch

@@ -246,7 +246,7 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
             (due, late) = (due < sendBy ? due : sendBy, late < sendBy ? late : sendBy);
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified && OuterDueAt is { } outer)
             (due, late) = (due < outer ? due : outer, late < outer ? late : outer);
-        var triage = new Turn(Awaits, FindingsAt ?? ReviewedAt ?? RegisteredAt) { Of = Duty.TriageClues, Due = due };
+        var triage = new Turn(Awaits.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, Awaits.Group) { Of = Duty.TriageClues, Due = due };
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified)
             yield return triage;
         if (CaseId is null && State is ClueState.Confirmed)
@@ -282,15 +282,15 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
         };
     }
 
-    private string Awaits =>
+    private (string Step, WorkGroup Group) Awaits =>
         State switch
         {
-            _ when CaseId is not null => "等待立案决定",
-            ClueState.Registered => "初核",
-            ClueState.Verified => "重新初核",
-            ClueState.Inspecting => "等待检查反馈",
-            ClueState.Confirmed => "提出立案",
-            _ => "等待任务办结",
+            _ when CaseId is not null => ("等待立案决定", WorkGroup.Cases),
+            ClueState.Registered => ("初核", WorkGroup.Dispatch),
+            ClueState.Verified => ("重新初核", WorkGroup.Dispatch),
+            ClueState.Inspecting => ("等待检查反馈", WorkGroup.Other),
+            ClueState.Confirmed => ("提出立案", WorkGroup.Cases),
+            _ => ("等待任务办结", WorkGroup.Other),
         };
 
     IEnumerable<string> IHoldsFiles.Files() => FileIds;

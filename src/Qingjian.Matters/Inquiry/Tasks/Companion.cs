@@ -29,7 +29,7 @@ internal sealed record Companion(string PersonId, string Name, string Unit, stri
             In = Division,
         };
         if (OwesNote() && task.ArrivedAt is { } since)
-            yield return new Turn("登记协同情况", since)
+            yield return new Turn("登记协同情况", since, WorkGroup.Other)
             {
                 Of = Duty.RegisterClues,
                 People = [PersonId],

@@ -190,6 +190,14 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
             [.. Turns()]
         )
         {
+            Group = State switch
+            {
+                TaskState.Initiated or TaskState.Triaged or TaskState.Returned => WorkGroup.Dispatch,
+                TaskState.Dispatched => WorkGroup.Accept,
+                TaskState.Accepted => WorkGroup.Visit,
+                TaskState.Feedback or TaskState.Verified => WorkGroup.Verify,
+                _ => WorkGroup.Materials,
+            },
             EnterpriseId = EnterpriseId,
             Matter = TaskHeadline.Matter(this),
             Tag = TaskHeadline.Tag(this),
@@ -242,6 +250,7 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
             yield return step with
             {
                 Step = "批准超频次检查",
+                Group = WorkGroup.Other,
                 Of = Duty.ApproveFiling,
                 Except = [ExtraAskedBy!],
             };

@@ -92,7 +92,10 @@ internal sealed class Notebook : ILiving<NotebookState>
             State.InChinese(),
             $"/notebooks/{Id}",
             State == NotebookState.Parked ? [new Turn("采用入卷", CompleteAt ?? HeardAt) { Of = Duty.DispatchTasks }] : []
-        );
+        )
+        {
+            Group = WorkGroup.Materials,
+        };
 }
 
 /// <summary>One note, byte for byte as the phone hashed it.</summary>

@@ -77,6 +77,7 @@ internal sealed class DataQuestion : ILiving<DataQuestionState>, IOfEnterprise
                 : []
         )
         {
+            Group = WorkGroup.Monitoring,
             Matter = Subject,
         };
 }

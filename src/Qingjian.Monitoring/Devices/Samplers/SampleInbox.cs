@@ -30,7 +30,10 @@ internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
                         null,
                         "瓶满",
                         $"/samplers/{sampler.Id}"
-                    )),
+                    )
+                    {
+                        Group = WorkGroup.Monitoring,
+                    }),
             ],
             full.Count
         );

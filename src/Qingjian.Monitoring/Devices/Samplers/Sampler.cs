@@ -124,6 +124,7 @@ internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
     Standing ILiving.Standing() =>
         new("sample", "留样", $"{Number} {EnterpriseName}", $"{OutletName} {VaseNo}号瓶", State.InChinese(), $"/samplers/{SamplerId}", [.. Turns()])
         {
+            Group = WorkGroup.Monitoring,
             Matter = State == SampleState.Full ? "自动留下的水样还没有取走" : $"自动留下的水样{State.InChinese()}",
         };
 

@@ -27,6 +27,7 @@ internal sealed class ReviewInbox(MonitoringDb db) : IInboxSource
                     $"/verdicts/{v.Id}"
                 )
                 {
+                    Group = WorkGroup.Monitoring,
                     Matter = $"{v.FactorName}{JudgedReason.WordOf(v.Reason)}",
                 }),
             ],

@@ -84,6 +84,7 @@ internal sealed class Mark : ILiving<MarkState>, IOfEnterprise
     Standing ILiving.Standing() =>
         new("mark", "标记", $"{EnterpriseName} {Name}", $"{OutletName} {Span}", Word, $"/marks/{Id}", [.. Turns()])
         {
+            Group = WorkGroup.Monitoring,
             Matter = $"“{Name}”标记{Word}",
             Alike = $"{OutletId} {Kind} {Word}",
         };

@@ -80,6 +80,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
         var path = $"/quality-checks?q={Uri.EscapeDataString(check.EnterpriseName)}";
         return new(Kind, check.OutletId, $"{check.EnterpriseName} {check.OutletName}", "登记记录", "自动监测", shown, due, state, path)
         {
+            Group = WorkGroup.Monitoring,
             EnterpriseId = check.EnterpriseId,
             Matter = $"{check.FactorName}{word}{state}{(unjudged ? "，数据不参与判定" : "")}",
         };

@@ -66,6 +66,7 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
             [.. State == QualityState.Waiting ? [new Turn("审核", MadeAt) { Of = Duty.ReviewData }] : Array.Empty<Turn>()]
         )
         {
+            Group = WorkGroup.Monitoring,
             Matter = Headline.Of($"{FactorName}{Say}"),
         };
 

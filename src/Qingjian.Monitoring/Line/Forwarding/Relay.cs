@@ -46,7 +46,10 @@ internal sealed class Relay : ILiving<RelayState>
             State.InChinese(),
             $"/relays/{Id}",
             State == RelayState.Paused ? [new Turn("恢复转发", CreatedAt) { Of = Duty.ManageMonitors }] : []
-        );
+        )
+        {
+            Group = WorkGroup.Monitoring,
+        };
 }
 
 /// <summary>Which packets a platform gets.</summary>

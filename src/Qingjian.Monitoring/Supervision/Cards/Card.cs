@@ -74,6 +74,7 @@ internal sealed class Card : ILiving<CardState>, IOfEnterprise
             [.. Turns()]
         )
         {
+            Group = WorkGroup.Monitoring,
             Matter = $"{Period}多次超标，{Colour.InChinese()}{State.InChinese()}",
         };
 

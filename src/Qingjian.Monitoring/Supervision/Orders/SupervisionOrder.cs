@@ -130,6 +130,7 @@ internal sealed class SupervisionOrder : ILiving<OrderState>, IOfEnterprise
     Standing ILiving.Standing() =>
         new("order", "督办", $"{Number} {EnterpriseName}", Title, State.InChinese(), $"/orders/{Id}", [.. Turns()])
         {
+            Group = WorkGroup.Monitoring,
             Matter = Title,
             Tag = "在线监控",
             Alike = $"{OutletId} {Factor} {Trigger}",

@@ -27,12 +27,16 @@ public sealed record Standing(string ObjectType, string Kind, string Title, stri
 
     /// <summary>Things of one kind that wait for the same step and say the same here are one row of the workbench.</summary>
     public string? Alike { get; init; }
+
+    /// <summary>The section of the workbench for those of its turns that name none.</summary>
+    public WorkGroup Group { get; init; } = WorkGroup.Other;
 }
 
 /// <summary>An inbox item (a to-do): the step that waits, and who is shown it. A user sees it only if all conditions that are set hold for him.</summary>
 /// <param name="Step">What is to be done, e.g. 初核.</param>
 /// <param name="Since">When it came to him.</param>
-public sealed record Turn(string Step, DateTimeOffset Since)
+/// <param name="Group">Its section of the workbench, where that is not <see cref="Standing.Group"/>.</param>
+public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = null)
 {
     /// <summary>The box it lies in. Lies in two: say it twice. 已办 is filled by itself; said here, it only gives those with the duty another page.</summary>
     public InboxBox Box { get; init; } = InboxBox.Todo;
@@ -109,6 +113,7 @@ internal sealed class TurnRow : ITellsOfTask
     public string? Tag { get; set; }
     public string? Alike { get; set; }
     public InboxBox Box { get; set; }
+    public WorkGroup WorkGroup { get; set; }
     public required string Step { get; set; }
     public DateTimeOffset Since { get; set; }
     public Duty? Duty { get; set; }
@@ -154,6 +159,7 @@ internal sealed class TurnRow : ITellsOfTask
                 State = standing.State,
                 Path = turn.Path ?? standing.Path,
                 Box = turn.Box,
+                WorkGroup = turn.Box == InboxBox.Done ? WorkGroup.Other : turn.Group ?? standing.Group,
                 Step = turn.Step,
                 Since = turn.Since,
                 Duty = turn.Of,

@@ -36,6 +36,9 @@ public sealed record InboxItem(
     /// <summary>Lines of one type and step that say the same here have one cause.</summary>
     public string? Alike { get; init; }
 
+    /// <summary>Its section of the workbench.</summary>
+    public WorkGroup Group { get; init; } = WorkGroup.Other;
+
     /// <summary>Type of a thing with a life, e.g. task; null for other lines.</summary>
     public string? Type { get; init; }
 

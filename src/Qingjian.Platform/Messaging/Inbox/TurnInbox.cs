@@ -111,6 +111,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             Matter = row.MatterFor(db.Caller),
             Tag = db.Caller.EnterpriseId is null ? row.Tag : null,
             Alike = db.Caller.EnterpriseId is null ? row.Alike : null,
+            Group = row.WorkGroup,
             Type = row.ObjectType,
             OfAnotherPost = MayActForHead && IsOfHead(row),
         };

@@ -2,6 +2,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Lives;
@@ -68,6 +70,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         (await Row(wang, "/api/workbench/visits")).Text("tag").ShouldBe("线索");
         (await Row(lead, "/api/workbench/team")).Text("step").ShouldBe("到达现场");
         (await lead.Read("/api/workbench/team?step=送达")).Each("items", "id").ShouldBeEmpty();
+        (await Row(wang, "/api/workbench/box")).Text("group").ShouldBe("visit");
         (await wang.Read("/api/workbench/cases?mine=true")).Each("items", "id").ShouldBeEmpty();
         (await wang.Read("/api/inbox/kinds"))
             .EnumerateArray()
@@ -85,6 +88,16 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         var after = await Row(wang, "/api/inbox");
         after.Text("matter").ShouldContain("二氧化硫");
         after.Text("arrivedAt").ShouldBe(before.Text("arrivedAt"));
+    }
+
+    [Fact]
+    public async Task A_turn_stands_in_its_own_group_or_else_in_that_of_its_entity()
+    {
+        var file = await host.Bear(CasesModule.Life, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
+        using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
+        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == file.Id);
+        (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
+        TurnRow.Of(file, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
     }
 
     [Fact]

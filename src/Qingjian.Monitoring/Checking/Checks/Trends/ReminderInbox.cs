@@ -26,7 +26,10 @@ internal sealed class ReminderInbox(MonitoringDb db) : IInboxSource
                     null,
                     "未查看",
                     "/reminders"
-                )),
+                )
+                {
+                    Group = WorkGroup.Monitoring,
+                }),
             ],
             await rows.CountAsync(stop)
         );

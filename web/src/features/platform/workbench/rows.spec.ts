@@ -5,7 +5,7 @@ const how = { now: Date.parse('2026-12-18T09:00:00+08:00'), today: '2026-12-18' 
 const task = (id: string, more: Partial<Item>): Item => ({
   kind: '任务', type: 'task', id, title: `任〔2026〕${id}号 凌云水泥有限公司`, step: '接受', from: '曹建国', arrivedAt: '2026-12-18T08:00:00+08:00',
   dueAt: '2026-12-18T20:00:00+08:00', state: '', path: `/tasks/${id}`, enterpriseId: null, matter: '除尘器破损', tag: '双随机', alike: null,
-  ofAnotherPost: false, ...more,
+  group: 'accept', ofAnotherPost: false, ...more,
 })
 const shape = (sections: ReturnType<typeof gather>) => sections.map(one => [one.title, one.count, one.rows.map(row => `${row.lead}|${row.word}`)])
 
@@ -15,17 +15,19 @@ it('leads with what is wrong, then names the firm, and the number last', () => {
 })
 
 it('makes one row of one cause, and counts every matter once', () => {
-  const items = [task('1', { alike: 'accept' }), task('2', { step: '到达现场' }), task('3', { alike: 'accept' }), task('4', { type: null, kind: '证件' })]
+  const items = [
+    task('1', { alike: 'accept' }), task('2', { step: '到达现场', group: 'visit' }), task('3', { alike: 'accept' }), task('4', { type: null, group: 'other' }),
+  ]
   expect(shape(gather(items, how))).toEqual([['到现场', 1, ['除尘器破损|查前准备']], ['接受任务', 2, ['2 项新任务|全部接受']], ['其他事项', 1, ['除尘器破损|接受']]])
 })
 
 it('puts the work of another post last, even when it is late', () => {
-  const items = [task('1', { step: '核验', dueAt: '2026-12-17T00:00:00+08:00', ofAnotherPost: true }), task('2', { type: 'case', step: '作出决定' })]
+  const items = [task('1', { step: '核验', dueAt: '2026-12-17T00:00:00+08:00', ofAnotherPost: true }), task('2', { group: 'approve' })]
   expect(gather(items, { ...how, lateFirst: true }).map(one => one.title)).toEqual(['审批案件', '通常由大队长办理'])
 })
 
 it('keeps visits of later days in one row, and puts what is late first for a head', () => {
-  const items = [task('1', { step: '核验', dueAt: '2026-12-17T00:00:00+08:00' }), ...['2', '3', '4'].map(id => task(id, { step: '到达现场' }))]
+  const items = [task('1', { step: '核验', dueAt: '2026-12-17T00:00:00+08:00' }), ...['2', '3', '4'].map(id => task(id, { step: '到达现场', group: 'visit' }))]
   const visits = new Map([['2', '2026-12-18'], ['3', '2027-02-26'], ['4', '2027-01-05']])
   const [late, site] = gather(items, { ...how, visits, lateFirst: true })
   expect([late!.title, site!.rows.map(row => [row.items.length, row.on])]).toEqual(['已经逾期', [[1, '2026-12-18'], [2, '2027-01-05']]])

@@ -1,4 +1,5 @@
 import type { Schemas } from '@/api/served'
+import { words } from '@/api/words'
 import { shortName } from '@/features/monitoring/latest/latest'
 import { readClock } from '@/ui/clock'
 import { dayText, plainText, spanText, toMillis } from '@/ui/words'
@@ -45,24 +46,7 @@ export function clockOf(item: Item, now: number) {
 
 export const isLate = (item: Item, now: number) => Boolean(item.dueAt) && toMillis(item.dueAt!) < now
 
-const step = (type: string, words: RegExp) => (item: Item) => item.type === type && words.test(item.step)
-const cases = /^(案件|询问笔录|查封|先行登记|限产|移送|当场处罚|复议|诉讼)/
-
-/** What is to be done, in the order of the sections. */
-const works: [string, (item: Item) => boolean][] = [
-  ['到现场', item => step('task', /到达/)(item) || step('case', /复查/)(item) || item.kind === '绿色护考'],
-  ['补充材料', item => step('task', /反馈|结论/)(item) || /^(音像记录|样品|现场记录)/.test(item.kind)],
-  ['接受任务', item => step('task', /接受/)(item) || item.step === '接受抽查任务'],
-  ['答复群众', step('complaint', /答复|回访|意见/)],
-  ['派人', item => step('complaint', /受理/)(item) || step('task', /研判|派发/)(item) || step('clue', /初核/)(item)],
-  ['核验检查', item => step('task', /核验|审核|办结/)(item) || item.step === '核验抽查结果'],
-  ['审批案件', step('case', /审批|批准|^作出|决定回避|意见|审查|^法制审核|^集体讨论/)],
-  ['办理案件', item => cases.test(item.kind) || step('clue', /立案/)(item)],
-  ['交办问题', item => item.type === 'problem'],
-  ['在线监控', item => /^(督办|标记|质控|留样|黄红牌|苗头|数据)/.test(item.kind)],
-]
 const LATE = '已经逾期'
-const OTHER = '其他事项'
 export const OF_HEAD = '通常由大队长办理'
 
 const buttons: Record<string, string> = { 到达现场: '查前准备', 完成笔录并反馈: '提交反馈', 重新检查或补充反馈: '补充反馈', 作出非现场检查结论: '作出结论' }
@@ -71,9 +55,9 @@ function buttonOf(item: Item) {
   return word.length > 0 && word.length <= 6 ? word : '去办理'
 }
 
-function tally(words: string[], unit: string) {
+function tally(names: string[], unit: string) {
   const counts = new Map<string, number>()
-  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1)
+  for (const word of names) counts.set(word, (counts.get(word) ?? 0) + 1)
   return [...counts].map(([word, count]) => `${word} ${count} ${unit}`).join('，')
 }
 
@@ -126,9 +110,9 @@ interface How {
 
 /** Sections by what is to be done; within one, matters of one cause are one row. Every item is in exactly one row, and their order is kept. */
 export function gather(items: readonly Item[], { now, today, lateFirst, visits }: How): Section[] {
-  const titleOf = (item: Item) => (item.ofAnotherPost ? OF_HEAD : lateFirst && isLate(item, now) ? LATE : works.find(([, fits]) => fits(item))?.[0] ?? OTHER)
-  const dayOf = (item: Item) => (step('task', /到达/)(item) ? visits?.get(item.id) : undefined)
-  return [LATE, ...works.map(([title]) => title), OTHER, OF_HEAD].flatMap(title => {
+  const titleOf = (item: Item) => (item.ofAnotherPost ? OF_HEAD : lateFirst && isLate(item, now) ? LATE : words.WorkGroup[item.group].word)
+  const dayOf = (item: Item) => (item.type === 'task' && item.group === 'visit' ? visits?.get(item.id) : undefined)
+  return [LATE, ...Object.values(words.WorkGroup).map(group => group.word), OF_HEAD].flatMap(title => {
     const own = items.filter(item => titleOf(item) === title)
     const crowds = (item: Item) => !enforcement.includes(item.type ?? '')
       && own.filter(one => one.kind === item.kind && one.step === item.step).length >= FEWEST
