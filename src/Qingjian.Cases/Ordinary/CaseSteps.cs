@@ -6,19 +6,93 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed record BrokenRule(string Step, RuleHeading Rule, string Sentence);
 
 /// <summary>A step that stands outside the state machine of cases, because a case or a penalty begins with it.</summary>
-internal sealed record FirstStep(string Kind, string Word, Type Class);
+internal sealed record FirstStep(string Kind, string Word, Type Class, CaseStage Stage);
+
+/// <summary>The sections of the page 办案条件, in their order.</summary>
+internal enum CaseStage
+{
+    [Says("立案")]
+    Filing,
+
+    [Says("调查")]
+    Investigation,
+
+    [Says("当事人、回避和承办人")]
+    People,
+
+    [Says("责令改正")]
+    Rectification,
+
+    [Says("审查和告知")]
+    Review,
+
+    [Says("听证")]
+    Hearing,
+
+    [Says("法制审核和集体讨论")]
+    LegalReview,
+
+    [Says("决定")]
+    Decision,
+
+    [Says("办案期限")]
+    Limits,
+
+    [Says("文书和送达")]
+    Service,
+
+    [Says("执行和结案")]
+    Execution,
+
+    [Says("强制措施和配套措施")]
+    Measures,
+
+    [Says("移送")]
+    Transfers,
+
+    [Says("复议诉讼和纠错")]
+    Redress,
+
+    [Says("当场处罚")]
+    OnTheSpot,
+}
 
 /// <summary>The steps of a case with their rules, for the page 办案条件 and for the check of the file.</summary>
 internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings, Desk<Case> desk, CaseOffice office, IServiceProvider services)
 {
+    /// <summary>The steps at which the stage changes in the declaration of the state machine. Every other has that of the step before it.</summary>
+    internal static readonly Dictionary<string, CaseStage> StageFrom = new()
+    {
+        ["case.begin-investigation"] = CaseStage.Investigation,
+        ["case.correct-party"] = CaseStage.People,
+        ["case.order-rectification"] = CaseStage.Rectification,
+        ["case.pass-review"] = CaseStage.Review,
+        ["case.request-hearing"] = CaseStage.Hearing,
+        ["case.answer-statement"] = CaseStage.Review,
+        ["case.submit-to-legal-review"] = CaseStage.LegalReview,
+        ["case.decide"] = CaseStage.Decision,
+        ["case.serve-decision"] = CaseStage.Service,
+        ["case.request-extension"] = CaseStage.Limits,
+        ["case.serve-paper"] = CaseStage.Service,
+        ["case.record-payment"] = CaseStage.Execution,
+        ["case.propose-preservation"] = CaseStage.Measures,
+        ["case.claim-ground"] = CaseStage.Investigation,
+        ["case.enter-crime-figures"] = CaseStage.Transfers,
+        ["case.begin-special"] = CaseStage.People,
+        ["case.apply-for-deferral"] = CaseStage.Execution,
+        ["case.begin-review"] = CaseStage.Redress,
+        ["case.record-service"] = CaseStage.Service,
+    };
+
     /// <param name="Kind">As the history names it.</param>
     /// <param name="Word">As its button says.</param>
-    /// <param name="By">The permission that it needs.</param>
+    /// <param name="By">The roles that have the permission for it.</param>
     /// <param name="From">The states that allow it; empty for a step that is taken on a clue.</param>
     internal sealed record StepConditions(
         string Kind,
         string Word,
-        IReadOnlyList<string> By,
+        CaseStage Stage,
+        IReadOnlyList<Role> By,
         IReadOnlyList<CaseState> From,
         IReadOnlyList<Condition> Conditions
     );
@@ -36,15 +110,22 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             .WithTags("cases")
             .WithSummary("办案各步骤的条件和依据");
 
-    /// <summary>Every step that people take.</summary>
-    public List<StepConditions> All() =>
+    /// <summary>Every step that people take, by stage. One that several posts take in different states is listed for each.</summary>
+    public List<StepConditions> All()
+    {
+        List<StepConditions> steps =
         [
-            .. from opening in openings select Described(opening.Kind, opening.Word, opening.Class, [Duty.InvestigateCases], []),
-            .. from act in life.Declared
-            where act.Duty is not null
-            group act by (act.Kind, act.Class) into same
-            select Described(same.Key.Kind, same.First().Word, same.Key.Class, same.Select(each => each.Duty!.Value), same.SelectMany(each => each.From)),
+            .. openings.Select(each => Described(each.Stage, new(each.Kind, each.Word, each.Class, Duty.InvestigateCases, [], null))),
         ];
+        var stage = CaseStage.Filing;
+        foreach (var act in life.Declared)
+        {
+            stage = StageFrom.GetValueOrDefault(act.Kind, stage);
+            if (act.Duty is not null)
+                steps.Add(Described(stage, act));
+        }
+        return [.. steps.OrderBy(step => step.Stage)];
+    }
 
     /// <summary>The lasting rules of the steps in a history that the case breaks now, and the other rules that were skipped when a step was last taken.</summary>
     public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken stop)
@@ -73,14 +154,15 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
         return broken;
     }
 
-    private StepConditions Described(string kind, string word, Type act, IEnumerable<Duty> duties, IEnumerable<Enum> states) =>
+    private StepConditions Described(CaseStage stage, LifeAct act) =>
         new(
-            kind,
-            word,
-            [.. duties.Distinct().Select(duty => DutyWords.All.First(each => each.Duty == duty).Words)],
-            [.. states.Cast<CaseState>().Distinct().Order()],
+            act.Kind,
+            act.Word,
+            stage,
+            [.. Enum.GetValues<Role>().Where(role => Duties.Of(role).Any(duty => duty == act.Duty || duty == act.Also))],
+            [.. act.From.Cast<CaseState>().Distinct().Order()],
             [
-                .. from rule in (services.GetRequiredService(act) as ICaseStep)?.Conditions.DistinctBy(rule => rule.Condition) ?? []
+                .. from rule in (services.GetRequiredService(act.Class) as ICaseStep)?.Conditions.DistinctBy(rule => rule.Condition) ?? []
                 select new Condition(rule.Code, rule.Condition, rule.Article, rule.Class, rule is Rule<CaseWork> { Lasts: true }, rule.Defect),
             ]
         );

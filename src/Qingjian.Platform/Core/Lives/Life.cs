@@ -36,7 +36,8 @@ public sealed class Way<TState>
 /// <param name="Class">Its class, which the services make.</param>
 /// <param name="Duty">Of whoever may take it; null for the program itself.</param>
 /// <param name="From">The states that allow it.</param>
-public sealed record LifeAct(string Kind, string Word, Type Class, Duty? Duty, IReadOnlyList<Enum> From);
+/// <param name="Also">A further duty that may take it.</param>
+public sealed record LifeAct(string Kind, string Word, Type Class, Duty? Duty, IReadOnlyList<Enum> From, Duty? Also);
 
 /// <summary>A state machine of any entity type, for code that goes through all of them.</summary>
 public interface ILife
@@ -80,7 +81,8 @@ public abstract class Life<T> : ILife
     internal List<ActRow<T>> Acts { get; } = [];
 
     /// <summary>Its acts in the order of their declaration, for code that describes them.</summary>
-    public IEnumerable<LifeAct> Declared => Acts.Select(row => new LifeAct($"{Trail}.{row.Name}", row.Word, row.Act, row.Duty, [.. row.Starts.Cast<Enum>()]));
+    public IEnumerable<LifeAct> Declared =>
+        Acts.Select(row => new LifeAct($"{Trail}.{row.Name}", row.Word, row.Act, row.Duty, [.. row.Starts.Cast<Enum>()], row.Also));
 
     // Acts that are one act on many, and why all acts are taken singly (ManyRules).
     internal List<(string Name, string Word, List<ActRow<T>> Rows)> Chains { get; } = [];

@@ -84,6 +84,7 @@ export const ofBureau: Places = {
 
   'first-case#从超标到立案': '/cases/new /clues/:clue/case',
   'cases#普通程序': '/cases /case-labels',
+  'cases#办案条件': '/case-conditions',
   'cases#期限': '/clocks',
   'cases#办案中的变化': '/special-cases /leaderless-cases',
   'cases#当场处罚': '/spot-penalties /clues/:clue/spot-penalty',

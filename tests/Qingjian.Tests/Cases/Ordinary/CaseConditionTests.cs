@@ -1,0 +1,37 @@
+using Qingjian.Cases;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Platform.Access;
+using Qingjian.Tests.Fixtures;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Cases.Ordinary;
+
+[Trait("run", "full")]
+public sealed class CaseConditionsOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    [Fact]
+    public async Task A_lawyer_reads_every_step_in_its_stage_with_the_articles_of_its_conditions()
+    {
+        using var lawyer = await host.As(Role.LegalReviewer);
+        var steps = (await lawyer.Read("/api/case-conditions")).EnumerateArray().ToList();
+        var declared = CasesModule.Life.Declared.Where(act => act.Duty is not null).Select(act => act.Kind).ToList();
+        steps.Select(step => step.Text("kind")).ShouldBe(["case.propose-filing", "spot-penalty.decide", .. declared], ignoreOrder: true);
+        CaseSteps.StageFrom.Keys.ShouldBeSubsetOf(declared);
+        steps.Select(step => Enum.Parse<CaseStage>(step.Text("stage"), ignoreCase: true)).Distinct().ShouldBe(Enum.GetValues<CaseStage>());
+        steps.ShouldAllBe(step => step.GetProperty("by").GetArrayLength() > 0);
+
+        var report = steps.Single(step => step.Text("kind") == "case.submit-report");
+        (report.Text("stage"), $"{report.GetProperty("by")}").ShouldBe(("investigation", """["enforcementOfficer"]"""));
+        var evidence = report.GetProperty("conditions").EnumerateArray().Single(each => each.Text("code") == "no-evidence");
+        (evidence.Text("article"), evidence.GetProperty("rechecked").GetBoolean(), $"{evidence.GetProperty("defect")}").ShouldBe(
+            ("生态环境行政处罚办法第二十六条", true, "6")
+        );
+        $"{steps.Single(step => step.Text("kind") == "case.request-hearing").GetProperty("by")}".ShouldContain("enterprise");
+
+        foreach (
+            var cite in steps.SelectMany(step => step.Each("conditions", "article")).Where(cite => cite.Contains('条', StringComparison.Ordinal)).Distinct()
+        )
+            await lawyer.Read($"/api/statutes/words?cite={cite}");
+    }
+}

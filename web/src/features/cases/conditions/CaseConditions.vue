@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { get } from '@/api/client'
+import { words } from '@/api/words'
+import CitedWords from '@/features/cases/choosing/CitedWords.vue'
+import { roleWords } from '@/frame/roles'
+import LoadState from '@/ui/LoadState.vue'
+import { useLoad } from '@/ui/useLoad'
+import { today } from '@/ui/words'
+import { arrange } from './conditions'
+import ConditionTable from './ConditionTable.vue'
+
+const load = useLoad(() => get('/api/case-conditions'))
+const query = ref('')
+const shown = computed(() => arrange(load.data.value ?? [], query.value))
+const cited = ref('')
+const print = () => window.print()
+const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrollIntoView()
+</script>
+
+<template>
+  <div class="conditions">
+    <header class="card">
+      <div class="line">
+        <h1>办案条件</h1>
+        <el-input v-model="query" class="no-print" clearable placeholder="步骤、词语或者条款，如：处罚法第44条" aria-label="查找条件" />
+        <el-button class="no-print" @click="print">打印</el-button>
+      </div>
+      <p class="hint">
+        “谁可以办理”管权限、回避和资格，“程序和内容合法”管顺序、期限、依据和金额，这两类条件不满足，任何人都办不了。“补充的内容和手续”在页面上同样必须满足，只有调用接口的旧程序可以跳过，跳过的会写入办理记录。
+      </p>
+      <nav class="line no-print" aria-label="阶段">
+        <button v-for="stage in shown.stages" :key="stage.key" type="button" class="as-link" @click="jump(stage.key)">{{ stage.title }}</button>
+      </nav>
+    </header>
+    <LoadState :load="load">
+      <div class="conditions">
+        <section v-if="shown.shared.length" class="card">
+          <h2>各步骤共同的条件</h2>
+          <ConditionTable :conditions="shown.shared" @read="cited = $event" />
+        </section>
+        <p v-else-if="!shown.stages.length" class="card hint" role="status">没有找到。请换一个词，或者只输入条号。</p>
+        <section v-for="stage in shown.stages" :id="`stage-${stage.key}`" :key="stage.key" class="card">
+          <h2>{{ stage.title }}</h2>
+          <article v-for="(step, at) in stage.steps" :key="at" class="keep">
+            <div class="line">
+              <h3>{{ step.word }}</h3>
+              <span class="hint">谁办：{{ step.by.map(role => roleWords[role]).join('、') }}</span>
+              <span class="hint">{{ step.from.length ? `案件状态：${step.from.map(state => words.CaseState[state].word).join('、')}` : '在线索上办理' }}</span>
+            </div>
+            <ConditionTable v-if="step.conditions.length" :conditions="step.conditions" @read="cited = $event" />
+            <p v-else class="hint">没有其他条件。</p>
+          </article>
+        </section>
+      </div>
+    </LoadState>
+    <el-dialog :model-value="Boolean(cited)" title="条文原文" width="720px" append-to-body @close="cited = ''">
+      <CitedWords v-if="cited" :penalty="cited" :day="today()" />
+    </el-dialog>
+  </div>
+</template>
+
+<style scoped>
+.conditions, header { display: grid; gap: var(--gap-3); }
+.line { display: flex; flex-wrap: wrap; align-items: baseline; gap: var(--gap-1) var(--gap-4); }
+.el-input { width: 340px; margin-left: auto; }
+section { scroll-margin-top: 90px; }
+article { margin-top: var(--gap-4); }
+@media print { .conditions { display: block; } h2 { break-after: avoid; } }
+</style>

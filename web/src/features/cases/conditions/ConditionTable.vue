@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import type { Answer } from '@/api/served'
+import { words } from '@/api/words'
+import StateTag from '@/ui/StateTag.vue'
+
+/** Conditions in the order in which they are tested. */
+defineProps<{ conditions: readonly (Answer<'/api/case-conditions'>[number]['conditions'][number] & { except?: string[] })[] }>()
+defineEmits<{ read: [article: string] }>()
+</script>
+
+<template>
+  <table>
+    <thead><tr><th>条件</th><th class="class">类别</th><th class="article">依据</th><th class="again">案卷核查</th></tr></thead>
+    <tbody>
+      <tr v-for="one in conditions" :key="one.text">
+        <td>{{ one.text }}<p v-if="one.except?.length" class="hint">不适用于：{{ one.except.join('、') }}</p></td>
+        <td><StateTag v-bind="words.RuleClass[one.class]" /></td>
+        <td>
+          <button v-if="/第.+条/.test(one.article)" type="button" class="as-link" @click="$emit('read', one.article)">{{ one.article }}</button>
+          <span v-else class="hint">{{ one.article || '本系统的要求' }}</span>
+        </td>
+        <td :class="{ hint: !one.rechecked }">{{ one.rechecked ? '再次核查' : '只在办理时检查' }}{{ one.defect ? `，评查细则第${one.defect}项` : '' }}</td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+table { width: 100%; margin-top: var(--gap-1); border-collapse: collapse; table-layout: fixed; }
+th { color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: left; }
+th, td { padding: 4px var(--gap-2) 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
+.class { width: 13%; } .article { width: 28%; } .again { width: 18%; }
+button { text-align: left; }
+</style>

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { arrange } from './conditions'
+
+const condition = (text: string, article = '') => ({ code: '', text, article, class: 'lawful' as const, rechecked: false, defect: null })
+const step = (word: string, stage: 'filing' | 'decision', ...own: ReturnType<typeof condition>[]) =>
+  ({ kind: word, word, stage, by: [], from: [], conditions: [condition('案卷尚未归档'), ...own] })
+const steps = [step('批准立案', 'filing'), step('作出处罚决定', 'decision', condition('已经告知', '行政处罚法第四十四条'), condition('有证据'))]
+const found = (query: string) => arrange(steps, query).stages.flatMap(stage => stage.steps.map(one => [stage.title, ...one.conditions.map(its => its.text)]))
+
+it('says once what all steps share', () => {
+  expect(arrange(steps, '').shared.map(one => one.text)).toEqual(['案卷尚未归档'])
+  expect(found('')).toEqual([['立案'], ['决定', '已经告知', '有证据']])
+})
+
+it('finds a step by its name, and a condition by its words or its article', () => {
+  expect([found('立案'), found('决定 证据'), found('处罚法第44条'), found('4条')]).toEqual([[['立案']], [['决定', '有证据']], [['决定', '已经告知']], []])
+})
