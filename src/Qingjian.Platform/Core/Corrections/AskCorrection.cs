@@ -143,10 +143,10 @@ internal sealed class AskCorrection(
         CancellationToken stop
     )
     {
-        if (await kinds.OfThing(request.ObjectId, stop) is not { } kind)
-            return Problems.NotFound();
         if (request.Reason?.Length > LongestReason || request.Values?.Count > MostValues)
             return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MostValues}项。").ToProblem();
+        if (await kinds.OfThing(request.ObjectId, stop) is not { } kind)
+            return Problems.NotFound();
         var desk = kind.DeskOf(services);
         try
         {

@@ -125,9 +125,10 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     {
         var desk = services.GetRequiredService<Desk<T>>();
         var (db, caller) = (desk.Db, desk.Db.Caller);
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, stop) is not { } thing)
+        // Whoever corrects nothing of this kind may not be allowed to read it either, so he does not learn what the id names.
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, stop) is not { } thing || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
-        if (!approved && !(Suits(caller) && IsOwn(thing, caller)))
+        if (!approved && !IsOwn(thing, caller))
             return Refusal.OfCaller("correction-others", $"这个{life!.Word}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
         // What depends on the person was asked of whoever made the request.
         var asker = approved ? Caller.System : caller;

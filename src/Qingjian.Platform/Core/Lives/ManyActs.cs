@@ -113,7 +113,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     {
         var (desk, caller) = (scope.GetRequiredService<Desk<T>>(), scope.GetRequiredService<CallerContext>().Current);
         var his = All().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.Suits(caller)) : each.Rows.Exists(row => row.Suits(caller)));
-        var things = his.Count == 0 ? [] : await desk.All.Where(thing => ids.Contains(thing.Id)).ToListAsync(stop);
+        var things = his.Count == 0 ? [] : await Found(desk, ids, stop);
         var acts = new List<ActOnMany>();
         foreach (var (name, word, rows, chain) in his)
         {
@@ -136,11 +136,25 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     {
         var (_, word, rows, chain) = All().Find(each => each.Name == act);
         var caller = scope.GetRequiredService<CallerContext>().Current;
-        if (await scope.GetRequiredService<Desk<T>>().All.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } thing)
+        if (await Found(scope.GetRequiredService<Desk<T>>(), [id], stop) is not [var thing])
             return new(null, word, 0, 0, Missing);
         var rest = rows.TakeLast(left).SkipWhile(row => !row.Opens(thing) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
         var why = rest.Count == 0 ? Closed(thing, word) : Singly(rest, thing);
         return why is null ? new(rest[0], rest[0].Word, thing.Version, rest.Count - 1, null) : new(null, word, thing.Version, 0, why);
+    }
+
+    // An enterprise may not have been told of its case yet. It finds only what it has acted on, or can act on now.
+    private async Task<List<T>> Found(Desk<T> desk, List<string> ids, CancellationToken stop)
+    {
+        var (caller, things) = (desk.Db.Caller, await desk.All.Where(thing => ids.Contains(thing.Id)).ToListAsync(stop));
+        if (caller.EnterpriseId is null)
+            return things;
+        var known = await desk.Db.OwnThings().Select(thing => thing.Id).Where(id => ids.Contains(id)).ToHashSetAsync(stop);
+        foreach (var thing in things)
+        foreach (var row in life.Acts.Where(row => !row.OfPart && row.Suits(caller) && row.Opens(thing)))
+            if (!known.Contains(thing.Id) && await desk.Barred(row, thing, stop) is (true, null))
+                known.Add(thing.Id);
+        return things.FindAll(thing => known.Contains(thing.Id));
     }
 
     private static bool IsUsual(ActRow<T> row) => row.MovesOn && !typeof(IReasoned).IsAssignableFrom(row.Request);

@@ -203,7 +203,7 @@ public abstract class SlipTests(HostFixture host)
         using var firm = await host.As(Role.Enterprise, "611002", it.Wrong);
         var id = await Problem(it, "危废间没有标识");
         (await elsewhere.Correct(id, ("matter", "别的")).Code()).ShouldBe("not-found");
-        (await firm.Withdraw(id).Code()).ShouldBe("correction-others");
+        (await firm.Withdraw(id).Code()).ShouldBe("not-found");
 
         var first = $"/api/corrections/{(await it.Wang.Correct(id, ("matter", "危废间没有台账")).Done()).Id()}";
         (await it.Wang.Withdraw(id).Code()).ShouldBe("correction-waiting");
