@@ -150,6 +150,7 @@ public static class PlatformModule
     {
         app.UseForwarded();
         app.UseSecurityHeaders();
+        app.Use(BodyLimits.GuardAddress);
         app.Use(app.ApplicationServices.GetRequiredService<InnerCalls>().Enter);
         app.UseExceptionHandler();
         app.Use(UnfitBody.Watch);

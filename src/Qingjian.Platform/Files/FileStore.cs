@@ -215,7 +215,7 @@ public sealed class FileStore
         return TypedResults.File(
             OpenShown(file),
             file.Type,
-            FileKinds.IsShown(file.Type) ? null : file.Name,
+            FileKinds.IsShown(file.Type) ? null : SentName.Kept(file.Name),
             entityTag: new($"\"{file.Sha256}\""),
             enableRangeProcessing: true
         );

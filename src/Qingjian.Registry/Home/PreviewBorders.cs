@@ -9,7 +9,6 @@ namespace Qingjian.Registry.Home;
 internal static class PreviewBorders
 {
     public const int MostShapes = 400;
-    public const long LargestFile = 30L << 20;
 
     // What a telephone is sent for one map.
     private const int CornersOfAll = 60_000;
@@ -37,8 +36,6 @@ internal static class PreviewBorders
             return ChooseHome.NotYet.ToProblem();
         if (!Enum.TryParse<Datum>(datum ?? nameof(Datum.Unknown), ignoreCase: true, out var said) || !Enum.IsDefined(said))
             return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选一个。").ToProblem();
-        if (file.Length > LargestFile)
-            return Refusal.Of("border-too-large", $"文件超过{LargestFile >> 20} MB。请压成 zip，或者只导出本地区。").ToProblem();
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
             await content.ReadExactlyAsync(bytes, stop);

@@ -34,8 +34,7 @@ internal static class UploadImport
             return why.ToProblem();
         if (found is IAccountImport && read.Table.Rows.Count > ImportPart.Most)
             return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Most}人，现为{read.Table.Rows.Count}行。请按单位分成几个文件。").ToProblem();
-        var name = Path.GetFileName(file.FileName) is { Length: <= 200 } sent ? SentName.Kept(sent) : "导入文件";
-        var batch = await Begin(found, name, changes ?? false, read.Table.Rows, db, stop);
+        var batch = await Begin(found, SentName.Kept(file.FileName), changes ?? false, read.Table.Rows, db, stop);
         await db.Commit(new Act("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{read.Table.Rows.Count}行"), stop);
         db.ChangeTracker.Clear();
         var checks = await SettleImport.AsRemembered(batch, found, db, check, stop);

@@ -10,6 +10,8 @@ public static class BodyLimits
     /// <summary>Enough for the longest complaint with every character written as an escape.</summary>
     public const int Open = 16 << 10;
 
+    private const int LongestAddress = 8 << 10;
+
     /// <summary>An open route for programs that have a key of their own: with it they may send as much as somebody who is signed in.</summary>
     /// <param name="endpoint">The route.</param>
     /// <param name="hasKey">Looks at the headers alone.</param>
@@ -32,6 +34,11 @@ public static class BodyLimits
             limit.MaxRequestBodySize = null;
         return problem.ExecuteAsync(http);
     }
+
+    internal static Task GuardAddress(HttpContext http, RequestDelegate next) =>
+        (http.Request.Path.Value?.Length ?? 0) + (http.Request.QueryString.Value?.Length ?? 0) > LongestAddress
+            ? Refuse(http, Problems.Make(414, "address-too-long", "搜索词或者筛选条件太长，请缩短后再试。"))
+            : next(http);
 
     internal static async Task Guard(HttpContext http, RequestDelegate next)
     {

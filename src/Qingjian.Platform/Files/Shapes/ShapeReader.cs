@@ -13,6 +13,7 @@ public static class ShapeReader
     /// <summary>Most corners of all features together.</summary>
     internal const int MostCorners = 3_000_000;
 
+    private const int LargestFile = 30 << 20;
     private const long MostUnpacked = 120L << 20;
     private const int MostLayers = 20;
     private static readonly string[] Endings = [".shp", ".kml", ".gpx", ".geojson", ".topojson", ".json"];
@@ -43,6 +44,9 @@ public static class ShapeReader
         Guarded(() =>
             file switch
             {
+                { Length: > LargestFile } => throw new ShapeException(
+                    Refusal.Of("border-too-large", $"文件超过{LargestFile >> 20} MB。请压成 zip，或者只导出本地区。")
+                ),
                 [(byte)'P', (byte)'K', 3, 4, ..] => FromZip(file),
                 [(byte)'R', (byte)'a', (byte)'r', (byte)'!', ..] or [(byte)'7', (byte)'z', 0xBC, 0xAF, ..] => throw new ShapeException(
                     Refusal.Of("shape-archive", "rar 和 7z 压缩包打不开。请解压后重新压成 zip。")
@@ -51,7 +55,7 @@ public static class ShapeReader
             }
         );
 
-    /// <summary>As <see cref="ReadAsDrawn"/>, for a file that is known to be text.</summary>
+    /// <summary>As <see cref="ReadAsDrawn"/>, for the text of a cell.</summary>
     internal static Outcome<ShapeLayer> Read(string text) => Guarded(() => FromText(text));
 
     /// <summary>Whether a text that begins with a tag is KML or GPX.</summary>

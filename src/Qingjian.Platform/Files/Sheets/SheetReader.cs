@@ -30,7 +30,7 @@ public static class SheetReader
         try
         {
             if (GeoSheets.IsMap(content))
-                return content.Length > MostText ? TooLarge() : GeoSheets.Of(ShapeReader.ReadAsDrawn(Whole(content)));
+                return GeoSheets.Of(ShapeReader.ReadAsDrawn(Whole(content)));
             if (SheetKind.Strange(content) is { } strange)
                 return strange;
             var budget = new SheetBudget(content.Length);
@@ -53,12 +53,13 @@ public static class SheetReader
     {
         if (content.Length > MostText)
             return TooLarge();
-        if (EncodedText.Read(Whole(content)) is not { } text || text.Contains('\0', StringComparison.Ordinal))
+        var bytes = Whole(content);
+        if (EncodedText.Read(bytes) is not { } text || text.Contains('\0', StringComparison.Ordinal))
             throw new FormatException("No text.");
         if (text.AsSpan().TrimStart() is ['<', ..])
         {
             if (ShapeReader.IsXmlMap(text))
-                return GeoSheets.Of(ShapeReader.Read(text));
+                return GeoSheets.Of(ShapeReader.ReadAsDrawn(bytes));
             if (PageSheets.Read(text, budget) is { Count: > 0 } tables)
                 return tables;
             if (text.Contains("<html", StringComparison.OrdinalIgnoreCase))
@@ -67,7 +68,7 @@ public static class SheetReader
                 return Refusal.Of("sheet-unreadable", "这个文件是XML，里面没有可以读取的表格。请用Excel或WPS打开，另存为xlsx后再上传。");
         }
         if (text.AsSpan().TrimStart() is ['{', ..])
-            return GeoSheets.Of(ShapeReader.Read(text));
+            return GeoSheets.Of(ShapeReader.ReadAsDrawn(bytes));
         if (!CsvRows.Read(text, MostLines).Try(out var rows, out var why))
             return why;
         if (rows.Count == 0)
