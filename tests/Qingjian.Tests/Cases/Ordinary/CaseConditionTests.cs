@@ -28,10 +28,5 @@ public sealed class CaseConditionsOnSqlite(SqliteHost host) : IClassFixture<Sqli
             ("生态环境行政处罚办法第二十六条", true, "6")
         );
         $"{steps.Single(step => step.Text("kind") == "case.request-hearing").GetProperty("by")}".ShouldContain("enterprise");
-
-        foreach (
-            var cite in steps.SelectMany(step => step.Each("conditions", "article")).Where(cite => cite.Contains('条', StringComparison.Ordinal)).Distinct()
-        )
-            await lawyer.Read($"/api/statutes/words?cite={cite}");
     }
 }

@@ -7,7 +7,7 @@ import { roleWords } from '@/frame/roles'
 import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
-import { arrange } from './conditions'
+import { arrange, citable } from './conditions'
 import ConditionTable from './ConditionTable.vue'
 
 const load = useLoad(() => get('/api/case-conditions'))
@@ -55,7 +55,7 @@ const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrol
       </div>
     </LoadState>
     <el-dialog :model-value="Boolean(cited)" title="条文原文" width="720px" append-to-body @close="cited = ''">
-      <CitedWords v-if="cited" :penalty="cited" :day="today()" />
+      <CitedWords v-if="cited" :penalty="citable(cited)" :day="today()" />
     </el-dialog>
   </div>
 </template>

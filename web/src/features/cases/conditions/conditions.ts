@@ -7,18 +7,19 @@ type Condition = Step['conditions'][number]
 const NEARLY_ALL = 0.8
 const digits = '零一二三四五六七八九'
 
-/** 第44条 as the rules write it, 第四十四条. */
-function written(query: string) {
-  return query.replace(/第?([1-9]\d?)(?=条)/g, (_, number: string) => {
-    const [tens, ones] = [Math.floor(Number(number) / 10), Number(number) % 10]
-    return `第${tens > 1 ? digits[tens] : ''}${tens ? '十' : ''}${ones ? digits[ones] : ''}`
-  })
-}
+const numberOf = (written: string) => [...written.matchAll(/([一二三四五六七八九]?)([千百十]?)/g)]
+  .reduce((sum, [whole, digit, place]) => (whole ? sum + (digit ? digits.indexOf(digit) : 1) * 10 ** (place ? '十百千'.indexOf(place) + 1 : 0) : sum), 0)
+
+/** A citation as the server reads it: 《甲法》第四十四条、乙法第六条 is 甲法第44条；乙法第6条. */
+export const citable = (article: string) => article
+  .replace(/[《》]|，评查细则.*/g, '')
+  .replace(/第([零一二三四五六七八九十百千]+)(?=[条款项])/g, (_, written: string) => `第${numberOf(written)}`)
+  .replace(/([条款项])[、，](?!第)/g, '$1；')
 
 /** The conditions that nearly all steps have, and the steps by stage without those. A search keeps a step whole if it is named, else what fits. */
 export function arrange(steps: readonly Step[], query: string) {
-  const wanted = written(query).split(/\s+/)
-  const fits = (one: Condition | undefined, step = '') => wanted.every(word => `${step} ${one?.text ?? ''} ${one?.article ?? ''}`.includes(word))
+  const wanted = citable(query).replace(/第?(\d+条)/g, ' 第$1').split(/\s+/)
+  const fits = (one: Condition | undefined, step = '') => wanted.every(word => `${step} ${one?.text ?? ''} ${citable(one?.article ?? '')}`.includes(word))
   const lacking = (one: Condition) => steps.filter(step => !step.conditions.some(its => its.text === one.text))
   const all = new Map(steps.flatMap(step => step.conditions).map(one => [one.text, one]))
   const shared = [...all.values()].filter(one => lacking(one).length <= steps.length * (1 - NEARLY_ALL))
