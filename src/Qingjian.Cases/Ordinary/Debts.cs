@@ -125,7 +125,7 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         var plan = execution.Deferral?.Plan ?? [];
         FineDue[] dues =
         [
-            new(decision.Penalty.Fine ?? Money.Zero - plan.Sum(each => each.Amount), PayClock(file, all)?.DueOn),
+            new((decision.Penalty.Fine ?? Money.Zero) - plan.Sum(each => each.Amount), PayClock(file, all)?.DueOn),
             .. plan.Select(each => new FineDue(each.Amount, all.Single(clock => clock.Id == each.ClockId).DueOn)),
         ];
         return new(
