@@ -128,7 +128,7 @@ internal static class HearingRules
     [
         new("discussion-needed", Lawful, "须经集体讨论的已经讨论通过，此后事实、证据没有变化", Discussing, it =>
             it.Why is not null && !(it.Case.Discussion is { Agreed: true } held && held.EvidenceVersion == it.Case.EvidenceVersion)
-                ? $"本案须经集体讨论（{it.Why}），没有讨论或者没有通过。请先提请集体讨论并形成笔录。"
+                ? $"本案须经集体讨论（{it.Why}；{Discussing}），没有讨论或者没有通过。请先提请集体讨论并形成笔录。"
                 : null
         )
         {

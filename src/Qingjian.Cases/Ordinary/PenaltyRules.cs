@@ -134,18 +134,14 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements)
         BoundByField = true,
     };
 
-    public Rule<Proposal> NothingOmitted =>
-        new("ordered-by-law", Lawful, "条文规定应当作出的处罚都已作出，或者写明了理由", "", async it => (await Unmet(it)).Find(each => each.Act is null)?.Why)
-        {
-            Lasts = true,
-            Defect = 12,
-        };
+    /// <summary>A released program cannot say that there was nothing to confiscate.</summary>
+    public Rule<Proposal>[] NothingOmitted =>
+        [
+            Ordered(Lawful, "条文规定应当作出的处罚都已作出，或者写明了理由", each => each.Act is null && !Confiscates(each), defect: 12),
+            Ordered(AddedLater, "条文规定应当没收的已经没收，或者写明了理由", Confiscates, defect: 12),
+        ];
 
-    public Rule<Proposal> PersonsFiled =>
-        new("ordered-by-law", AddedLater, "条文规定应当处罚责任人员的，已经立案或者写明理由", "", async it => (await Unmet(it)).Find(each => each.Early)?.Why)
-        {
-            Lasts = true,
-        };
+    public Rule<Proposal> PersonsFiled => Ordered(AddedLater, "条文规定应当处罚责任人员的，已经立案或者写明理由", each => each.Early, defect: null);
 
     public Rule<Proposal> ElementsProven =>
         new("elements-unproven", AddedLater, "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
@@ -159,7 +155,14 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements)
 
     public async Task<IReadOnlyList<ElementProof>> Proofs(CaseWork work) => await elements.Proven(work.Case, await work.Evidence(), work.Db, work.Stop);
 
-    private async Task<List<Mandate>> Unmet(Proposal it) => mandates.Ahead(it.Case, it.Penalty, await it.Work.Tracks(), it.Work.Today);
+    private static bool Confiscates(Mandate mandate) => mandate.Kinds.Any(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods);
+
+    private Rule<Proposal> Ordered(RuleClass kind, string condition, Predicate<Mandate> meant, int? defect) =>
+        new("ordered-by-law", kind, condition, "", async it => mandates.Ahead(it.Case, it.Penalty, await it.Work.Tracks(), it.Work.Today).Find(meant)?.Why)
+        {
+            Lasts = true,
+            Defect = defect,
+        };
 
     // The form of a report or decision has none of the fields in which a basis is chosen.
     private static IEnumerable<Rule<Proposal>> OfEachBasis(IEnumerable<Rule<AppliedBasis>> rules) =>

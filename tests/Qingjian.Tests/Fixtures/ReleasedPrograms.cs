@@ -25,4 +25,12 @@ internal static class ReleasedPrograms
             client.DefaultRequestHeaders.Add(Strictness.Header, "1");
         }
     }
+
+    /// <inheritdoc cref="AsReleasedProgram{T}"/>
+    public static Task AsReleasedProgram(this HttpClient client, Func<Task> calls) =>
+        client.AsReleasedProgram(async () =>
+        {
+            await calls();
+            return 0;
+        });
 }

@@ -159,7 +159,7 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
                 Field = "fine",
             },
             .. penalties.Content,
-            penalties.NothingOmitted,
+            .. penalties.NothingOmitted,
             new(
                 "same-decision",
                 Lawful,

@@ -41,6 +41,10 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
             {
                 Field = "votes",
             },
+            new("same-person", WhoActs, "调查人员不参与表决", "生态环境行政处罚办法第五十二条", it =>
+                it.Voters.Select(each => CaseSeparation.Check(it.Work.Case.Roles, each.Person.PersonId, CaseRoleKind.Voter))
+                    .FirstOrDefault(why => why is not null)
+            ),
             new("not-a-head", WhoActs, "表决的都是生态环境部门的负责人", "生态环境行政处罚办法第五十二条", it =>
                 it.Voters.FirstOrDefault(each => each.Post is null && !heads.Include(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
                     is { } person
@@ -64,10 +68,6 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
             {
                 Field = "votes",
             },
-            new("same-person", WhoActs, "调查人员不参与表决", "生态环境行政处罚办法第五十二条", it =>
-                it.Voters.Select(each => CaseSeparation.Check(it.Work.Case.Roles, each.Person.PersonId, CaseRoleKind.Voter))
-                    .FirstOrDefault(why => why is not null)
-            ),
         ];
 
     /// <summary>A discussion as held, with its record (DOC24) issued; the voters are entered and may not have investigated.</summary>

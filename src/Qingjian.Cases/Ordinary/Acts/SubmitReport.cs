@@ -159,7 +159,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             {
                 Field = "instead",
             },
-            penalties.NothingOmitted,
+            .. penalties.NothingOmitted,
             penalties.PersonsFiled,
             penalties.ElementsProven,
         ];

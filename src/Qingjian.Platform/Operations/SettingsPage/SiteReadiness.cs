@@ -19,7 +19,7 @@ public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServic
     public async Task<OpeningLack?> Guards(CancellationToken stop) =>
         (await desk.StateOf(SiteSettings.Guards, stop)).IsDecided()
             ? null
-            : Lack("建议开启“法定校验对所有调用方生效”", "不开启时，其他系统通过接口办理，可以不经过部分法定校验。", "去开启", "guards");
+            : Lack("建议开启“法定校验对所有调用方生效”", "不开启时，其他系统通过接口办理，可以跳过后来增加的填写项和手续。", "去开启", "guards");
 
     public async Task<OpeningLack?> Messages(CancellationToken stop) =>
         await SiteSettings.Messages(desk, scope.GetRequiredService<PlatformDb>(), now, stop) is { Channels: 0, NotUsed: false }

@@ -93,6 +93,9 @@ public abstract class RehearsalTests(HostFixture host)
         (await story.Officer.Take(path, "investigate").Code()).ShouldBe("two-officers");
         await Pass(story.Second, "investigate");
         await Pass(reviewer, "review");
+        await host.InScope(all =>
+            all.GetRequiredService<RegistryDb>().Organisations.ExecuteUpdateAsync(set => set.SetProperty(each => each.ReviewBody, (string?)null))
+        );
         var (_, stopped) = await story.Officer.Take(path, "notify").Refused();
         stopped.Text("path").ShouldEndWith("field=reviewBody");
         await story.CompleteAgency();

@@ -28,8 +28,9 @@ public abstract class CasePageTests(HostFixture host)
         Stages(file).ShouldBe(["调查取证 now", "案件审查 ahead", "事先告知 ahead", "陈述申辩 ahead", "决定 ahead"]);
         file["procedure"]!["from"]!.GetValue<string>().ShouldBe("2026-09-16");
         file["procedure"]!["limit"]!.GetValue<string>().ShouldBe((await story.Clock("decision"))["dueOn"]!.GetValue<string>());
-        Lacks(file).ShouldBe(["chooseBasis 您", "assessFine 您", "reviewMonitor 您"]);
-        Lacks(await story.Read(story.Leader)).ShouldBe(["chooseBasis 秦雪峰、顾长河", "assessFine 秦雪峰、顾长河", "reviewMonitor 秦雪峰、顾长河"]);
+        Lacks(file).ShouldBe(["chooseBasis 您", "assessFine 您", "reviewMonitor 您", "linkEvidence 您"]);
+        Lacks(await story.Read(story.Leader))
+            .ShouldBe(["chooseBasis 秦雪峰、顾长河", "assessFine 秦雪峰、顾长河", "reviewMonitor 秦雪峰、顾长河", "linkEvidence 秦雪峰、顾长河"]);
 
         await story.AssessAndReport();
         await story.ReviewAndNotify();

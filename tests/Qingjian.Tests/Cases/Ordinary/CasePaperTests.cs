@@ -220,6 +220,7 @@ public abstract class CasePaperTests(HostFixture host)
                 complex = false,
                 publicInterest = false,
                 otherBasis,
+                forgone = new[] { new { of = "罚款", reason = "依法减轻处罚" } },
             };
         // The article provides for closing, not for a warning.
         await story.Refused(story.Officer, "submit-report", Report([], null), "penalty-basis");

@@ -26,8 +26,7 @@ internal sealed partial class CaseStory
         string contact = "贾明亮",
         decimal? factValue = 88,
         string? creditCode = null,
-        bool interviewed = false,
-        bool numbersChecked = true
+        bool interviewed = false
     )
     {
         host.Clock.SetBeijing(2026, 9, 9, 18);
@@ -81,7 +80,7 @@ internal sealed partial class CaseStory
                         JobTitle = title,
                     }
                 );
-            if (numbersChecked && !await NumberBook.IsChecked(db, "611000", default))
+            if (!await NumberBook.IsChecked(db, "611000", default))
                 NumberBook.BeginAtOne(db, "611000");
             db.Add(
                 new Person

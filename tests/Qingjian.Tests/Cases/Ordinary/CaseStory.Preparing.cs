@@ -1,7 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 
@@ -19,6 +21,8 @@ internal sealed partial class CaseStory
     /// <param name="refusal">The code that the story expects; what would prevent it is left undone.</param>
     private async Task<object> Prepared(HttpClient who, string act, object body, string? refusal)
     {
+        if (!who.DefaultRequestHeaders.Contains(Strictness.Header))
+            return body;
         if (act == "approve-filing" && refusal != "unit-opinion")
             await Endorsed(JsonSerializer.SerializeToNode(body, HouseJson.Options)!["linked"]?.GetValue<bool>() == true);
         if (act != "submit-report")
@@ -33,6 +37,14 @@ internal sealed partial class CaseStory
                 select new JsonObject { ["of"] = $"{each["element"]!["id"]}", ["reason"] = "现场检查时已经核对，当事人没有异议" },
             ]);
         return report;
+    }
+
+    /// <summary>From now on its people call as a program of an earlier release does.</summary>
+    public CaseStory ByReleasedProgram()
+    {
+        foreach (var who in new[] { Officer, Second, Leader, Reviewer, Legal })
+            who.AsReleasedProgram();
+        return this;
     }
 
     private async Task Endorsed(bool linked)

@@ -23,17 +23,19 @@ namespace Qingjian.Tests.Cases.Ordinary;
 internal static class HeadingStory
 {
     /// <summary>A case that has passed its review, of a source without address and representative.</summary>
-    public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true)
+    public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true, bool released = false)
     {
-        var story = await CaseStory.Begin(host, numbersChecked: false);
+        var story = await CaseStory.Begin(host);
+        if (released)
+            story.ByReleasedProgram();
         await host.InScope(async all =>
         {
             var db = all.GetRequiredService<RegistryDb>();
             var source = await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId);
             (source.Address, source.LegalRepresentative) = ("", "");
             var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
-            if (!await NumberBook.IsChecked(db, bureau.Division, default))
-                (bureau.ReviewBody, bureau.Court, bureau.Bank) = (null, null, null);
+            (bureau.ReviewBody, bureau.Court, bureau.Bank) = (null, null, null);
+            db.RemoveRange(db.Set<NumberStart>());
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
@@ -182,7 +184,7 @@ public abstract class PaperHeadingTests(HostFixture host)
     [Fact]
     public async Task An_old_caller_gets_through_and_the_file_shows_the_lack_until_the_party_is_completed()
     {
-        var story = await HeadingStory.Reviewed(host);
+        var story = await HeadingStory.Reviewed(host, released: true);
         await story.Act(story.Officer, "notice", new { });
         async Task<string> Findings() => JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), HouseJson.Options);
         (await Findings()).ShouldContain("缺当事人的法定代表人（负责人）、地址");
@@ -212,6 +214,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         });
         (await story.Try(story.Officer, "notice", new { }).Refused()).Problem.Text("title").ShouldContain("厂区的名称");
         await story.Act(story.Officer, "correct-party", await story.Party("演示水务集团有限公司", reason: "与营业执照核对"));
+        await story.Act(story.Leader, "approve-party-change", new { reason = "同意" });
         (await story.Officer.Read($"/api/cases/{story.Case}")).GetProperty("goal").Each("lacks", "what").ShouldNotContain("补正当事人信息");
     }
 
@@ -276,7 +279,7 @@ public abstract class PaperHeadingTests(HostFixture host)
     [Fact]
     public async Task Who_signs_is_warned_of_elements_that_an_older_program_left_without_evidence()
     {
-        var story = await HeadingStory.Reviewed(host);
+        var story = await HeadingStory.Reviewed(host, released: true);
         await story.Act(story.Officer, "notice", new { });
         await story.Serve(story.Officer, await story.Paper("DOC18"), new(2026, 10, 12));
         var goal = (await story.Leader.Read($"/api/cases/{story.Case}")).GetProperty("goal");
@@ -301,6 +304,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.Refused(stranger, "assess", await story.ByTable(null, 150_000), "not-handler");
 
         await story.Act(story.Officer, "correct-party", await story.Party(right, reason: "与营业执照核对"));
+        await story.Act(story.Leader, "approve-party-change", new { reason = "同意" });
         var file = await story.Leader.Read($"/api/cases/{story.Case}");
         file.GetProperty("case").Text("title").ShouldStartWith(right);
         file.Each("steps", "title").ShouldContain(line => line.Contains($"名称由“演示丹江水质净化有限公司”改为“{right}”"));

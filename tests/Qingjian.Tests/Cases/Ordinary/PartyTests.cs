@@ -57,7 +57,7 @@ public abstract class PartyTests(HostFixture host)
         });
         await story.ToInvestigation();
         await story.AssessAndReport(150_000);
-        await story.ReviewAndNotify();
+        await story.Officer.AsReleasedProgram(() => story.ReviewAndNotify());
         (await story.Read(story.Leader))["case"]!["notice"]!["hearingOffered"]!.GetValue<bool>().ShouldBeFalse();
         (await story.Leader.GetStringAsync($"/api/cases/{story.Case}/quality")).ShouldContain("当事人的类别没有确认");
 

@@ -16,9 +16,8 @@ internal static class StoryEnding
     /// <summary>Posts an act and expects a refusal with this code that names an article.</summary>
     public static async Task RefusedUnder(this CaseStory story, string article, HttpClient who, string act, object body, string code)
     {
-        var refusal = JsonNode.Parse(await (await story.Try(who, act, body)).Content.ReadAsStringAsync())!;
+        var refusal = await story.Refused(who, act, body, code);
         var said = refusal.ToJsonString(new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
-        (refusal["code"]?.GetValue<string>()).ShouldBe(code, said);
         said.ShouldContain(article);
     }
 

@@ -31,6 +31,7 @@ public sealed partial class TierTests
         };
         await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 300_000);
+        await story.Act(story.Officer, "forgo-responsible", new { reason = "责任人员已死亡" });
         return story;
     }
 
@@ -90,6 +91,7 @@ public sealed partial class TierTests
         await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 300_000);
         await story.Act(story.Officer, "forgo-detention", new { reason = "责任人已死亡" });
+        await story.Act(story.Officer, "forgo-curb", new { reason = "企业已拆除生产线" });
         await story.Refused(story.Officer, "submit-report", Report("""{"instead":true}"""), "no-alternative");
         await story.Act(story.Officer, "submit-report", Report());
         await story.ReviewAndNotify();
@@ -120,6 +122,7 @@ public sealed partial class TierTests
         var story = await Under("V027", "2026-07-08", "配套的环境保护设施未经验收即投入生产。");
         await story.Basis("V027/regulation/unaccepted");
         await Weigh(story, 300_000);
+        await story.Act(story.Officer, "forgo-responsible", new { reason = "责任人员已死亡" });
         await story.Act(story.Officer, "submit-report", Report());
         (await story.Read(story.Officer))["goal"]!["warning"].Word().ShouldContain("还没有定下期限");
         await Decide(story);
@@ -137,7 +140,7 @@ public sealed partial class TierTests
     public async Task A_report_that_proposes_nothing_leads_to_no_notice_and_no_decision_of_a_penalty()
     {
         var story = await Under("V218", "2026-07-08", "在禁用区使用高排放非道路移动机械。");
-        await story.Basis("V218/pre_code");
+        await story.Basis("V218/pre_code", 1);
         await story.Act(story.Officer, "submit-report", Report("""{"withFine":false}"""));
         await story.ReviewAndNotify();
         story.Day(10, 23);

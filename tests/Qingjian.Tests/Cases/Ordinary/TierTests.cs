@@ -62,7 +62,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_above_the_lighter_new_law_is_refused_and_the_old_law_beside_it_says_why()
     {
         var story = await Under("V040", "2025-10-09", "未制定2025年度危险废物管理计划。");
-        await story.Basis("V040/pre_code/plan");
+        await story.Officer.AsReleasedProgram(() => story.Basis("V040/pre_code/plan"));
         await story.RefusedBy(story.Officer, "assess", await story.ByTable(null, 300_000), "fine-over-lighter", "200,000");
         await Weigh(story, 200_000);
         var outlook = await story.Ask("basis-outlook?key=V040/pre_code/plan&found=defied");
@@ -92,7 +92,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task What_an_older_program_leaves_out_shows_as_a_defect_until_its_reason_is_written()
     {
         var story = await Under("V040", "2025-10-09", "未制定2025年度危险废物管理计划。");
-        await story.Basis("V040/pre_code/plan");
+        await story.ByReleasedProgram().Basis("V040/pre_code/plan");
         await Weigh(story, 200_000);
         await story.Act(story.Officer, "submit-report", Report("""{"strict":true}"""));
         await Decide(story);
@@ -143,6 +143,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
             recipient = "演示市市场监督管理局",
             toBureau = false,
             why = "依法应当吊销资质认定证书",
+            decides = "issuer",
             designation = "",
         };
         await story.Act(story.Officer, "propose-referral", referral);
@@ -166,7 +167,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         );
         await Weigh(story, 150_000);
         await Scored.Link(story, "exceeded");
-        await story.Act(story.Officer, "submit-report", Report());
+        await story.ByReleasedProgram().Act(story.Officer, "submit-report", Report());
         await story.ReviewAndNotify();
         var notice = await story.TextOf("DOC18H");
         notice.ShouldContain("的规定，我局还拟报请人民政府批准责令停业、关闭。");
@@ -223,7 +224,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_for_each_unit_follows_their_number_and_a_tier_without_a_fine_has_nothing_to_weigh()
     {
         var story = await Under("V017", "2026-09-08", "未如实记录环境管理台账。");
-        await story.Basis("V017/regulation/untrue");
+        await story.Officer.AsReleasedProgram(() => story.Basis("V017/regulation/untrue"));
         await Weigh(story, 60_000);
         await story.Basis("V017/regulation/untrue", 1);
         await story.Refused(story.Officer, "submit-report", Report(), "no-assessment");
@@ -324,10 +325,12 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
             key = "V040/pre_code/plan",
             reason = "行为时的法律",
             found = Defied,
+            condition = "责令改正后仍未制定",
+            oldLawReason = "新法整体并不更轻",
         };
         await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 300_000);
-        await story.Basis(basis.key);
+        await story.Act(story.Officer, "basis", basis with { found = [] });
         await story.RefusedBy(story.Officer, "submit-report", Report(), "fine-over-lighter", "200,000");
     }
 
@@ -335,7 +338,13 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_that_the_article_only_allows_is_dropped_without_mitigation()
     {
         var story = await Under("V272", "2026-09-08", "经责令改正仍使用高音广播喇叭。");
-        await story.Basis("V272/code");
+        var basis = new
+        {
+            key = "V272/code",
+            reason = "行为时的法律",
+            condition = "责令改正后仍然使用",
+        };
+        await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 5_000);
         await story.Act(story.Officer, "submit-report", Report("""{"warning":true}"""));
         await Decide(story);
@@ -360,7 +369,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         await Measured.Order(story);
         story.Day(9, 26);
         await Measured.Reinspect(story, "continuing");
-        await story.Act(story.Officer, "submit-report", Report());
+        await story.Act(story.Officer, "submit-report", Report("""{"forgone":[{"of":"没收违法所得","reason":"没有违法所得"}]}"""));
         await Decide(story);
 
         (await story.Act(story.Officer, "propose-daily-fine", new { reason = "拒不改正" })).ShouldNotBeNull();

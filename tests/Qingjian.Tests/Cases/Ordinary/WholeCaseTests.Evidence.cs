@@ -11,6 +11,7 @@ using Qingjian.Registry;
 using Qingjian.Registry.Cameras;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
+using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;
 using Xunit;
@@ -231,6 +232,26 @@ public sealed partial class WholeCaseTests
                 reason = "来源不明",
             }
         );
+        var monitored = new
+        {
+            kind = "documentary",
+            name = "监测报告",
+            fileId = await MattersScene.Upload(story.Officer, "报告.png", 2),
+            takenOn = "2026-09-16",
+            provider = "市监测站",
+            proves = "排放超过限值",
+            monitoringReport = true,
+        };
+        await story.Act(story.Officer, "evidence", monitored);
+        var told = new
+        {
+            evidenceId = (await story.Read(story.Officer))["evidence"]!.AsArray()[^1]!["evidence"]!["id"],
+            body = "演示市环境监测站",
+            reportNumber = "演环监字〔2026〕18号",
+            result = "化学需氧量88mg/L",
+            exceeded = "超过限值50mg/L",
+        };
+        await story.Serve(story.Officer, $"{(await story.Act(story.Officer, "tell-result", told))["paperId"]}", story.Today());
         await story.AssessAndReport(150000);
         await story.ReviewAndNotify();
         story.Day(10, 22);
@@ -249,7 +270,7 @@ public sealed partial class WholeCaseTests
         var story = await Investigating();
         await story.Act(story.Officer, "basis", new { key = "V003/code", reason = "行为时的法律" });
         await story.RefusedUnder("第四十一条", story.Officer, "submit-report", Report([], strict: true), "monitor-unreviewed");
-        await story.Act(story.Officer, "submit-report", Report([]));
+        await story.Officer.AsReleasedProgram(() => story.Act(story.Officer, "submit-report", Report([])));
         (await story.Words("DOC16")).ShouldContain("尚未依照《中华人民共和国行政处罚法》第四十一条的规定审核");
         (await Lacking(story)).ShouldContain("自动监测数据未经审核（行政处罚法第四十一条）");
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Qingjian.Platform.Access;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 
@@ -27,6 +28,7 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("请退回补充调查", story.Reviewer, "review", Review(CaseStory.Art39, failed: "证据"), "review-failed");
 
         // A released program may send items of its own, in any order.
+        story.Reviewer.AsReleasedProgram();
         string[] more = ["本局加审", .. Enumerable.Reverse(CaseStory.Art39)];
         await story.Refused(story.Reviewer, "review", Review(more, strict: true), "review-unknown");
         await story.Refused(story.Reviewer, "review", Review(more, failed: "本局加审"), "review-failed");
@@ -60,8 +62,6 @@ public sealed partial class WholeCaseTests
         await story.ReviewAndNotify();
         await story.Act(story.Officer, "legal-review/submit", new { });
         await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: true), "legal-unregistered");
-        await story.Act(reviewer, "legal-review", Review(strict: false));
-        (await Lacking(story)).ShouldContain("法制审核时没有登记新法制的资格（行政处罚法第五十八条）");
 
         (await Register("unqualified", null)).ShouldBe(HttpStatusCode.OK);
         await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: false), "legal-unqualified");

@@ -69,6 +69,7 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
             other,
             otherBasis = "行政处罚法第28条第2款",
             confiscated,
+            gainsFound = "销售台账记载的货款",
             complex = false,
             publicInterest = false,
             strict,

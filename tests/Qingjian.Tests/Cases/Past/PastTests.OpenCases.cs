@@ -35,9 +35,7 @@ public abstract partial class PastTests
         story.Day(11, 27);
         await story.DecideAndServe();
         await story.PublishPayAndClose(100_000);
-        // Its only defect is that of any exceedance without monitoring data, and none comes of the import.
-        var defects = (await past.Lead.Get($"/api/cases/{story.Case}/quality"))["defects"]!.AsArray();
-        defects.Select(each => each!["sentence"].Word()).ShouldBe(["“排放超过限值”没有证据，也没有写明理由"]);
+        (await past.Lead.Get($"/api/cases/{story.Case}/quality"))["defects"]!.AsArray().ShouldBeEmpty();
         (await Reported()).ShouldContain(story.Case);
     }
 

@@ -228,11 +228,11 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
     {
         var story = await CaseStory.Begin(Host);
         using var head = await Host.As(Role.EnforcementLead);
+        story.Leader.AsReleasedProgram();
         await story.ToInvestigation();
         (await Findings()).ShouldBe([
             "“违法主体”“监测数据有效”没有证据",
             "缺调查询问笔录",
-            "自动监测数据未经审核（行政处罚法第四十一条）",
             "批准立案以前，承办机构负责人没有签署意见",
             "尚未选定法律依据",
             $"笔录{(await story.Whole()).Visits[0].Record.Number}缺秦雪峰、顾长河、当事人的签名",

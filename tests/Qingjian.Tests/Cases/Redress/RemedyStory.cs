@@ -23,6 +23,7 @@ internal static class RemedyStory
             other = new[] { "没收违法所得" },
             otherBasis = "行政处罚法第28条第2款",
             confiscated = 50000,
+            gainsFound = "销售台账记载的货款",
             complex = false,
             publicInterest = false,
         };

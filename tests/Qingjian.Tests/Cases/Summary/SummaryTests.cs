@@ -216,7 +216,7 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
             ["basisKey"] = null,
             ["violated"] = "演示市某条例第10条",
         };
-        await Decide(story, warning).Barred("no-basis", "第五十一条");
+        await Decide(story, warning).Barred("no-basis", "请填写处罚的条款");
         warning["basis"] = "演示市某条例第30条";
         var decided = (await Decide(story, warning).Taken())!;
         var spot = $"/api/spot-penalties/{decided["id"]}";

@@ -132,6 +132,8 @@ internal static class TransferStory
                 reason = "初次违法",
             }
         );
+        if (cause == "V005")
+            await story.Act(story.Officer, "forgo-curb", new { reason = "企业已拆除生产线" });
         await story.Act(
             story.Officer,
             "submit-report",

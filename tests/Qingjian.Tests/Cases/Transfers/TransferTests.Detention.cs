@@ -127,9 +127,6 @@ public sealed partial class TransferTests
         await story.Cause("V005");
         await story.ToNotified(9, 17, "V005");
         story.Day(9, 29);
-        (await Lacks(story)).ShouldBe(["责令限产停产"]);
-        await story.MayNot(story.Leader, "decide", new { strict = true }, "ordered-by-law", $"{article}规定应当责令限产停产");
-        await story.Does(story.Officer, "forgo-curb", new { reason = "企业已拆除生产线" });
         (await Lacks(story)).ShouldBeEmpty();
         await story.Serve(story.Officer, $"{(await story.Act(story.Leader, "decide", new { strict = true }))["paperId"]}", story.Today());
         (await Lacks(story))[0].ShouldBe("移送行政拘留");
@@ -166,6 +163,7 @@ public sealed partial class TransferTests
             warning = false,
             withFine = false,
             other = ban,
+            forgone = new[] { new { of = "罚款", reason = "依法减轻处罚" } },
             otherBasis = "《中华人民共和国生态环境法典》第一千一百零八条",
             complex = false,
             publicInterest = false,
@@ -270,7 +268,7 @@ public sealed partial class TransferTests
     {
         var story = await Investigating();
         await story.Cause("V001", "2026-08-14");
-        await story.Act(story.Officer, "basis", new { key = "V001/regulation", reason = "违法行为发生在法典施行之前" });
+        await story.Officer.AsReleasedProgram(() => story.Act(story.Officer, "basis", new { key = "V001/regulation", reason = "违法行为发生在法典施行之前" }));
         var order = new { content = "立即停止排污", due = story.Today() };
         await story.Serve(story.Officer, $"{(await story.Act(story.Officer, "order-rectification", order))["paperId"]}", story.Today());
         await story.Act(

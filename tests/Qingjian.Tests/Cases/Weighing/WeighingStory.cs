@@ -115,12 +115,8 @@ internal static class WeighingStory
     }
 
     /// <summary>Expects a refusal that names an article.</summary>
-    public static async Task RefusedBy(this CaseStory story, HttpClient who, string act, object body, string code, string article)
-    {
-        var (_, problem) = await story.Try(who, act, body).Refused();
-        problem.Text("code").ShouldBe(code, problem.ToString());
-        problem.Text("title").ShouldContain(article);
-    }
+    public static async Task RefusedBy(this CaseStory story, HttpClient who, string act, object body, string code, string article) =>
+        $"{(await story.Refused(who, act, body, code))["title"]}".ShouldContain(article);
 
     public static async Task<string> TextOf(this CaseStory story, string code) =>
         string.Concat((await story.Leader.Get($"/api/papers/{await story.Paper(code)}"))["lines"]!.AsArray().Select(line => line!["text"]?.GetValue<string>()));

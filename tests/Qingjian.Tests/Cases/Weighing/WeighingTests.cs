@@ -62,7 +62,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         await story.Act(story.Officer, "submit-report", ReportOf());
         await story.ReviewAndNotify();
         story.Day(10, 23);
-        await story.RefusedBy(story.Leader, "decide", new { fine = 99999, reason = "再减一些" }, "fine-under", "行政处罚法第32条");
+        await story.RefusedBy(story.Leader, "decide", new { fine = 99999, reason = "再减一些" }, "fine-under", "行政处罚法第三十二条");
         await story.DecideAndClose(150000);
         var decision = await story.TextOf("DOC25");
         decision.ShouldContain("另考虑：进水异常系上游偷排所致");
@@ -153,6 +153,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
             .Select(step => step.GetProperty("yuan").GetInt32())
             .ShouldBe([600000, 650000, 720000]);
         await story.Act(story.Officer, "assess", request);
+        await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
         await story.Act(story.Officer, "submit-report", ReportOf());
         await story.ReviewAndNotify();
         await story.Discuss();

@@ -98,7 +98,7 @@ public abstract class SharedAnswerTests(HostFixture host)
             foreach (var path in Asked)
             foreach (var who in new[] { lead, story.Leader, stranger, wang, colleague, guest, neighbour })
             {
-                var (shared, own) = (await AsPage(who, path), await who.GetFromJsonAsync<JsonNode>(path));
+                var (shared, own) = (await AsPage(who, path), await who.AsReleasedProgram(() => who.GetFromJsonAsync<JsonNode>(path)));
                 JsonNode.DeepEquals(shared, own).ShouldBeTrue($"{path}\n{shared}\n{own}");
             }
         }
@@ -185,10 +185,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         }
     }
 
-    private static async Task<JsonNode> AsPage(HttpClient who, string path)
-    {
-        return JsonNode.Parse((await who.GetAsync(path).Done()).GetRawText())!;
-    }
+    private static async Task<JsonNode> AsPage(HttpClient who, string path) => JsonNode.Parse((await who.GetAsync(path).Done()).GetRawText())!;
 
     private static async Task<int> Total(HttpClient who, string path) => (int)(await AsPage(who, path))["total"]!;
 

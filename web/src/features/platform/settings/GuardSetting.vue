@@ -6,7 +6,7 @@ import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
 const title = '法定校验对所有调用方生效'
-const purpose = '开启后，其他系统通过接口办理时，也和页面一样受全部法定校验约束；新开通的单位建议开启。'
+const purpose = '办理权限和文书合法性始终校验。开启后，其他系统通过接口办理时，后来增加的填写项和手续也不能跳过；新开通的单位建议开启。'
 const { load, open, form, edit } = useSetting('guards', () => get('/api/settings/guards'), view => ({ bindAll: view.bindAll || view.state.version === 0 }))
 const save = () => call('PUT', '/api/settings/guards', form.value!)
 </script>
