@@ -18,9 +18,18 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
     /// <summary>Why an enterprise cannot be put on a list today; null when it can. Only the grounds also remove those who are on it.</summary>
     public async Task<string?> Barring(SourceList list, string enterprise, CancellationToken stop)
     {
+        var grounds = await Against(list, [enterprise], db.Today, stop);
+        return grounds.GetValueOrDefault(enterprise) ?? Unsettled(await Conflict(list, enterprise, stop));
+    }
+
+    /// <summary>The conflict, where it binds the caller.</summary>
+    public string? Unsettled(string? conflict) => db.CheckNow([NoConflict], conflict)?.Message;
+
+    private static readonly Rule<string?> NoConflict = new("listing-barred", AddedLater, "不在相反的名单中，查出的问题已经处理完", "", conflict => conflict);
+
+    private async Task<string?> Conflict(SourceList list, string enterprise, CancellationToken stop)
+    {
         var (today, opposite) = (db.Today, Opposite(list));
-        if ((await Against(list, [enterprise], today, stop)).TryGetValue(enterprise, out var ground) || !db.Strict)
-            return ground;
         var others = db.Listings.Where(l => l.EnterpriseId == enterprise && l.List == opposite && l.State == ListingState.Listed && l.Until >= today);
         if (opposite is not null && await others.Select(l => l.ListName).FirstOrDefaultAsync(stop) is { } other)
             return $"已在{other}中，须先移出";

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Qingjian.Platform.Rules;
+using Shouldly;
 
 namespace Qingjian.Tests.Fixtures;
 
@@ -33,4 +35,14 @@ internal static class ReleasedPrograms
             await calls();
             return 0;
         });
+
+    /// <summary>Sends a request that must be refused, with the header and without it, and expects the same refusal.</summary>
+    public static async Task<HttpResponseMessage> EitherWay(this HttpClient client, Func<Task<HttpResponseMessage>> call)
+    {
+        var (status, problem) = await client.AsReleasedProgram(call).Refused();
+        var answer = await call();
+        using var other = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+        ((int)answer.StatusCode, other.RootElement.Text("code")).ShouldBe((status, problem.Text("code")));
+        return answer;
+    }
 }

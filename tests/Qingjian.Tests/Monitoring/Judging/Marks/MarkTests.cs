@@ -59,9 +59,9 @@ public abstract class MarkTests(HostFixture host)
     }
 
     [Theory]
-    [InlineData(true, "waiting")]
-    [InlineData(false, "standing")]
-    public async Task Adjacent_marks_that_together_pass_the_longest_event_come_before_an_officer(bool strict, string state)
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Adjacent_marks_that_together_pass_the_longest_event_come_before_an_officer(bool strict)
     {
         var scene = await SupervisionScene.Kiln(host);
         using var enterprise = await scene.Enterprise();
@@ -71,7 +71,7 @@ public abstract class MarkTests(HostFixture host)
         var within = await Make(enterprise, Mark(scene, "feeding", At(5), At(8)));
         var beyond = await Make(enterprise, Mark(scene, "feeding", At(8), At(9)));
 
-        (within.Text("state"), beyond.Text("state")).ShouldBe(("standing", state));
+        (within.Text("state"), beyond.Text("state")).ShouldBe(("standing", "waiting"));
         beyond.Each("doubts", "say").ShouldContain(say => say.Contains("合计超过单次允许的8小时"));
         var marks = await host.InScope(all => all.GetRequiredService<MonitoringDb>().Marks.Where(mark => mark.OutletId == scene.OutletId).ToListAsync());
         marks.Where(mark => mark.WantsReview).Select(mark => mark.Id).ShouldBe([beyond.Id()]);
