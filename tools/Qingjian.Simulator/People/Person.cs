@@ -4,7 +4,8 @@ using System.Text.Json;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>Somebody of the demo city at the pages' own interface: signed in with name and password, or a plant's system with a token.</summary>
+/// <summary>Somebody of the demo city at the pages' own interface: signed in with name and password, or a plant's system with a token.
+/// Either asks to be bound by every rule, as the pages do.</summary>
 internal sealed class Person : IDisposable
 {
     private readonly HttpClient http;
@@ -13,8 +14,11 @@ internal sealed class Person : IDisposable
     private int sessions;
 
     // A busy machine may take minutes to answer, and giving up would leave a matter half done.
-    private Person(Uri pages) =>
+    private Person(Uri pages)
+    {
         http = new HttpClient(new SocketsHttpHandler { CookieContainer = new CookieContainer() }) { BaseAddress = pages, Timeout = TimeSpan.FromMinutes(10) };
+        http.DefaultRequestHeaders.Add("X-Strict", "1");
+    }
 
     /// <summary>Signs in with the first request, and again whenever the session has ended.</summary>
     public static Person Of(Uri pages, string name, string password)
@@ -51,12 +55,24 @@ internal sealed class Person : IDisposable
 
     public Task Delete(string path, CancellationToken stop) => Send(HttpMethod.Delete, path, null, stop);
 
-    /// <summary>Takes an act on the version that is there now.</summary>
+    /// <summary>Takes an act on the version that is there now, and once more if somebody changed the thing between the look and the act.</summary>
     public async Task<JsonElement> Take(string thing, string act, object fields, CancellationToken stop)
     {
-        var (read, body) = (await Get(thing, stop), JsonSerializer.SerializeToNode(fields)!);
-        body["version"] = (read.TryGetProperty("version", out var version) ? version : read.GetProperty("case").GetProperty("version")).GetInt64();
-        return await Post($"{thing}/{act}", body, stop);
+        try
+        {
+            return await Try();
+        }
+        catch (HttpRequestException fault) when (fault.Message.Contains("changed-by-other", StringComparison.Ordinal))
+        {
+            return await Try();
+        }
+
+        async Task<JsonElement> Try()
+        {
+            var (read, body) = (await Get(thing, stop), JsonSerializer.SerializeToNode(fields)!);
+            body["version"] = (read.TryGetProperty("version", out var version) ? version : read.GetProperty("case").GetProperty("version")).GetInt64();
+            return await Post($"{thing}/{act}", body, stop);
+        }
     }
 
     /// <summary>Uploads the picture that stands in for a signature, a photo or a scan, and answers its id.</summary>
