@@ -138,6 +138,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
             },
             stop
         );
+        await new FieldOffice(signIn, clock).Approve(task, stop);
         var officer = await signIn(crew.Account, stop);
         await Take(officer, task, "accept", version => new { version }, stop);
         await lead.Post($"{task}/messages", new { id = Guid.NewGuid().ToString("N"), text = "先看中控室的历史曲线，再看设备。" }, stop);

@@ -131,7 +131,23 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         await Send(lead, task, "陶雨桐、秦雪峰", stop);
         await lead.Take(task, "invite", new { personId, joining = "partner" }, stop);
         await officer.Take(task, "accept", new { }, stop);
-        await Record(officer, task, "砂石露天堆放，没有苫盖", sampled: false, stop);
+        await Record(officer, task, "砂石露天堆放，没有苫盖", sampled: false, stop, party: "演示商州河湾建材有限公司");
+    }
+
+    /// <summary>Once the bureau has a seal, no visit begins before its head has signed the form of approval.</summary>
+    public async Task Approve(string task, CancellationToken stop)
+    {
+        var leader = await signIn("juzhang", stop);
+        if (!await leader.SeesAny("api/official-seals?state=inUse", stop))
+            return;
+        var form = (await leader.Get(task, stop)).GetProperty("papers").EnumerateArray().Last(paper => paper.Text("code") == "DOC02").Text("id");
+        // The server asks him in the background, and not at all for a form that is older than the seal.
+        for (var tries = 0; tries < 120; tries++, await Task.Delay(TimeSpan.FromSeconds(0.5), clock, stop))
+            if ((await leader.Rows("api/countersignatures?state=waiting&size=200", stop)).FindAll(row => row.Text("paperId") == form) is [var asked])
+            {
+                await leader.Take($"api/countersignatures/{asked.Text("id")}", "sign", new { }, stop);
+                return;
+            }
     }
 
     private static async Task<bool> IsKnown(Person lead, Visit visit, CancellationToken stop) =>
@@ -193,19 +209,23 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         return task;
     }
 
-    private static async Task Send(Person lead, string task, string names, CancellationToken stop)
+    private async Task Send(Person lead, string task, string names, CancellationToken stop)
     {
         var people = (await lead.Get("api/joint-sessions/people", stop)).EnumerateArray().ToList();
         var crew = Array.ConvertAll(names.Split('、'), name => people.First(one => one.Text("name") == name).Text("personId"));
         await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, stop);
+        await Approve(task, stop);
     }
 
-    private async Task Record(Person officer, string task, string? found, bool sampled, CancellationToken stop)
+    /// <param name="party">Whose the place turns out to be, where it is no registered source.</param>
+    private async Task Record(Person officer, string task, string? found, bool sampled, CancellationToken stop, string? party = null)
     {
         var record = $"api/inspections/{(await officer.Take(task, "arrive", new { }, stop)).Text("id")}";
         var blank = await officer.Get(record, stop);
         var startedAt = blank.GetProperty("startedAt");
         var content = blank.GetProperty("content").EnumerateObject().ToDictionary(field => field.Name, object (field) => field.Value);
+        if (party is not null)
+            content["partyName"] = party;
         content["siteContact"] = Contact;
         content["siteContactDuty"] = "环保负责人";
         content["certificateShownAt"] = content["rightsReadAt"] = startedAt;
