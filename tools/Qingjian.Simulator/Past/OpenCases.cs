@@ -5,7 +5,9 @@ internal static class OpenCases
 {
     public const string Dumping = "商南启明表面处理",
         Bypass = "柞水碧潭表面处理",
-        Contested = "山阳松涧钢铁";
+        Contested = "山阳松涧钢铁",
+        Digger = "郑某",
+        Garage = "商州顺达汽车修理部";
 
     private const string Headings =
         "立案文号,当事人,区县,立案日期,当前环节,承办人,案由,违法事实,案件来源,发现日期,当事人类别,当事人地址,违法地点,罚款金额（元）,调查终结日期,"
@@ -19,9 +21,9 @@ internal static class OpenCases
     [
         new(Dumping, "调查取证", 4, "V039", Facts: "将电镀污泥4.2吨倾倒在厂外沟道", Element: "固体废物"),
         new(Bypass, "调查取证", 9, "V005", Facts: "通过暗管排放没有处理的含镍废水", Element: "水"),
-        new("郑某", "调查取证", 6, "V215"),
+        new(Digger, "调查取证", 6, "V215"),
         new("镇安云台纸业", "案件审查", 16, "V044", 60_000),
-        new("商州顺达汽车修理部", "案件审查", 17, "V056", 4_000),
+        new(Garage, "案件审查", 17, "V056", 4_000),
         new("洛南嘉禾热电", "事先告知", 19, "V031", 28_000),
         new("丹凤朝阳纸业", "事先告知", 20, "V003", 240_000),
         new("商州凌云水泥", "已作决定", 29, "V030", 38_000),

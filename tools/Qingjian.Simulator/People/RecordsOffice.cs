@@ -20,6 +20,32 @@ internal sealed class RecordsOffice(Func<string, CancellationToken, Task<Person>
         foreach (var table in new[] { year.Decisions, open, year.Visits, year.Complaints, year.Problems })
             if (!known.TryGetProperty(table.Kind, out var rows) || rows.GetInt32() == 0)
                 await lead.Import(table.Key, table.Title, table.Csv(), stop);
+        // The numbers begin with the code of the city itself, which no identity card bears.
+        await Identify(OpenCases.Digger, null, "611000197803120011", stop);
+        await Identify(OpenCases.Garage, "冯某", "611000198207260039", stop);
+    }
+
+    // The table has no column for the number of an identity card, and no notice goes out without it.
+    private async Task Identify(string name, string? owner, string idNumber, CancellationToken stop)
+    {
+        var officer = await signIn("zhifa1", stop);
+        foreach (var row in (await officer.Rows($"api/cases?q={name}", stop)).Where(each => each.Text("state") is "investigating" or "underReview"))
+        {
+            var file = $"api/cases/{row.Text("id")}";
+            var party = (await officer.Get(file, stop)).GetProperty("case").GetProperty("party");
+            if (party.Text(owner is null ? "creditCode" : "operatorNumber") is not "")
+                continue;
+            var whole = new
+            {
+                kind = party.Text("kind"),
+                form = party.Text("form"),
+                name = party.Text("name"),
+                address = party.Text("address"),
+                legalRepresentative = owner,
+                idNumber,
+            };
+            await officer.Take(file, "correct-party", whole, stop);
+        }
     }
 
     private static async Task<List<Party>> Parties(Person lead, CancellationToken stop) =>
