@@ -7,6 +7,7 @@ using Microsoft.Extensions.Logging;
 using Qingjian.Host;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Papers;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
@@ -84,7 +85,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
     /// <summary>Waits until what was answered is also in the readings.</summary>
     public void Settle() => SpinWait.SpinUntil(() => Gateway.Backlog == 0, TimeSpan.FromMinutes(2));
 
-    /// <summary>A client of the pages' interface, signed in as a new person with the post.</summary>
+    /// <summary>A client of the pages' interface, signed in as a new person with the post. It is bound by every rule, as the pages are.</summary>
     public async Task<HttpClient> As(Role role, string? personId = null, string division = "611000", string? enterpriseId = null)
     {
         await using var scope = Services.CreateAsyncScope();
@@ -129,7 +130,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
             }
         );
         await db.Commit(new Act("bench.sign-in", "account", account, "测量登录"), default);
-        var client = new HttpClient { BaseAddress = Pages };
+        var client = new HttpClient { BaseAddress = Pages, DefaultRequestHeaders = { { "X-Strict", "1" } } };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", secret);
         return client;
     }
@@ -172,6 +173,11 @@ internal sealed class CrowdHouse : IAsyncDisposable
                 Name = "演示市生态环境局",
                 ShortName = "市局",
                 DocumentPrefix = "演环",
+                Address = "演示市商州区环城路1号",
+                Phone = "0914-0000001",
+                ReviewBody = "演示市人民政府",
+                Court = "演示市商州区人民法院",
+                Bank = "演示市商业银行环城路支行",
             }
         );
         db.Add(
@@ -185,6 +191,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
                 DocumentPrefix = "演环商",
             }
         );
+        NumberBook.BeginAtOne(db, "611000");
         var outlets = new List<string>();
         foreach (var plant in Plants)
         {
@@ -197,6 +204,8 @@ internal sealed class CrowdHouse : IAsyncDisposable
                     Id = firm,
                     Name = $"{NamePrefix}{plant.Mn}有限公司",
                     Division = county,
+                    Address = "演示市演示路1号",
+                    LegalRepresentative = "甲某",
                     Industry = "3011",
                     CreatedAt = db.Now,
                 }

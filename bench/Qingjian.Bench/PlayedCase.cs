@@ -64,6 +64,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             )
         );
         (played.Id, played.version) = (begun["id"]!.GetValue<string>(), begun["version"]!.GetValue<long>());
+        await played.Act(lead, "endorse-filing", new { opinion = "同意" });
         await played.Decide(head, reviewer, proof);
         return played;
     }
@@ -108,12 +109,33 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             }
         );
 
+    // One piece of evidence stands for the proof of every element.
+    private async Task Prove(string fileId)
+    {
+        var evidence = new
+        {
+            kind = "documentary",
+            name = "监测记录",
+            proves = "总排口化学需氧量超标",
+            fileId,
+            takenOn = today,
+            provider = "当事人",
+            monitoringReport = false,
+        };
+        await Act(officer, "evidence", evidence);
+        var file = await Read(await officer.GetAsync($"/api/cases/{Id}"));
+        var evidenceId = $"{file["evidence"]!.AsArray()[^1]!["evidence"]!["id"]}";
+        var links = file["elements"]!.AsArray().Select(each => new { elementId = $"{each!["element"]!["id"]}", evidenceId });
+        await Act(officer, "link-evidence", new { links });
+    }
+
     private async Task Decide(HttpClient head, HttpClient reviewer, string proof)
     {
         string[] none = [];
         await Act(head, "approve-filing", new { opinion = "同意" });
         await Act(officer, "begin-investigation", new { noConflict = true });
         await Act(officer, "basis", new { key = "V003/code", reason = "行为时的法律" });
+        await Prove(proof);
         await Act(
             officer,
             "assess",

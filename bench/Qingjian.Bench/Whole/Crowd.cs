@@ -60,7 +60,6 @@ internal sealed class Crowd
             var (heads, area) = (number % 3 == 0, number % 10 == 0 ? City : Counties[number % 7]);
             var client = await house.As(heads ? Role.EnforcementLead : Role.EnforcementOfficer, $"person{number}", area);
             client.Timeout = Timeout.InfiniteTimeSpan;
-            client.DefaultRequestHeaders.Add("X-Strict", "1");
             people.Add(new(client, heads, area));
         }
         await crowd.WarmUp(people);
