@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Qingjian.SystemTests.Running;
 
-/// <summary>A person of the demo city at work, over HTTP alone.</summary>
+/// <summary>A person of the demo city at work, over HTTP alone and with the headers of the pages.</summary>
 internal sealed class Desk : IDisposable
 {
     public const string DemoPassword = "Qingjian-Demo-2026";
@@ -13,6 +13,7 @@ internal sealed class Desk : IDisposable
     {
         http = new HttpClient { BaseAddress = address };
         http.DefaultRequestHeaders.Add("X-Requested-With", "qingjian");
+        http.DefaultRequestHeaders.Add("X-Strict", "1");
     }
 
     /// <summary>Signs in with a demo account.</summary>

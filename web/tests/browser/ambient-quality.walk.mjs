@@ -1,13 +1,13 @@
 // A day of a station is found in the calendar, its county gets a target, and the ranks of its month become a bulletin that the public reads.
 import { fill, inDays, press, submit, today } from './hands.mjs'
-import { base, visit } from './house.mjs'
+import { asPages, base, visit } from './house.mjs'
 import { expectText, inOrder, openLine } from './stations.mjs'
 
 const { desk, walks } = openLine()
 
 async function bulletin() {
   const engineer = await desk('jiankong')
-  const post = (path, data) => engineer.request.post(`${base}/api/${path}`, { headers: { 'X-Requested-With': 'qingjian' }, data })
+  const post = (path, data) => engineer.request.post(`${base}/api/${path}`, { headers: asPages, data })
   const site = { code: 'WALK-AIR', name: '柞水乾佑', kind: 'air', level: 'county', division: '611026', longitude: 109.12, latitude: 33.69 }
   const { id } = await (await post('sites', site)).json()
   // In a month long enough ago to be nobody else's.

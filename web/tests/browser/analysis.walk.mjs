@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { createInterface } from 'node:readline'
 import { fill, picture, press } from './hands.mjs'
-import { base, openWindow, patience, settled, signIn, visit } from './house.mjs'
+import { asPages, base, openWindow, patience, settled, signIn, visit } from './house.mjs'
 import { nameless, overlaps, rawText } from './looks.mjs'
 import { walk } from './stations.mjs'
 
@@ -23,7 +23,7 @@ async function mailServer() {
   return server
 }
 
-const post = (page, path, data) => page.request.post(base + path, { headers: { 'X-Requested-With': 'qingjian' }, data, failOnStatusCode: true })
+const post = (page, path, data) => page.request.post(base + path, { headers: asPages, data, failOnStatusCode: true })
 
 async function pick(page, label, option) {
   await page.locator('.el-select', { has: page.getByLabel(label, { exact: true }) }).click()

@@ -7,7 +7,7 @@ import { expect, test } from '@playwright/test'
 import { mediaSettings, skipWithoutMediaServer } from './field/mediaServer.mjs'
 import { openHouse, password } from './field/ownHouse.mjs'
 import { openPhone, pictures } from './field/phone.mjs'
-import { sizes } from './house.mjs'
+import { asPages, sizes } from './house.mjs'
 import { until } from './stations.mjs'
 
 const [faults, programs] = [[], []]
@@ -61,7 +61,7 @@ test('cameras: one that wants an account plays once it has it', async () => {
   office = await openPhone(join(folder, 'desk'), house.base, { faults })
   page = office.page
   await page.setViewportSize(sizes.office)
-  await page.request.post(`${house.base}/api/session`, { headers: { 'x-requested-with': 'qingjian' }, data: { name: 'jiankong', password } })
+  await page.request.post(`${house.base}/api/session`, { headers: asPages, data: { name: 'jiankong', password } })
   await page.goto(`${house.base}/cameras`)
   for (const name of ['总排口球机', '新装枪机'])
     await page.getByRole('row', { name }).filter({ hasText: '需要账号' }).locator('td').first().locator('label, input').first().click()

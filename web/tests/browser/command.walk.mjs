@@ -1,6 +1,6 @@
 // An urgent task that nobody was sent for: from the command screen to a free pair, then on the board, and into a joint session.
 import { choose, doAct, fill, inDays, picture, press, setDay, submit } from './hands.mjs'
-import { base, openWindow, signIn, visit } from './house.mjs'
+import { asPages, base, openWindow, signIn, visit } from './house.mjs'
 import { overlaps, rawText } from './looks.mjs'
 import { walk } from './stations.mjs'
 
@@ -8,7 +8,7 @@ async function run() {
   const { page, context, faults } = await openWindow({ size: { width: 1920, height: 1080 } })
   const target = `演示河口${Date.now() % 1e4}号`
   await signIn(page, 'zhidui')
-  const post = async (path, data) => (await page.request.post(`${base}/api/${path}`, { headers: { 'X-Requested-With': 'qingjian' }, data })).text()
+  const post = async (path, data) => (await page.request.post(`${base}/api/${path}`, { headers: asPages, data })).text()
   const { id } = JSON.parse(await post('clues', {
     sourceCode: 'other', foundAt: new Date(Date.now() - 60_000), target, division: '611021', place: '洛河', element: 'water', content: '河水发黑',
     longitude: 110.15, latitude: 34.09,

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { password, root } from './field/ownHouse.mjs'
-import { openWindow, patience, settled } from './house.mjs'
+import { asPages, openWindow, patience, settled } from './house.mjs'
 import { manualStations } from './manual/stations.mjs'
 import { ask, inOrder, until } from './stations.mjs'
 
@@ -51,7 +51,7 @@ async function stop() {
 
 async function as(name, look) {
   const { page, context, take } = await openWindow({ origin })
-  await page.request.post(`${origin}/api/session`, { headers: { 'x-requested-with': 'qingjian' }, data: { name, password } })
+  await page.request.post(`${origin}/api/session`, { headers: asPages, data: { name, password } })
   await page.goto(origin)
   await page.waitForSelector('.side-menu')
   const found = await look(page)

@@ -1,6 +1,6 @@
 // A device from its registration to a stranger's phone: its calibration has lapsed, so the counter keeps it and the label says why.
 import { choose, doAct, fill, inDays, picture, press, setDay, submit } from './hands.mjs'
-import { base, openWindow, settled, signIn, visit } from './house.mjs'
+import { asPages, base, openWindow, settled, signIn, visit } from './house.mjs'
 import { overlaps, rawText } from './looks.mjs'
 import { walk } from './stations.mjs'
 
@@ -30,7 +30,7 @@ async function run() {
 
   const [{ id: organisationId }] = await (await page.request.get(`${base}/api/equipment/holders`)).json()
   await page.request.post(`${base}/api/equipment`,
-    { headers: { 'X-Requested-With': 'qingjian' }, data: { kindCode: 'B06', model: '演示 CJ-9', organisationId, number: plain } })
+    { headers: asPages, data: { kindCode: 'B06', model: '演示 CJ-9', organisationId, number: plain } })
   await visit(page, '/equipment/lending')
   for (const label of [address, plain.toLowerCase(), address]) {
     await page.keyboard.insertText(label)

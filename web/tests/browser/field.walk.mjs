@@ -7,7 +7,7 @@ import { test } from '@playwright/test'
 import { dispatch, openHouse, openWire } from './field/ownHouse.mjs'
 import { camera, openPhone, pictures } from './field/phone.mjs'
 import { answer, arrive, atDoor, compare, conclude, describe, read } from './field/steps.mjs'
-import { openWindow } from './house.mjs'
+import { asPages, openWindow } from './house.mjs'
 import { inOrder, until } from './stations.mjs'
 
 const long = Boolean(process.env.QINGJIAN_LONG)
@@ -315,7 +315,7 @@ inOrder([
 
     const { page, context } = await openWindow()
     await context.request.post(`${house.base}/api/session`,
-      { data: { name: 'zhidui', password: 'Qingjian-Demo-2026' }, headers: { 'X-Requested-With': 'qingjian' } })
+      { data: { name: 'zhidui', password: 'Qingjian-Demo-2026' }, headers: asPages })
     await page.goto(`${house.base}/notebooks`)
     await page.getByRole('button', { name: '收入手机导出的文件' }).click()
     await page.locator('.el-dialog input[type=file]').setInputFiles(join(folder, 'export.qjx'))

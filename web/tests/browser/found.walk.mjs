@@ -7,7 +7,7 @@ import { openHouse, openWire, password } from './field/ownHouse.mjs'
 import { camera, openPhone, pictures } from './field/phone.mjs'
 import { orderArrived, orderOnSite, stockedForOrders } from './field/serve.mjs'
 import { atDoor, compare, read } from './field/steps.mjs'
-import { openWindow, settled } from './house.mjs'
+import { asPages, openWindow, settled } from './house.mjs'
 import { expectText, inOrder, until } from './stations.mjs'
 
 const [yard, name, owner] = [{ longitude: 110.03, latitude: 33.82 }, '演示顺达废品回收站', '11010519491231002X']
@@ -40,7 +40,7 @@ async function enrolled(account, place = yard) {
 
 async function atDesk(account, path) {
   const window = await openWindow({ origin: house.base })
-  await window.page.request.post(`${house.base}/api/session`, { data: { name: account, password }, headers: { 'x-requested-with': 'qingjian' } })
+  await window.page.request.post(`${house.base}/api/session`, { data: { name: account, password }, headers: asPages })
   await window.page.goto(house.base + path)
   return { ...window, picture: title => settled(window.page).then(() => window.page.screenshot({ path: join(pictures, `found-${title}.png`) })) }
 }

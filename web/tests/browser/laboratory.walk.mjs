@@ -1,6 +1,6 @@
 // A sample in the laboratory: its analysis is typed, another person reviews it, a third signs, and the page shows the whole chain.
 import { choose, doAct, fill, inDays, picture } from './hands.mjs'
-import { base, settled, visit } from './house.mjs'
+import { asPages, base, settled, visit } from './house.mjs'
 import { overlaps } from './looks.mjs'
 import { inOrder, openLine } from './stations.mjs'
 
@@ -10,7 +10,7 @@ async function run() {
   const page = await desk('jiankong')
   const read = async path => (await page.request.get(`${base}/api/${path}`)).json()
   async function send(path, data) {
-    const answer = await page.request.post(`${base}/api/${path}`, { headers: { 'X-Requested-With': 'qingjian' }, data })
+    const answer = await page.request.post(`${base}/api/${path}`, { headers: asPages, data })
     if (!answer.ok()) throw new Error(`${path}: ${await answer.text()}`)
     return answer.status() === 200 && (await answer.json()).id
   }

@@ -1,12 +1,12 @@
 // A well of two departments: registered by hand, a wrong value declared invalid, and the month released once their difference is explained.
 import { choose, doAct, fill, picture, press, submit, today } from './hands.mjs'
-import { base, openWindow, signIn, visit } from './house.mjs'
+import { asPages, base, openWindow, signIn, visit } from './house.mjs'
 import { overlaps, rawText } from './looks.mjs'
 import { walk } from './stations.mjs'
 
 async function run() {
   const { page, context, faults } = await openWindow()
-  const send = async (path, data) => page.request.post(`${base}/api/${path}`, { headers: { 'X-Requested-With': 'qingjian' }, data })
+  const send = async (path, data) => page.request.post(`${base}/api/${path}`, { headers: asPages, data })
   const look = async name => { await picture(page, name); faults.push(...await overlaps(page), ...await rawText(page)) }
   const [code, day] = [`G${Date.now() % 1e6}`, `${Number(today().slice(0, 4)) - 1}-06-10`]
   await signIn(page, 'jiankong')

@@ -1,6 +1,6 @@
 // A station down wind of the demo city's incinerator rises: from the tracing to a task with one click.
 import { picture, press } from './hands.mjs'
-import { base, openWindow, settled, signIn, visit } from './house.mjs'
+import { asPages, base, openWindow, settled, signIn, visit } from './house.mjs'
 import { rawText } from './looks.mjs'
 import { walk } from './stations.mjs'
 
@@ -9,7 +9,7 @@ const HOUR = 3_600_000
 async function run() {
   const [engineer, { page, context, faults }] = [await openWindow(), await openWindow()]
   await Promise.all([signIn(engineer.page, 'jiankong'), signIn(page, 'zhidui')])
-  const post = (path, data) => engineer.page.request.post(`${base}/api/${path}`, { headers: { 'X-Requested-With': 'qingjian' }, data })
+  const post = (path, data) => engineer.page.request.post(`${base}/api/${path}`, { headers: asPages, data })
   const before = hours => new Date((Math.floor(Date.now() / HOUR) - hours) * HOUR).toISOString()
   const site = { code: `T${Date.now() % 1e6}`, name: '园区下风向', kind: 'air', level: 'city', division: '611002', longitude: 110.008, latitude: 34.012 }
   const { id: siteId } = await (await post('sites', site)).json()

@@ -6,7 +6,7 @@ import { expect, test } from '@playwright/test'
 import { mediaSettings, skipWithoutMediaServer } from './field/mediaServer.mjs'
 import { dispatch, openHouse, password } from './field/ownHouse.mjs'
 import { openPhone, pictures } from './field/phone.mjs'
-import { sizes } from './house.mjs'
+import { asPages, sizes } from './house.mjs'
 import { until } from './stations.mjs'
 
 const faults = []
@@ -77,7 +77,7 @@ test('call: a refused camera is explained, and rings nobody', async () => {
   office = await openPhone(join(folder, 'desk'), house.base, { faults, prepare })
   desk = office.page
   await desk.setViewportSize(sizes.office)
-  await desk.request.post(`${house.base}/api/session`, { headers: { 'x-requested-with': 'qingjian' }, data: { name: 'zhidui', password } })
+  await desk.request.post(`${house.base}/api/session`, { headers: asPages, data: { name: 'zhidui', password } })
   await desk.goto(`${house.base}/tasks/${task.id}`)
   phone = await openPhone(join(folder, 'phone'), house.base, { faults, prepare })
   await phone.signIn('zhifa1')
