@@ -8,6 +8,7 @@ using Qingjian.Host.Backup;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -22,14 +23,19 @@ namespace Qingjian.Tests.Cases.Ordinary;
 internal static class HeadingStory
 {
     /// <summary>A case that has passed its review, of a source without address and representative.</summary>
-    public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true)
+    public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true, bool released = false)
     {
         var story = await CaseStory.Begin(host);
+        if (released)
+            story.ByReleasedProgram();
         await host.InScope(async all =>
         {
             var db = all.GetRequiredService<RegistryDb>();
             var source = await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId);
             (source.Address, source.LegalRepresentative) = ("", "");
+            var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
+            (bureau.ReviewBody, bureau.Court, bureau.Bank) = (null, null, null);
+            db.RemoveRange(db.Set<NumberStart>());
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
@@ -90,7 +96,6 @@ public abstract class PaperHeadingTests(HostFixture host)
     public async Task The_pages_issue_no_notice_until_party_and_agency_are_whole_and_each_refusal_leads_to_its_field()
     {
         var story = await HeadingStory.Reviewed(host);
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         var (_, party) = await story.Try(story.Officer, "notice", new { }).Refused();
         (party.Text("code"), party.Text("path")).ShouldBe(("party-incomplete", $"/cases/{story.Case}#correct-party"));
         party.Text("title").ShouldContain("法定代表人（负责人）、地址");
@@ -179,7 +184,7 @@ public abstract class PaperHeadingTests(HostFixture host)
     [Fact]
     public async Task An_old_caller_gets_through_and_the_file_shows_the_lack_until_the_party_is_completed()
     {
-        var story = await HeadingStory.Reviewed(host);
+        var story = await HeadingStory.Reviewed(host, released: true);
         await story.Act(story.Officer, "notice", new { });
         async Task<string> Findings() => JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), HouseJson.Options);
         (await Findings()).ShouldContain("缺当事人的法定代表人（负责人）、地址");
@@ -207,9 +212,9 @@ public abstract class PaperHeadingTests(HostFixture host)
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         (await story.Try(story.Officer, "notice", new { }).Refused()).Problem.Text("title").ShouldContain("厂区的名称");
         await story.Act(story.Officer, "correct-party", await story.Party("演示水务集团有限公司", reason: "与营业执照核对"));
+        await story.Act(story.Leader, "approve-party-change", new { reason = "同意" });
         (await story.Officer.Read($"/api/cases/{story.Case}")).GetProperty("goal").Each("lacks", "what").ShouldNotContain("补正当事人信息");
     }
 
@@ -217,7 +222,6 @@ public abstract class PaperHeadingTests(HostFixture host)
     public async Task No_penalty_is_proposed_on_excluded_data_and_a_slip_in_their_review_is_put_right()
     {
         var story = await HeadingStory.Reviewed(host, report: false);
-        story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
         Task Review(bool passed) =>
             story.Act(
                 story.Officer,
@@ -275,10 +279,9 @@ public abstract class PaperHeadingTests(HostFixture host)
     [Fact]
     public async Task Who_signs_is_warned_of_elements_that_an_older_program_left_without_evidence()
     {
-        var story = await HeadingStory.Reviewed(host);
+        var story = await HeadingStory.Reviewed(host, released: true);
         await story.Act(story.Officer, "notice", new { });
         await story.Serve(story.Officer, await story.Paper("DOC18"), new(2026, 10, 12));
-        story.Leader.DefaultRequestHeaders.Add(Strictness.Header, "1");
         var goal = (await story.Leader.Read($"/api/cases/{story.Case}")).GetProperty("goal");
         goal.Text("act").ShouldBe("decide");
         goal.Text("warning").ShouldStartWith("“违法主体”“监测数据有效”没有证据");
@@ -296,12 +299,12 @@ public abstract class PaperHeadingTests(HostFixture host)
             .ShouldBeTrue();
         using var stranger = await host.As(Role.EnforcementOfficer);
         await story.Refused(stranger, "correct-party", await story.Party(), "not-handler");
-        stranger.DefaultRequestHeaders.Add("X-Strict", "1");
         await story.Refused(stranger, "basis", new { key = "V003/code", reason = "不是本案的人" }, "not-handler");
         await story.Act(story.Officer, "basis", new { key = "V003/code", reason = "行为时有效" });
         await story.Refused(stranger, "assess", await story.ByTable(null, 150_000), "not-handler");
 
         await story.Act(story.Officer, "correct-party", await story.Party(right, reason: "与营业执照核对"));
+        await story.Act(story.Leader, "approve-party-change", new { reason = "同意" });
         var file = await story.Leader.Read($"/api/cases/{story.Case}");
         file.GetProperty("case").Text("title").ShouldStartWith(right);
         file.Each("steps", "title").ShouldContain(line => line.Contains($"名称由“演示丹江水质净化有限公司”改为“{right}”"));

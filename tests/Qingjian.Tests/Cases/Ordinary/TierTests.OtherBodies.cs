@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Cases.Transfers.Referrals;
 using Qingjian.Matters;
-using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Weighing.WeighingStory;
@@ -31,6 +31,7 @@ public sealed partial class TierTests
         };
         await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 300_000);
+        await story.Act(story.Officer, "forgo-responsible", new { reason = "责任人员已死亡" });
         return story;
     }
 
@@ -90,6 +91,7 @@ public sealed partial class TierTests
         await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 300_000);
         await story.Act(story.Officer, "forgo-detention", new { reason = "责任人已死亡" });
+        await story.Act(story.Officer, "forgo-curb", new { reason = "企业已拆除生产线" });
         await story.Refused(story.Officer, "submit-report", Report("""{"instead":true}"""), "no-alternative");
         await story.Act(story.Officer, "submit-report", Report());
         await story.ReviewAndNotify();
@@ -120,6 +122,7 @@ public sealed partial class TierTests
         var story = await Under("V027", "2026-07-08", "配套的环境保护设施未经验收即投入生产。");
         await story.Basis("V027/regulation/unaccepted");
         await Weigh(story, 300_000);
+        await story.Act(story.Officer, "forgo-responsible", new { reason = "责任人员已死亡" });
         await story.Act(story.Officer, "submit-report", Report());
         (await story.Read(story.Officer))["goal"]!["warning"].Word().ShouldContain("还没有定下期限");
         await Decide(story);
@@ -137,11 +140,10 @@ public sealed partial class TierTests
     public async Task A_report_that_proposes_nothing_leads_to_no_notice_and_no_decision_of_a_penalty()
     {
         var story = await Under("V218", "2026-07-08", "在禁用区使用高排放非道路移动机械。");
-        await story.Basis("V218/pre_code");
+        await story.Basis("V218/pre_code", 1);
         await story.Act(story.Officer, "submit-report", Report("""{"withFine":false}"""));
         await story.ReviewAndNotify();
         story.Day(10, 23);
-        story.Leader.DefaultRequestHeaders.Add(Strictness.Header, "1");
         await story.Refused(story.Leader, "decide", new { }, "no-penalty-proposed");
     }
 
@@ -149,7 +151,6 @@ public sealed partial class TierTests
     public async Task The_governments_fine_is_not_the_bureaus_to_decide()
     {
         var story = await Under("V023", "2026-07-08", "在饮用水水源保护区内设置排污口。");
-        Strict(story);
         await story.RefusedBy(story.Officer, "basis", new { key = "V023/pre_code", reason = "行为时的法律" }, "not-our-power", "县级以上地方人民政府");
     }
 
@@ -178,7 +179,7 @@ public sealed partial class TierTests
             );
             var ofCause = elements.OfCause(file.Violations()[0]).Select(each => each.Id).ToList();
             ofCause.ShouldNotBeEmpty();
-            file.Decision = new(new(false, 1, []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
+            file.Decision = new(new(false, new Money(1), []), false, "", "", "", new(2026, 10, 1), "", host.Clock.GetUtcNow());
             ofCause.ShouldBeSubsetOf(elements.For(file).Select(each => each.Id));
             file.Law = file.Law! with { Chosen = file.Law.Chosen with { Tier = null } };
             elements.For(file).ShouldNotContain(each => ofCause.Contains(each.Id));

@@ -7,9 +7,10 @@ using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Summary;
 using Qingjian.Judgement;
-using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Weighing.WeighingStory;
@@ -35,8 +36,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         return story;
     }
 
-    private static void Strict(CaseStory story) => story.Officer.DefaultRequestHeaders.Add(Strictness.Header, "1");
-
     private static async Task Weigh(CaseStory story, decimal fine) => await story.Act(story.Officer, "assess", await story.ByTable(null, fine));
 
     private static JsonObject Report(string more = "{}")
@@ -49,7 +48,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
 
     private static async Task Decide(CaseStory story)
     {
-        story.Officer.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.ReviewAndNotify();
         await Measured.Decided(story, discussed: true);
     }
@@ -64,14 +62,13 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_above_the_lighter_new_law_is_refused_and_the_old_law_beside_it_says_why()
     {
         var story = await Under("V040", "2025-10-09", "未制定2025年度危险废物管理计划。");
-        await story.Basis("V040/pre_code/plan");
+        await story.Officer.AsReleasedProgram(() => story.Basis("V040/pre_code/plan"));
         await story.RefusedBy(story.Officer, "assess", await story.ByTable(null, 300_000), "fine-over-lighter", "200,000");
         await Weigh(story, 200_000);
         var outlook = await story.Ask("basis-outlook?key=V040/pre_code/plan&found=defied");
         outlook["comparison"]!["other"]!["key"].Word().ShouldBe("V040/code/plan#defied");
 
         await Scored.Link(story);
-        Strict(story);
         await story.Refused(story.Officer, "submit-report", Report(), "old-law-unsaid");
         var basis = new
         {
@@ -95,7 +92,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task What_an_older_program_leaves_out_shows_as_a_defect_until_its_reason_is_written()
     {
         var story = await Under("V040", "2025-10-09", "未制定2025年度危险废物管理计划。");
-        await story.Basis("V040/pre_code/plan");
+        await story.ByReleasedProgram().Basis("V040/pre_code/plan");
         await Weigh(story, 200_000);
         await story.Act(story.Officer, "submit-report", Report("""{"strict":true}"""));
         await Decide(story);
@@ -114,7 +111,6 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         var story = await Under("V055", "2026-09-08", "为三十辆冒黑烟的货车出具合格报告，收费9000元。");
         await story.Basis("V055/code/vehicle");
         await story.Refused(story.Officer, "assess", await story.ByTable(null, 800_000), "fine-over");
-        Strict(story);
         var basis = new
         {
             key = "V055/code/vehicle#serious",
@@ -147,6 +143,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
             recipient = "演示市市场监督管理局",
             toBureau = false,
             why = "依法应当吊销资质认定证书",
+            decides = "issuer",
             designation = "",
         };
         await story.Act(story.Officer, "propose-referral", referral);
@@ -170,15 +167,13 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         );
         await Weigh(story, 150_000);
         await Scored.Link(story, "exceeded");
-        await story.Act(story.Officer, "submit-report", Report());
+        await story.ByReleasedProgram().Act(story.Officer, "submit-report", Report());
         await story.ReviewAndNotify();
         var notice = await story.TextOf("DOC18H");
         notice.ShouldContain("的规定，我局还拟报请人民政府批准责令停业、关闭。");
         notice.ShouldContain("有权要求听证");
         story.Day(10, 23);
-        story.Leader.DefaultRequestHeaders.Add(Strictness.Header, "1");
         await story.Refused(story.Leader, "decide", new { }, "discussion-needed");
-        story.Leader.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.Discuss(23);
         await Measured.Decided(story, discussed: false);
 
@@ -207,10 +202,8 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         (await story.Assessment())["beyondTable"]!.GetValue<bool>().ShouldBeTrue();
 
         await Scored.Link(story);
-        Strict(story);
         await story.Refused(story.Officer, "submit-report", Report("""{"other":["没收非法财物"]}"""), "goods");
         await story.Act(story.Officer, "submit-report", Report("""{"other":["没收非法财物"],"goods":"燃煤锅炉1台"}"""));
-        story.Officer.DefaultRequestHeaders.Remove(Strictness.Header);
         await story.ReviewAndNotify();
         await story.Discuss();
         story.Day(10, 23);
@@ -231,7 +224,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_for_each_unit_follows_their_number_and_a_tier_without_a_fine_has_nothing_to_weigh()
     {
         var story = await Under("V017", "2026-09-08", "未如实记录环境管理台账。");
-        await story.Basis("V017/regulation/untrue");
+        await story.Officer.AsReleasedProgram(() => story.Basis("V017/regulation/untrue"));
         await Weigh(story, 60_000);
         await story.Basis("V017/regulation/untrue", 1);
         await story.Refused(story.Officer, "submit-report", Report(), "no-assessment");
@@ -313,7 +306,10 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
                 continue;
             barred++;
             var anew = choice with { Chosen = newer, Compared = old.Key, Found = old.Tier!.If is { } condition ? [condition] : [] };
-            if (BasisChoosing.Refuse(anew, party, strict: true) is { } why)
+            if (
+                BasisRules.Choice.WhyNow(new(anew, party, OldOrLighter.Compare(anew, anew.Candidates, party, false, BeijingTime.DayOf(anew.At)), null)) is
+                { } why
+            )
                 stuck.Add($"{old.Key} {newer.Key} {why.Code}");
         }
         barred.ShouldBeGreaterThan(0);
@@ -329,10 +325,12 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
             key = "V040/pre_code/plan",
             reason = "行为时的法律",
             found = Defied,
+            condition = "责令改正后仍未制定",
+            oldLawReason = "新法整体并不更轻",
         };
         await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 300_000);
-        await story.Basis(basis.key);
+        await story.Act(story.Officer, "basis", basis with { found = [] });
         await story.RefusedBy(story.Officer, "submit-report", Report(), "fine-over-lighter", "200,000");
     }
 
@@ -340,7 +338,13 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_that_the_article_only_allows_is_dropped_without_mitigation()
     {
         var story = await Under("V272", "2026-09-08", "经责令改正仍使用高音广播喇叭。");
-        await story.Basis("V272/code");
+        var basis = new
+        {
+            key = "V272/code",
+            reason = "行为时的法律",
+            condition = "责令改正后仍然使用",
+        };
+        await story.Act(story.Officer, "basis", basis);
         await Weigh(story, 5_000);
         await story.Act(story.Officer, "submit-report", Report("""{"warning":true}"""));
         await Decide(story);
@@ -365,7 +369,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         await Measured.Order(story);
         story.Day(9, 26);
         await Measured.Reinspect(story, "continuing");
-        await story.Act(story.Officer, "submit-report", Report());
+        await story.Act(story.Officer, "submit-report", Report("""{"forgone":[{"of":"没收违法所得","reason":"没有违法所得"}]}"""));
         await Decide(story);
 
         (await story.Act(story.Officer, "propose-daily-fine", new { reason = "拒不改正" })).ShouldNotBeNull();
