@@ -42,11 +42,13 @@ public static class SignaturePages
     }
 
     /// <summary>A sentence on each signature that is awaited or declined on those of some papers that were not cancelled.</summary>
-    public static async Task<string> MissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken stop)
+    public static async Task<string> MissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken stop, bool awaited = true)
     {
         var ids = papers.Where(paper => paper.CancelledReason is null).Select(paper => paper.Id).ToList();
         var missing = await db.Set<Countersignature>()
-            .Where(each => ids.Contains(each.PaperId) && (each.State == CountersignatureState.Waiting || each.State == CountersignatureState.Declined))
+            .Where(each =>
+                ids.Contains(each.PaperId) && ((awaited && each.State == CountersignatureState.Waiting) || each.State == CountersignatureState.Declined)
+            )
             .OrderBy(each => each.AskedAt)
             .ThenBy(each => each.Id)
             .Select(each => new
