@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Qingjian.Platform.Rules;
+using Shouldly;
 
 namespace Qingjian.Tests.Fixtures;
 
@@ -24,5 +26,23 @@ internal static class ReleasedPrograms
         {
             client.DefaultRequestHeaders.Add(Strictness.Header, "1");
         }
+    }
+
+    /// <inheritdoc cref="AsReleasedProgram{T}"/>
+    public static Task AsReleasedProgram(this HttpClient client, Func<Task> calls) =>
+        client.AsReleasedProgram(async () =>
+        {
+            await calls();
+            return 0;
+        });
+
+    /// <summary>Sends a request that must be refused, with the header and without it, and expects the same refusal.</summary>
+    public static async Task<HttpResponseMessage> EitherWay(this HttpClient client, Func<Task<HttpResponseMessage>> call)
+    {
+        var (status, problem) = await client.AsReleasedProgram(call).Refused();
+        var answer = await call();
+        using var other = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+        ((int)answer.StatusCode, other.RootElement.Text("code")).ShouldBe((status, problem.Text("code")));
+        return answer;
     }
 }
