@@ -163,7 +163,7 @@ internal static class CaseRules
             "deviation-unapproved",
             Lawful,
             "偏离裁量表的罚款已经负责人批准",
-            "生态环境行政处罚办法第四十一条",
+            "",
             one => one.Assessment is { AwaitsApproval: true },
             "确认的罚款偏离裁量表的计算结果，须先经负责人批准。"
         ).ForEach<CaseWork>(it => it.Case.EachViolation()),

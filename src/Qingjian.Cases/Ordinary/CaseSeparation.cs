@@ -26,10 +26,14 @@ internal static class CaseSeparation
     {
         foreach (var held in roles.Where(r => r.PersonId == personId))
             if (Apart.Any(pair => pair == (As(held), wanted) || pair == (wanted, As(held))))
-                return Refusal.OfCaller(
-                    "same-person",
-                    $"{held.Name}是本案的{WordOf(held.Role)}，不得再担任{WordOf(wanted)}（调查、审查、法制审核与决定相分离：生态环境行政处罚办法第三十八条、第四十七条）。请由其他人员办理。"
-                );
+            {
+                var article =
+                    As(held) == Investigator ? ArticleOf(wanted)
+                    : wanted == Investigator ? ArticleOf(held.Role)
+                    : null;
+                var why = article ?? "调查、审查、法制审核与决定相分离";
+                return Refusal.OfCaller("same-person", $"{held.Name}是本案的{WordOf(held.Role)}，不得再担任{WordOf(wanted)}（{why}）。请由其他人员办理。");
+            }
         return null;
     }
 
@@ -43,10 +47,19 @@ internal static class CaseSeparation
     public static Rule<CaseWork> Rule(CaseRoleKind usual, Func<Case, CaseRoleKind?> role)
     {
         var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => WordOf(pair.A == usual ? pair.B : pair.A));
-        return new("same-person", WhoActs, $"办理人不是本案的{string.Join('、', others)}", "生态环境行政处罚办法第三十八条、第四十七条", it =>
+        return new("same-person", WhoActs, $"办理人不是本案的{string.Join('、', others)}", ArticleOf(usual) ?? "", it =>
             Check(it.Case.Roles, it.Caller, role(it.Case)!.Value)
         );
     }
+
+    // The law keeps an investigator from these two roles. The other pairs are a rule of this program.
+    private static string? ArticleOf(CaseRoleKind role) =>
+        role switch
+        {
+            Reviewer => "生态环境行政处罚办法第三十八条",
+            HearingChair => "生态环境行政处罚办法第四十七条",
+            _ => null,
+        };
 
     private static CaseRoleKind As(CaseRole held) => held.Role == FormerInvestigator ? Investigator : held.Role;
 

@@ -81,7 +81,7 @@ internal static class HearingRules
             "hearing-not-held",
             Lawful,
             "当事人申请听证的，已经通知听证",
-            "生态环境行政处罚办法第四十八条",
+            "生态环境行政处罚办法第四十六条、第四十七条",
             it => it is { Notice: not null, Defence.HearingAskedAt: not null, Hearing: null },
             "当事人申请了听证，没有举行。请先通知听证。"
         )

@@ -49,7 +49,7 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law) : ActOnCase<O
                     ? kind.InChinese() + Undecided
                     : null
             ),
-            new("curb-ordered", Lawful, "还没有责令过", "限制生产停产整治办法第十一条", async it =>
+            new("curb-ordered", Lawful, "还没有责令过", "", async it =>
                 Kind(it.Work, it.Ask) is var kind && (await it.Work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
                     : null

@@ -43,7 +43,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
     // What the law itself demands, whatever a table says.
     private static readonly Rule<Weighed>[] WeighingRules =
     [
-        new("no-basis", Lawful, "这一项违法行为已经选定法律依据", "生态环境行政处罚办法第四十一条", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
+        new("no-basis", Lawful, "这一项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
         new("no-fine", Lawful, "所选档次规定了罚款", "", it =>
             it.One.Unfined() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
         ),
@@ -110,14 +110,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
     protected override Rule<CaseWork>[] Rules =>
         [
             CaseRules.NotDaily,
-            new(
-                "no-basis",
-                Lawful,
-                "已经选定法律依据",
-                "生态环境行政处罚办法第四十一条",
-                it => it.Case.Violations().All(one => one.Law is null),
-                "请先选定法律依据，再作裁量。"
-            ),
+            new("no-basis", Lawful, "已经选定法律依据", "", it => it.Case.Violations().All(one => one.Law is null), "请先选定法律依据，再作裁量。"),
             CaseRules.Handler,
         ];
 

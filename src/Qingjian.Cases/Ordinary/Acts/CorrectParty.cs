@@ -71,7 +71,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
                 "party-reviewed",
                 WhoActs,
                 "调查报告提交以后更换当事人的，须经局领导批准",
-                "生态环境行政处罚办法第四十条",
+                "",
                 it => it is { Another: true, NeedsHead: false, Case.Report: not null },
                 "调查报告已经提交，审查和告知都是对现在的当事人作出的。更换当事人的，须先退回补充调查。"
             )

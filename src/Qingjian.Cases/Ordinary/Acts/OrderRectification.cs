@@ -57,7 +57,7 @@ internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotati
                 "no-duty",
                 Lawful,
                 "违反的条款已经确定",
-                "生态环境行政处罚办法第九条",
+                "",
                 it => it.Case.Violations().Any(one => law.Violated(one) is null),
                 "违反的条款尚未确定，不能制作责令改正决定书。请先选定法律依据。"
             ),

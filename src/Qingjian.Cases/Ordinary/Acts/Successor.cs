@@ -20,7 +20,7 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("same-person", WhoActs, "接替的人员没有审查、审批过本案", "生态环境行政处罚办法第三十八条、第四十七条", it =>
+            new("same-person", WhoActs, "接替的人员没有审查、审批过本案", "", it =>
                 CaseSeparation.Check(it.Work.Case.Roles, it.Id!, CaseRoleKind.Investigator)?.Message
             )
             {

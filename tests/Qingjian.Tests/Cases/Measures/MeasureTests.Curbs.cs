@@ -25,7 +25,7 @@ public sealed partial class MeasureTests
         await story.Refused(story.Leader, "order-curb", asked with { groundId = "toxic" }, "no-ground", "第六条");
         var curb = await story.Begins(story.Leader, "order-curb", asked, "curbs");
         (await story.Officer.GetFromJsonAsync<JsonArray>($"/api/approvals/{curb.Id}"))!.ShouldHaveSingleItem().Text("word").ShouldBe("责令限产停产");
-        await story.Refused(story.Leader, "order-curb", asked, "curb-ordered", "整治办法第十一条");
+        await story.Refused(story.Leader, "order-curb", asked, "curb-ordered", "已经");
         (await curb.Clock("limit_stop_serve")).Text("dueOn").ShouldBe("2026-11-03");
         await story.Refused(story.Officer, "propose-closing", Performed, "track-open", "整治办法第十四条");
         await curb.Serve();

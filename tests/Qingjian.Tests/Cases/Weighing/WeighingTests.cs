@@ -46,7 +46,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         weighed["choices"]![0]!["source"].Word().ShouldBe("超标0.76倍");
         weighed["choices"]![0]!["evidenceIds"]!.AsArray().ShouldNotBeEmpty();
         weighed["paragraph"].Word().ShouldContain("废水类别、排放去向或区域、区域影响未查明，按最轻档计");
-        await story.RefusedBy(story.Officer, "submit-report", ReportOf(), "deviation-unapproved", "第四十一条");
+        await story.RefusedBy(story.Officer, "submit-report", ReportOf(), "deviation-unapproved", "负责人批准");
         (await story.Leader.Get("/api/inbox?size=100"))["items"].With("id", story.Case)["step"].Word().ShouldBe("批准偏离");
         (await story.Try(story.Officer, "approve-deviation", new { reason = "自己批准自己" })).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
 
