@@ -22,8 +22,8 @@ internal static class AmbientCorrections
         services.Corrects<StationAudit>(it =>
             it.By(Duty.WriteReports)
                 .NotFor((x, caller) => !caller.Is(x.AuditorId), "核查的内容由核查人更正。")
-                .Field(x => x.Scope, "核查内容")
-                .Field(x => x.Day, "核查日期")
+                .Field(x => x.Scope)
+                .Field(x => x.Day)
                 .Holds(x => x.Day <= BeijingTime.DayOf(x.BegunAt), "核查日期不能晚于登记的那天。")
                 .ReliedOn(x => x.State != StationAuditState.Auditing, "已经反馈给监测站")
                 .WithdrawnBy("cancel")
@@ -34,8 +34,8 @@ internal static class AmbientCorrections
         services.Corrects<BlindRound>(it =>
             it.By(Duty.WriteReports)
                 .NotFor((x, caller) => !caller.Is(x.OrganiserId), "盲样考核由组织者更正。")
-                .Field(x => x.Title, "名称")
-                .Later(x => x.DueAt, "报送截止时间")
+                .Field(x => x.Title)
+                .Later(x => x.DueAt)
                 .While(x => x.State == BlindRoundState.Open)
                 .NotCorrected("标准值和允许误差在发样时定下，事后改动会让考核失去意义；填错的请作废重发。")
                 .WithdrawnBy("void")
@@ -43,7 +43,7 @@ internal static class AmbientCorrections
         services.Corrects<YearAppraisal>(it => it.NotCorrected("得分由记录算出。请先更正那些记录，撤回后重新提交。").WithdrawnBy("withdraw"));
         services.Corrects<Episode>(it =>
             it.By(Duty.WriteReports, Duty.ApproveReports)
-                .Field(x => x.Reason, "会商意见")
+                .Field(x => x.Reason)
                 .ReliedOn(x => x.State != EpisodeState.Proposed, "预警已经批准")
                 .CorrectedBy("raise", "lower", "extend")
                 .WithdrawnBy("withdraw", "decline", "end")
@@ -61,17 +61,13 @@ internal static class AmbientCorrections
                 .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或者排除，请在它的线索上办理。")
                 .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
                 .While(x => x.SurveyId is null)
-                .Field(x => x.Text, "发现的情况", 2000)
-                .Field(x => x.Element, "环境要素")
-                .Field(x => x.FoundAt, "发现时间")
+                .Field(x => x.Text)
+                .Field(x => x.Element)
+                .Field(x => x.FoundAt)
                 .Holds(x => x.FoundAt <= x.EnteredAt, "发现时间不能晚于登记时间。")
                 .WithdrawnBy("dismiss")
         );
-        services.Corrects<Survey>(it =>
-            it.By(Duty.CheckOrders).Field(x => x.Name, "名称").Field(x => x.Craft, "方式").Field(x => x.Device, "设备").WithdrawnBy("withdraw")
-        );
-        services.Corrects<SourceTrace>(it =>
-            it.By(Duty.CheckOrders, Duty.TriageClues).Later(x => x.Conclusion, "结论", 2000).CorrectedBy("retrace").WithdrawnBy("conclude")
-        );
+        services.Corrects<Survey>(it => it.By(Duty.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"));
+        services.Corrects<SourceTrace>(it => it.By(Duty.CheckOrders, Duty.TriageClues).Later(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"));
     }
 }

@@ -25,10 +25,10 @@ internal static class MonitoringCorrections
         services.Corrects<Relay>(it => it.CorrectedBy("change").WithdrawnBy("end"));
         services.Corrects<Sample>(it =>
             it.By(Duty.CheckOrders)
-                .Later(x => x.SealNo, "封条号")
-                .Later(x => x.ReportNo, "检测报告编号")
-                .Later(x => x.ResultValue, "检测结果")
-                .Later(x => x.ResultUnit, "单位")
+                .Later(x => x.SealNo)
+                .Later(x => x.ReportNo)
+                .Later(x => x.ResultValue)
+                .Later(x => x.ResultUnit)
                 .Holds(x => !(x.ResultValue < 0), "检测结果不能是负数。")
                 .ReliedOn(_ => true, "留样和检测结果是证据")
                 .WithdrawnBy("discard")
@@ -39,8 +39,8 @@ internal static class MonitoringCorrections
         services.Corrects<RuleDraft>(it => it.NotCorrected("试算和施行认的是草案的全文。写错的请撤回后重新起草。").WithdrawnBy("withdraw"));
         services.Corrects<QualityCheck>(it =>
             it.By(Duty.ManageMonitors, Duty.ReviewData)
-                .Field(x => x.Worker, "操作人员", 100)
-                .Field(x => x.Note, "说明", 1000, optional: true)
+                .Field(x => x.Worker)
+                .Field(x => x.Note)
                 .NotCorrected("时间和漂移决定了哪些数据有效。填错的请不予采纳，重新登记。")
                 .WithdrawnBy("refuse")
         );

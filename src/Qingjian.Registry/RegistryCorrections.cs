@@ -1,10 +1,10 @@
 using Qingjian.Platform.Corrections;
 using Qingjian.Registry.Credit;
 using Qingjian.Registry.Listings;
-using Listing = Qingjian.Registry.Listings.Listing;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.ThirdParties;
 using Qingjian.Registry.Webhooks;
+using Listing = Qingjian.Registry.Listings.Listing;
 
 namespace Qingjian.Registry;
 
@@ -15,7 +15,7 @@ internal static class RegistryCorrections
     {
         services.Corrects<ApiKey>(it =>
             it.By(Duty.ManagePeople)
-                .Field(x => x.Contact, "联系人")
+                .Field(x => x.Contact)
                 .CorrectedBy("limit", "renew")
                 .NotCorrected("权限和数据范围只能通过签发新的密钥改变。")
                 .WithdrawnBy("revoke")
@@ -31,10 +31,10 @@ internal static class RegistryCorrections
         services.Corrects<Webhook>(it => it.CorrectedBy("change").WithdrawnBy("end"));
         services.Corrects<Listing>(it =>
             it.By(Duty.EditSources, Duty.DispatchTasks)
-                .Field(x => x.Reason, "列入理由")
-                .Later(x => x.From, "列入日期")
+                .Field(x => x.Reason)
+                .Later(x => x.From)
                 .While(x => x.Year is null)
-                .Later(x => x.Until, "截止日期")
+                .Later(x => x.Until)
                 .While(x => x.Year is null)
                 .Then(slip => Task.FromResult(CorrectListing.Days(slip)))
                 .NotCorrected("企业或名单选错的，请不予列入或者移出，再重新提出。")

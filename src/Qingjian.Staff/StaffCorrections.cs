@@ -22,18 +22,15 @@ internal static class StaffCorrections
     public static void Add(IServiceCollection services)
     {
         services.Corrects<Exam>(it =>
-            it.By(Duty.RunTraining)
-                .Field(x => x.Title, "考试名称")
-                .NotCorrected("题数、分值和时间对所有考生必须相同。设错的请提前结束，重新安排。")
-                .WithdrawnBy("close")
+            it.By(Duty.RunTraining).Field(x => x.Title).NotCorrected("题数、分值和时间对所有考生必须相同。设错的请提前结束，重新安排。").WithdrawnBy("close")
         );
         services.Corrects<Sitting>(it => it.CorrectedBy("correct").NotWithdrawn("答卷是本人考过的记录。"));
         services.Corrects<Scene>(it => it.CorrectedBy("amend", "place-spots").WithdrawnBy("withdraw"));
         services.Corrects<SceneRun>(it => it.NotCorrected("成绩由作答算出，可以再练一次。").NotWithdrawn("每一次实训都如实计入次数。"));
         services.Corrects<BaseBooking>(it =>
             it.By(Duty.KeepStaffFiles)
-                .Field(x => x.Purpose, "实训内容")
-                .Field(x => x.People, "人数")
+                .Field(x => x.Purpose)
+                .Field(x => x.People)
                 .Then(slip =>
                     Task.FromResult(
                         slip.Thing.People > 0 && slip.Thing.People <= slip.Was(x => x.People)
@@ -50,7 +47,7 @@ internal static class StaffCorrections
         services.Corrects<ExpertInvitation>(it =>
             it.By(Duty.ReadCases)
                 .NotFor((x, caller) => x.PersonId is null && x.NotInviter(caller) is not null, "代外聘专家录入的意见由邀请人或者执法负责人更正。")
-                .Later(x => x.Opinion, "意见")
+                .Later(x => x.Opinion)
                 .While(x => x.PersonId is null)
                 .ReliedOn(_ => true, "专家意见是案卷的一部分")
                 .Then(slip => slip.Get<CorrectOpinion>().Correct(slip))
@@ -61,7 +58,7 @@ internal static class StaffCorrections
         services.Corrects<Device>(it => it.CorrectedBy("amend", "withdraw-calibration").WithdrawnBy("scrap"));
         services.Corrects<ModelUnitReview>(it =>
             it.By(Duty.KeepStaffFiles)
-                .Field(x => x.Statement, "建设情况")
+                .Field(x => x.Statement)
                 .While(x => x.State == ModelUnitState.Applied)
                 .CorrectedBy("score")
                 .WithdrawnBy("take-back", "withdraw")
@@ -70,21 +67,21 @@ internal static class StaffCorrections
         services.Corrects<TrainingOrder>(it =>
             it.By(Duty.KeepStaffFiles)
                 .NotWhen(x => x.State != TrainingOrderState.Ordered, "点单已经安排或者结束，请联系培训班的组织者。")
-                .Field(x => x.People, "人数")
-                .Field(x => x.Manner, "希望的方式")
-                .Field(x => x.WishedBy, "希望在哪天之前")
-                .Field(x => x.Note, "具体需求")
+                .Field(x => x.People)
+                .Field(x => x.Manner)
+                .Field(x => x.WishedBy)
+                .Field(x => x.Note)
                 .Holds(x => x.People > 0, "人数至少为1。")
                 .WithdrawnBy("withdraw")
         );
         services.Corrects<TrainingSession>(it =>
             it.By(Duty.RunTraining)
                 .NotWhen(x => x.State is TrainingSessionState.Held or TrainingSessionState.Cancelled, "培训班已经结束。出勤记错的请重新登记出勤。")
-                .Field(x => x.Place, "地点或会议号")
-                .Field(x => x.Manner, "方式")
-                .Field(x => x.StartsAt, "开始时间")
-                .Field(x => x.EndsAt, "结束时间")
-                .Field(x => x.Seats, "名额")
+                .Field(x => x.Place)
+                .Field(x => x.Manner)
+                .Field(x => x.StartsAt)
+                .Field(x => x.EndsAt)
+                .Field(x => x.Seats)
                 .Holds(x => x.StartsAt < x.EndsAt, "结束时间应晚于开始时间。")
                 .Holds(x => x.Seats >= Math.Max(1, x.Enrolled), "名额不能少于已经报名的人数。")
                 .CorrectedBy("invite")

@@ -43,6 +43,8 @@ internal sealed class Episode : ILiving<EpisodeState>, IShared
 
     /// <summary>补录: it was announced outside the house, so it binds from its own beginning and not only from its approval here.</summary>
     public bool Recorded { get; init; }
+
+    [Asks("会商意见", Most = 1000)]
     public required string Reason { get; init; }
 
     /// <summary>The forecast that it was proposed on, and what that said.</summary>

@@ -12,7 +12,7 @@ internal static class ProposeEpisode
     internal sealed record Request(
         [Asks("启动时间")] DateTimeOffset FromAt,
         [Asks("预计解除时间", Hint = "到时自动解除，此前可以延长")] DateTimeOffset UntilAt,
-        [Asks("会商意见", Most = 1000, Example = "例如：与气象台会商，静稳天气持续，扩散条件差")] string Reason,
+        [Asks<Episode>(Example = "例如：与气象台会商，静稳天气持续，扩散条件差")] string Reason,
         [Asks("预警级别", Optional = true, Hint = "不选就按预报达到的级别")] ControlLevel? Level = null,
         [Asks("地区", Optional = true, Hint = "不选就是整个辖区")] string? Division = null,
         [Asks("补录", Optional = true, Hint = "预警已经另行发布并通知了企业；停限产自启动时间起核查")] bool Recorded = false

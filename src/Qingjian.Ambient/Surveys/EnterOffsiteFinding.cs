@@ -6,11 +6,11 @@ internal static class EnterOffsiteFinding
     public const int MostText = 2000;
 
     internal sealed record Request(
-        [Asks("企业")] string EnterpriseId,
+        [Asks<OffsiteFinding>] string EnterpriseId,
         [Asks("手段")] OffsiteKind Kind,
-        [Asks("环境要素")] OffsiteElement Element,
-        [Asks("发现时间")] DateTimeOffset FoundAt,
-        [Asks("情况", Most = MostText, Example = "例如：上月取水量是排水量的三倍，去向不明")] string Text,
+        [Asks<OffsiteFinding>] OffsiteElement Element,
+        [Asks<OffsiteFinding>] DateTimeOffset FoundAt,
+        [Asks<OffsiteFinding>("情况", Example = "例如：上月取水量是排水量的三倍，去向不明")] string Text,
         [Asks("图片和附件", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 

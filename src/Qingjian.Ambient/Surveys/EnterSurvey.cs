@@ -8,11 +8,11 @@ internal static class EnterSurvey
     /// <param name="Factors">With <paramref name="Rows"/>, instead of a file.</param>
     /// <param name="Columns">Columns of the file that are to be taken otherwise than proposed.</param>
     internal sealed record Request(
-        [Asks("名称", Most = 60, Example = "例如：工业园夜间走航")] string Name,
-        [Asks("方式")] SurveyCraft Craft,
+        [Asks<Survey>(Example = "例如：工业园夜间走航")] string Name,
+        [Asks<Survey>] SurveyCraft Craft,
         [Asks("坐标系", Hint = "仪器自带的定位一般是 WGS-84；从高德、百度地图导出的不是")] Datum Datum,
         [Asks("数据文件", Optional = true, Hint = "csv 或 xlsx：有时间、经度、纬度，每个因子一列，如“TVOC(ppb)”")] IReadOnlyList<string>? FileIds = null,
-        [Asks("设备", Optional = true, Most = 60)] string? Device = null,
+        [Asks<Survey>(Optional = true)] string? Device = null,
         [Asks("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件里有风向，或者附近有空气站时可以不填", To = 360, Code = "survey-wind")]
             double? WindFrom = null,
         IReadOnlyList<TrackFactor>? Factors = null,

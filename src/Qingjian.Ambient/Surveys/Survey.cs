@@ -26,9 +26,15 @@ internal enum SurveyCraft
 internal sealed class Survey : ILiving<SurveyState>
 {
     public required string Id { get; init; }
+
+    [Asks("名称", Most = 60)]
     public required string Name { get; init; }
     public required string Division { get; init; }
+
+    [Asks("方式")]
     public SurveyCraft Craft { get; init; }
+
+    [Asks("设备", Most = 60, Optional = true)]
     public string? Device { get; init; }
     public required string ByName { get; init; }
     public DateTimeOffset FromAt { get; init; }

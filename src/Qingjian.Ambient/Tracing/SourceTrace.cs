@@ -55,6 +55,8 @@ internal sealed class SourceTrace : ILiving<TraceState>
     /// <summary>Ids of the suspects for whom a task was made.</summary>
     public IReadOnlyList<string> Visited { get; set; } = [];
     public DateTimeOffset? AnsweredAt { get; set; }
+
+    [Asks("结论", Most = 2000)]
     public string? Conclusion { get; set; }
     public TraceState State { get; set; }
     public long Version { get; set; }

@@ -5,7 +5,7 @@ internal static class BeginArchiveTransfer
 {
     private const int Most = 1000;
 
-    internal sealed record Request(IReadOnlyList<string> VolumeIds, [Asks("接收单位", Most = 100, Hint = "档案室或者档案馆的全称")] string Archive);
+    internal sealed record Request(IReadOnlyList<string> VolumeIds, [Asks<ArchiveTransfer>(Hint = "档案室或者档案馆的全称")] string Archive);
 
     internal sealed record Begun(string Id);
 

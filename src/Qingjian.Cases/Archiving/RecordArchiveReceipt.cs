@@ -5,9 +5,9 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActO
 {
     internal sealed record Request(
         long Version,
-        [Asks("接收人", Most = 50)] string Receiver,
-        [Asks("接收日期", Past = true)] DateOnly ReceivedOn,
-        [Asks("回执编号", Most = 60, Optional = true, Hint = "回执编号和回执文件至少填一项")] string? ReceiptNumber = null,
+        [Asks<ArchiveTransfer>] string Receiver,
+        [Asks<ArchiveTransfer>] DateOnly ReceivedOn,
+        [Asks<ArchiveTransfer>(Optional = true, Hint = "回执编号和回执文件至少填一项")] string? ReceiptNumber = null,
         [Asks("回执文件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 

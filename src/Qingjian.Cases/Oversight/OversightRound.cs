@@ -78,6 +78,8 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
     /// <summary>First and last Beijing day of the work that is looked at.</summary>
     public DateOnly PeriodFrom { get; init; }
     public DateOnly PeriodTo { get; init; }
+
+    [Asks("稽查事项", Most = 500)]
     public required string Subject { get; init; }
 
     /// <summary>What narrows the list of a special one.</summary>
@@ -85,6 +87,8 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
 
     /// <summary>Its head first.</summary>
     public required IReadOnlyList<OversightMember> Team { get; set; }
+
+    [Asks("计划完成日期")]
     public DateOnly FinishBy { get; init; }
 
     /// <summary>Null for a directed one, whose files are named.</summary>

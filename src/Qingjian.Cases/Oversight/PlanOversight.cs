@@ -13,11 +13,11 @@ internal static class PlanOversight
     internal sealed record Request(
         OversightKind Kind,
         [Asks("被稽查单位")] string OrganisationId,
-        [Asks("稽查事项", Most = 500, Example = "例如：现场检查和行政处罚是否规范")] string Subject,
+        [Asks<OversightRound>(Example = "例如：现场检查和行政处罚是否规范")] string Subject,
         [Asks("稽查时段自")] DateOnly PeriodFrom,
         [Asks("稽查时段至")] DateOnly PeriodTo,
         [Asks("另一名稽查人员", Hint = "您任组长；其他成员可以以后增加")] string MemberId,
-        [Asks("计划完成日期")] DateOnly FinishBy,
+        [Asks<OversightRound>] DateOnly FinishBy,
         [Asks("案由或者检查事项含有", Optional = true, Most = 20, Example = "例如：排污许可")] string? Keyword = null,
         [Asks("抽取案件数", Optional = true, Hint = "从时段内作出决定的案件中抽取，不足的全部抽取")] int? Cases = null,
         [Asks("抽取现场检查数", Optional = true)] int? Inspections = null,

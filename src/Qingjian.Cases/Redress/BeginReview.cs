@@ -8,11 +8,11 @@ internal sealed class BeginReview(CaseOffice office, Debts debts, FileStore file
 {
     internal sealed record Request(
         long Version,
-        [Asks("复议机关", Picks = Picker.Unit, Most = 100)] string Body,
-        [Asks("案号", Most = 60)] string Number,
-        [Asks("申请日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
-        [Asks("收到申请书副本的日期")] DateOnly CopyReceivedOn,
-        [Asks("复议请求和理由", Most = 2000)] string Claim,
+        [Asks<Remedy>("复议机关")] string Body,
+        [Asks<Remedy>] string Number,
+        [Asks<Remedy>("申请日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
+        [Asks<Remedy>("收到申请书副本的日期")] DateOnly CopyReceivedOn,
+        [Asks<Remedy>("复议请求和理由")] string Claim,
         [Asks("适用简易程序", Optional = true)] bool Simplified = false,
         [Asks("答复通知书和申请书副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [Asks("逾期受理的理由", Optional = true, Hint = "超过申请期限的才填")] string? LateReason = null

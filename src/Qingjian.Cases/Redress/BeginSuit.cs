@@ -8,11 +8,11 @@ internal sealed class BeginSuit(CaseOffice office, Debts debts, FileStore files)
 {
     internal sealed record Request(
         long Version,
-        [Asks("受诉法院", Picks = Picker.Court, Most = 100)] string Body,
-        [Asks("案号", Most = 60)] string Number,
-        [Asks("起诉日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
-        [Asks("收到起诉状副本的日期")] DateOnly CopyReceivedOn,
-        [Asks("诉讼请求和理由", Most = 2000)] string Claim,
+        [Asks<Remedy>("受诉法院", Picks = Picker.Court)] string Body,
+        [Asks<Remedy>] string Number,
+        [Asks<Remedy>("起诉日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
+        [Asks<Remedy>("收到起诉状副本的日期")] DateOnly CopyReceivedOn,
+        [Asks<Remedy>("诉讼请求和理由")] string Claim,
         [Asks("应诉通知书和起诉状副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [Asks("逾期受理的理由", Optional = true, Hint = "超过起诉期限的才填")] string? LateReason = null
     ) : IRemedyNotice;

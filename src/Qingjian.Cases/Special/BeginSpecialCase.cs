@@ -7,8 +7,8 @@ internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpeci
 {
     internal sealed record Request(
         long Version,
-        [Asks("专案名称", Most = 60, Example = "例如：“9·08”丹江偷排专案")] string Name,
-        [Asks("目标和方案", Most = 4000)] string Aim,
+        [Asks<SpecialCase>(Example = "例如：“9·08”丹江偷排专案")] string Name,
+        [Asks<SpecialCase>] string Aim,
         [Asks("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")] bool Sealed
     ) : IAsk;
 

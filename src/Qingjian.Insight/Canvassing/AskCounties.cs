@@ -13,7 +13,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     /// <param name="Areas">Division codes; empty for all below the caller's.</param>
     internal sealed record Request(
         [Asks("名称", Most = 60)] string Title,
-        [Asks("填报说明", Most = 1000, Optional = true)] string Note,
+        [Asks<Canvass>(Optional = true)] string Note,
         DateOnly From,
         DateOnly To,
         DateOnly DueOn,

@@ -6,7 +6,7 @@ internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
     internal sealed record Request(
         long Version,
         [Asks("报送日期", Past = true, Code = "sent-day")] DateOnly SentOn,
-        [Asks("平台回执", Example = "例如：批次号、入库条数")] string Receipt
+        [Asks<CreditBatch>("平台回执", Example = "例如：批次号、入库条数")] string Receipt
     ) : IAsk;
 
     public override Task<Refusal?> Do(CreditBatch thing, Request ask, Work work)

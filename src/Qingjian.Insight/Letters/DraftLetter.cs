@@ -6,9 +6,9 @@ namespace Qingjian.Insight.Letters;
 internal static class DraftLetter
 {
     internal sealed record Request(
-        [Asks("致送机关", Picks = Picker.Unit, Most = 60, Example = "例如：演示市发展和改革委员会")] string Recipient,
-        [Asks("建议采取的措施", Most = 500)] string Measures,
-        [Asks("措施的依据", Hint = "规定这项措施的法律、法规或者失信惩戒措施清单的条目。")] string Basis,
+        [Asks<JointLetter>(Example = "例如：演示市发展和改革委员会")] string Recipient,
+        [Asks<JointLetter>] string Measures,
+        [Asks<JointLetter>(Hint = "规定这项措施的法律、法规或者失信惩戒措施清单的条目。")] string Basis,
         [Asks("请对方回复的期限")] DateOnly ReplyBy
     );
 

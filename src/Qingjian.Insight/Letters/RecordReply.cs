@@ -6,7 +6,7 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
     internal sealed record Request(
         long Version,
         [Asks("回复日期", Past = true, Code = "reply-day")] DateOnly RepliedOn,
-        [Asks("对方采取的措施", Most = 1000, Hint = "没有采取的，写明对方的理由。")] string Reply,
+        [Asks<JointLetter>("对方采取的措施", Hint = "没有采取的，写明对方的理由。")] string Reply,
         [Asks("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 

@@ -3,8 +3,7 @@ namespace Qingjian.Insight.Sources;
 /// <summary>答复, which stands on the public page of the enterprise from then on.</summary>
 internal sealed class AnswerDoubt : ActOn<FigureDoubt, AnswerDoubt.Request>
 {
-    internal sealed record Request(long Version, [Asks("答复", Most = 500, Hint = "公开显示在企业页面上；请写清数据是否更正，不要写个人信息")] string Answer)
-        : IAsk;
+    internal sealed record Request(long Version, [Asks<FigureDoubt>(Hint = "公开显示在企业页面上；请写清数据是否更正，不要写个人信息")] string Answer) : IAsk;
 
     public override Task<Refusal?> Do(FigureDoubt thing, Request ask, Work work)
     {

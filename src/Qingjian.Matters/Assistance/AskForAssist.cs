@@ -7,9 +7,9 @@ internal static class AskForAssist
     internal sealed record Request(
         string ClueId,
         [Asks("协助单位", Picks = Picker.Unit, Most = 60, Hint = "本局的分局会直接收到待办")] string Helper,
-        [Asks("协助事项", Most = 2000, Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
-        [Asks("期限", DaysAhead = 365, Code = "assist-due")] DateOnly DueOn,
-        [Asks("联系人和电话", Most = 60)] string Contact
+        [Asks<AssistRequest>(Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
+        [Asks<AssistRequest>(Code = "assist-due")] DateOnly DueOn,
+        [Asks<AssistRequest>] string Contact
     );
 
     internal sealed record Sent(string Id, string Number);

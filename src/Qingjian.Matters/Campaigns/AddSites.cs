@@ -8,10 +8,10 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
     internal sealed record Request(
         long Version,
         [Asks("考点", Most = 50_000, Hint = "每行一个：名称、经度、纬度，可从表格复制", Example = "例如：商州一中 109.9401 33.8701")] string Places,
-        [Asks("开考时间")] DateTimeOffset BeginsAt,
-        [Asks("考试结束时间")] DateTimeOffset EndsAt,
-        [Asks("禁噪时段", Most = 200, Hint = QuietTimes.Hint)] string QuietHours,
-        [Asks("禁噪半径（米）", From = 50, To = 5000, Code = "campaign-around")] int Radius = ExamSite.UsualRadius,
+        [Asks<ExamSite>] DateTimeOffset BeginsAt,
+        [Asks<ExamSite>] DateTimeOffset EndsAt,
+        [Asks<ExamSite>(Hint = QuietTimes.Hint)] string QuietHours,
+        [Asks<ExamSite>(Code = "campaign-around")] int Radius = ExamSite.UsualRadius,
         [Asks("圈内点位的检查组", Most = 30, Optional = true)] string? Group = null,
         [Asks("考试期间值守", Optional = true, Picks = Picker.Colleagues)] string? Keeper = null
     ) : IAsk;

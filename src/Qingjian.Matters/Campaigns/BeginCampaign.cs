@@ -7,12 +7,12 @@ internal static class BeginCampaign
 {
     internal sealed record Request(
         [Asks("类型")] CampaignKind Kind,
-        [Asks("名称", Most = 60, Example = "例如：涉挥发性有机物专项执法行动")] string Title,
-        [Asks("方案", Most = 5000, Hint = "查什么、依据什么、怎么查")] string Scheme,
-        [Asks("开始")] DateOnly From,
-        [Asks("结束")] DateOnly Until,
-        [Asks("方式", Optional = true)] Presence Presence = Presence.OnSite,
-        [Asks("时段", Most = 40, Optional = true, Example = "例如：22:00至次日6:00")] string? Hours = null,
+        [Asks<Campaign>(Example = "例如：涉挥发性有机物专项执法行动")] string Title,
+        [Asks<Campaign>(Hint = "查什么、依据什么、怎么查")] string Scheme,
+        [Asks<Campaign>] DateOnly From,
+        [Asks<Campaign>] DateOnly Until,
+        [Asks<Campaign>(Optional = true)] Presence Presence = Presence.OnSite,
+        [Asks<Campaign>(Optional = true, Example = "例如：22:00至次日6:00")] string? Hours = null,
         [Asks(
             "检查事项",
             Most = 200,

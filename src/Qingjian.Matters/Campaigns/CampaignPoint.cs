@@ -33,6 +33,8 @@ internal sealed class CampaignPoint : ILiving<PointState>, ITellsOfTask, IWithdr
     public required string Id { get; init; }
     public required string CampaignId { get; init; }
     public required string Division { get; init; }
+
+    [Asks("点位名称", Most = 100)]
     public required string Name { get; init; }
     public string? EnterpriseId { get; init; }
 
@@ -43,6 +45,8 @@ internal sealed class CampaignPoint : ILiving<PointState>, ITellsOfTask, IWithdr
     /// <summary>The point in whose ring it lies, e.g. the school beside a building site.</summary>
     public string? Near { get; set; }
     public string? Group { get; set; }
+
+    [Asks("情况", Most = 2000)]
     public string? Note { get; set; }
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public string? VisitedBy { get; set; }

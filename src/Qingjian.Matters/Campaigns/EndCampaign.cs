@@ -5,7 +5,7 @@ internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Re
 {
     internal sealed record Request(
         long Version,
-        [Asks("总结", Most = 5000)] string Summary,
+        [Asks<Campaign>] string Summary,
         [Asks("没有查的点位", Most = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
     ) : IAsk;
 

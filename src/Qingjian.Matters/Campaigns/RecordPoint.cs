@@ -20,7 +20,7 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
     internal sealed record Request(
         long Version,
         [Asks("结果")] PointResult Result,
-        [Asks("情况", Most = 2000, Optional = true, Hint = "有问题或者未能检查的必填")] string? Note = null,
+        [Asks<CampaignPoint>(Optional = true, Hint = "有问题或者未能检查的必填")] string? Note = null,
         [Asks("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 

@@ -3,7 +3,8 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>登记回访 of an informant who was not content with the reply.</summary>
 internal sealed class CallBack : ActOn<Complaint, CallBack.Request>
 {
-    internal sealed record Request(long Version, [Asks("回访情况", Most = 1000, Hint = "哪里不满意、怎样解释或者补办")] string Result) : IAsk;
+    internal sealed record Request(long Version, [Asks<Complaint>(In = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result)
+        : IAsk;
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.Satisfaction == Satisfaction.Discontent);
 

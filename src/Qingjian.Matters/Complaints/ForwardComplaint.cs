@@ -7,8 +7,8 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
 {
     internal sealed record Request(
         long Version,
-        [Asks("承办部门", Picks = Picker.Unit, Most = 60, Example = "例如：商州区城市管理局")] string To,
-        [Asks("告知举报人的内容", Most = 500, Hint = "为什么转、怎样联系")] string Reply
+        [Asks<Complaint>(In = nameof(Complaint.ForwardedTo), Example = "例如：商州区城市管理局")] string To,
+        [Asks<Complaint>("告知举报人的内容", Hint = "为什么转、怎样联系")] string Reply
     ) : IAsk;
 
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)

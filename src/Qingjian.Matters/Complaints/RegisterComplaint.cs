@@ -10,17 +10,17 @@ internal static class RegisterComplaint
 
     /// <param name="Secret">The informant has asked for secrecy or a reward, so it is never sent to a language model.</param>
     internal sealed record Request(
-        [Asks("渠道")] Channel Channel,
-        [Asks("问题类别")] Nuisance Kind,
-        [Asks("所在区县")] string Division,
-        [Asks("事发地点", Most = 200)] string Place,
-        [Asks("反映内容", Most = 2000)] string Text,
-        [Asks("来源编号", Most = 60, Optional = true, Hint = "12345等平台的工单号")] string? OuterNumber = null,
-        [Asks("来源平台的期限", Optional = true)] DateTimeOffset? OuterDueAt = null,
+        [Asks<Complaint>] Channel Channel,
+        [Asks<Complaint>] Nuisance Kind,
+        [Asks<Complaint>] string Division,
+        [Asks<Complaint>] string Place,
+        [Asks<Complaint>] string Text,
+        [Asks<Complaint>(Optional = true, Hint = "12345等平台的工单号")] string? OuterNumber = null,
+        [Asks<Complaint>(Optional = true)] DateTimeOffset? OuterDueAt = null,
         [Asks("举报人姓名", Most = 50, Optional = true, Hint = "单独加密保存，查看留痕")] string? Name = null,
         [Asks("举报人电话", Phone = true, Optional = true)] string? Phone = null,
         [Asks("材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [Asks("收到时间", Optional = true, Hint = "期限从这时起算；不填为现在")] DateTimeOffset? ReceivedAt = null,
+        [Asks<Complaint>(Optional = true, Hint = "期限从这时起算；不填为现在")] DateTimeOffset? ReceivedAt = null,
         bool Secret = false
     );
 

@@ -5,8 +5,8 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
 {
     internal sealed record Request(
         long Version,
-        [Asks("转来的机关", Picks = Picker.Unit, Most = 60, Hint = "经它核实同意后退回")] string To,
-        [Asks("异议的理由", Most = 500, Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
+        [Asks<Complaint>("转来的机关", In = nameof(Complaint.ForwardedTo), Hint = "经它核实同意后退回")] string To,
+        [Asks<Complaint>("异议的理由", In = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
     ) : IAsk, IReasoned;
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(HandedOver(thing));

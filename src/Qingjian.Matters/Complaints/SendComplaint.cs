@@ -13,8 +13,8 @@ internal static class SendComplaint
     /// <param name="Website">Not shown to people: whoever fills it in is a program.</param>
     internal sealed record Request(
         Nuisance Kind,
-        [Asks("事发地点", Most = 200)] string Place,
-        [Asks("反映内容", Most = 2000)] string Text,
+        [Asks<Complaint>] string Place,
+        [Asks<Complaint>] string Text,
         Lasting Lasting = Lasting.Now,
         string? Division = null,
         double? Longitude = null,

@@ -20,8 +20,8 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
     /// <param name="Name">Like the telephone, it is only used to hide him in the text.</param>
     /// <param name="Secret">He has asked for secrecy or a reward.</param>
     internal sealed record Request(
-        [Asks("反映内容", Most = 2000)] string Text,
-        [Asks("事发地点", Most = 200, Optional = true)] string? Place = null,
+        [Asks<Complaint>] string Text,
+        [Asks<Complaint>(Optional = true)] string? Place = null,
         [Asks("举报人姓名", Most = 50, Optional = true)] string? Name = null,
         [Asks("举报人电话", Most = 100, Optional = true)] string? Phone = null,
         bool Secret = false

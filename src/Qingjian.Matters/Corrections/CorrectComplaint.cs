@@ -21,21 +21,21 @@ internal sealed class CorrectComplaint(
     public static void Declare(CorrectionRules<Complaint> it)
     {
         it.By(Duty.CheckOrders, Duty.TriageClues);
-        it.Firm(one => one.EnterpriseId, one => one.EnterpriseName, "被反映方", optional: true);
+        it.Firm(one => one.EnterpriseId, one => one.EnterpriseName);
         it.While(one => one.State is ComplaintState.Accepted or ComplaintState.Replied);
-        it.Field(one => one.Kind, "问题类别");
+        it.Field(one => one.Kind);
         it.County(one => one.Division).While(one => one.ClueId is null);
-        it.Field(one => one.Place, "事发地点", 200, optional: false).Guarded().While(IsTyped);
-        it.Field(one => one.Text, "反映内容", 2000, optional: false).Guarded().While(IsTyped);
-        it.Field(one => one.Channel, "渠道").Among((_, _, _) => Task.FromResult(Channels())).While(IsTyped);
-        it.Field(one => one.OuterNumber, "来源编号", 60, optional: true).While(IsTyped);
-        it.Field(one => one.ReceivedAt, "收到时间").While(IsTyped);
-        it.Field(one => one.OuterDueAt, "来源平台的期限", optional: true).While(IsTyped);
-        it.Later(one => one.Reply, "答复", 2000).Guarded();
-        it.Later(one => one.Proved, "是否属实");
-        it.Later(one => one.ForwardedTo, "承办部门", 60, Picker.Unit);
-        it.Later(one => one.ExtendedFor, "延期的理由", 500);
-        it.Later(one => one.CalledBack, "回访情况", 1000).Guarded();
+        it.Field(one => one.Place).Guarded().While(IsTyped);
+        it.Field(one => one.Text).Guarded().While(IsTyped);
+        it.Field(one => one.Channel).Among((_, _, _) => Task.FromResult(Channels())).While(IsTyped);
+        it.Field(one => one.OuterNumber).While(IsTyped);
+        it.Field(one => one.ReceivedAt).While(IsTyped);
+        it.Field(one => one.OuterDueAt).While(IsTyped);
+        it.Later(one => one.Reply).Guarded();
+        it.Later(one => one.Proved);
+        it.Later(one => one.ForwardedTo);
+        it.Later(one => one.ExtendedFor);
+        it.Later(one => one.CalledBack).Guarded();
         it.Secret("name", "举报人姓名", 50).Only(Duty.TriageClues).While(IsTyped);
         it.Secret("phone", "举报人电话", 60, phone: true).Only(Duty.TriageClues).While(IsTyped);
         it.ReliedOn(one => one.RepliedAt is not null, "已经答复举报人");

@@ -14,17 +14,17 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
             (one, caller) => one.AssignedIn?.StartsWith(caller.Division, StringComparison.Ordinal) == false,
             "这个问题是上级交办的，由交办的单位更正或撤回。来不及整改的，请申请延期。"
         );
-        it.Firm(one => one.EnterpriseId, one => one.Target, optional: true).While(IsMovable);
-        it.Field(one => one.Target, "对象", 200, optional: false).While(one => one.EnterpriseId is null);
+        it.Firm(one => one.EnterpriseId, one => one.Target).While(IsMovable);
+        it.Field(one => one.Target).While(one => one.EnterpriseId is null);
         it.County(one => one.Division).While(one => one.EnterpriseId is null && IsMovable(one));
-        it.Field(one => one.Matter, "问题", 2000, optional: false);
-        it.Field(one => one.Place, "地点", 200, optional: false);
-        it.Field(one => one.Source, "来源");
-        it.Field(one => one.FoundOn, "发现日期", optional: false);
-        it.Later(one => one.Owner, "责任单位", 60, Picker.Unit);
-        it.Later(one => one.Demand, "整改要求", 1000);
-        it.Later(one => one.MendBy, "整改期限").While(one => ProblemLife.Open.Contains(one.State));
-        it.Later(one => one.Mending, "整改情况", 2000).While(one => one.EnterpriseId is null || one.FollowedIn is not null);
+        it.Field(one => one.Matter);
+        it.Field(one => one.Place);
+        it.Field(one => one.Source);
+        it.Field(one => one.FoundOn);
+        it.Later(one => one.Owner);
+        it.Later(one => one.Demand);
+        it.Later(one => one.MendBy).While(one => ProblemLife.Open.Contains(one.State));
+        it.Later(one => one.Mending).While(one => one.EnterpriseId is null || one.FollowedIn is not null);
         it.ReliedOn(one => one.State != ProblemState.Listed, "问题已经交办");
         it.Then(slip => slip.Get<CorrectProblem>().Correct(slip));
         it.Withdraws(Withdraw);

@@ -12,15 +12,15 @@ internal sealed class CorrectSighting(MattersDb db)
     public static void Declare(CorrectionRules<Sighting> it)
     {
         it.By(Duty.HandleTasks, Duty.TriageClues);
-        it.Field(x => x.PartyForm, "当事人类别", optional: true);
-        it.Field(x => x.PartyName, "当事人", 100, optional: true);
-        it.Field(x => x.CreditCode, "统一社会信用代码", 18, optional: true);
-        it.Field(x => x.Representative, "法定代表人或经营者", 50, optional: true);
-        it.Field(x => x.Address, "住所", 200, optional: true);
+        it.Field(x => x.PartyForm);
+        it.Field(x => x.PartyName);
+        it.Field(x => x.CreditCode);
+        it.Field(x => x.Representative);
+        it.Field(x => x.Address);
         it.Secret(Identity, "身份证件号码", 30);
         it.County(x => x.Division).While(x => x is { ClueId: null, EnterpriseId: null });
-        it.Field(x => x.Place, "地点", 200, optional: false).While(x => x.ClueId is null);
-        it.Field(x => x.Matter, "看到的情况", 4000, optional: false).Guarded().While(x => x.ClueId is null);
+        it.Field(x => x.Place).While(x => x.ClueId is null);
+        it.Field(x => x.Matter).Guarded().While(x => x.ClueId is null);
         it.CorrectedBy("link");
         it.Then(slip => slip.Get<CorrectSighting>().Correct(slip));
         it.Withdraws(slip => slip.Get<CorrectSighting>().Withdraw(slip));

@@ -22,16 +22,16 @@ internal sealed class CorrectTask(
     public static void Declare(CorrectionRules<FieldTask> it)
     {
         it.By(Duty.HandleTasks, Duty.TriageClues);
-        it.Firm(task => task.EnterpriseId, task => task.Target, "检查对象").While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
-        it.Field(task => task.Place, "检查地点", 200, optional: false).Guarded().While(IsComing);
-        it.Field(task => task.Facts, "检查事项", 4000, optional: false).Guarded().While(IsComing);
-        it.Field(task => task.Element, "环境要素", optional: false).Among((all, _, _) => Elements(all)).While(task => IsComing(task) && task.ClueId is null);
-        it.Later(task => task.VisitOn, "检查日期").While(IsSent);
-        it.Later(task => task.LeadPersonId, "主办人").Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.Later(task => task.SecondPersonId, "协办人").Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.Later(task => task.Instruction, "检查要求", 1000).Guarded().While(IsComing);
-        it.Field(task => task.Priority, "紧急程度").While(task => IsComing(task) && task.State != TaskState.Initiated);
-        it.Later(task => task.DueAt, "办结期限").While(task => !TaskLife.Ended.Contains(task.State) && task.DrawId is null);
+        it.Firm(task => task.EnterpriseId, task => task.Target).While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
+        it.Field(task => task.Place).Guarded().While(IsComing);
+        it.Field(task => task.Facts).Guarded().While(IsComing);
+        it.Field(task => task.Element).Among((all, _, _) => Elements(all)).While(task => IsComing(task) && task.ClueId is null);
+        it.Later(task => task.VisitOn).While(IsSent);
+        it.Later(task => task.LeadPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
+        it.Later(task => task.SecondPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
+        it.Later(task => task.Instruction).Guarded().While(IsComing);
+        it.Field(task => task.Priority).While(task => IsComing(task) && task.State != TaskState.Initiated);
+        it.Later(task => task.DueAt).While(task => !TaskLife.Ended.Contains(task.State) && task.DrawId is null);
         it.ReliedOn(IsSent, "任务已经派发");
         it.Then(slip => slip.Get<CorrectTask>().Correct(slip));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");

@@ -9,8 +9,8 @@ internal static class DrawCorrections
     public static IServiceCollection AddDrawCorrections(this IServiceCollection services) =>
         services.Corrects<Draw>(it =>
             it.By(Duty.DispatchTasks)
-                .Field(draw => draw.VisitBy, "查完的期限", optional: true)
-                .Field(draw => draw.PublishBy, "公开的期限")
+                .Field(draw => draw.VisitBy)
+                .Field(draw => draw.PublishBy)
                 .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "这次抽查已经结束，不再更正。")
                 .Holds(draw => draw.ValueOn <= draw.LastVisitDay() && draw.LastVisitDay() <= draw.PublishBy, "查完的期限应在抽取的日期和公开的期限之间。")
                 .ReliedOn(_ => true, "期限已经向社会公开")

@@ -26,7 +26,7 @@ internal static class PrepareDraw
     internal sealed record Request(
         [Asks("公开随机数", Most = 60)] string ValueName,
         [Asks("公开随机数的公布日期")] DateOnly ValueOn,
-        [Asks("公开的期限")] DateOnly PublishBy,
+        [Asks<Draw>] DateOnly PublishBy,
         IReadOnlyDictionary<string, int> Counts,
         TimeOnly? ValueTime = null,
         [Asks("联合抽查的对象", Most = 500_000, Optional = true)] string? JointObjects = null,

@@ -27,7 +27,7 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
     internal sealed record Request(
         long Version,
         [Asks("完成比例（%）", To = 100, Code = "duty-percent")] int Percent,
-        [Asks("进展", Most = 2000)] string Progress,
+        [Asks<DutyItem>] string Progress,
         [Asks("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 

@@ -4,16 +4,16 @@ namespace Qingjian.Matters.Emergencies;
 internal static class BeginEmergency
 {
     internal sealed record Request(
-        [Asks("名称", Most = 60, Example = "例如：某化工厂苯罐泄漏")] string Title,
+        [Asks<Emergency>(Example = "例如：某化工厂苯罐泄漏")] string Title,
         [Asks("级别", Hint = "按现有信息先定，之后可以调整")] EmergencyLevel Level,
-        [Asks("发生时间")] DateTimeOffset HappenedAt,
-        [Asks("情况", Most = 2000, Hint = "泄漏或者排放了什么、多少、影响哪里")] string Matter,
-        [Asks("涉事企业", Optional = true)] string? EnterpriseId = null,
+        [Asks<Emergency>] DateTimeOffset HappenedAt,
+        [Asks<Emergency>(Hint = "泄漏或者排放了什么、多少、影响哪里")] string Matter,
+        [Asks<Emergency>(Optional = true)] string? EnterpriseId = null,
         [Asks("所在区县", Optional = true, Hint = "选了企业的不用填")] string? Division = null,
-        [Asks("地点", Optional = true)] string? Place = null,
+        [Asks<Emergency>(Optional = true)] string? Place = null,
         [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
         [Asks("纬度", Optional = true, To = 90)] double? Latitude = null,
-        [Asks("这是演练", Optional = true)] bool Drill = false
+        [Asks<Emergency>(Optional = true)] bool Drill = false
     );
 
     internal sealed record Begun(string Id);

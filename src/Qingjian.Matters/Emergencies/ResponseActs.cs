@@ -144,7 +144,7 @@ internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request
 {
     internal sealed record Request(
         long Version,
-        [Asks("总结", Most = 5000, Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
+        [Asks<Emergency>("总结", Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
         [Asks("损害评估", Optional = true, Most = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
     ) : IAsk;
 

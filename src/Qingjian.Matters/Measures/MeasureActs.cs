@@ -14,10 +14,10 @@ internal static class MeasureLife
 internal static class AskForMeasure
 {
     internal sealed record Request(
-        [Asks("企业")] string EnterpriseId,
-        [Asks("措施")] MeasureKind Kind,
-        [Asks("执行单位", Picks = Picker.Unit, Most = 60, Example = "例如：国网商州供电公司")] string By,
-        [Asks("依据", Most = 300, Example = "例如：停产整治决定书文号和条款")] string Basis,
+        [Asks<LinkedMeasure>] string EnterpriseId,
+        [Asks<LinkedMeasure>] MeasureKind Kind,
+        [Asks<LinkedMeasure>(Example = "例如：国网商州供电公司")] string By,
+        [Asks<LinkedMeasure>(Example = "例如：停产整治决定书文号和条款")] string Basis,
         [Asks("提请文书")] IReadOnlyList<string> FileIds
     );
 
@@ -63,8 +63,8 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
 {
     internal sealed record Request(
         long Version,
-        [Asks("开始执行")] DateOnly From,
-        [Asks("执行到", Optional = true, Hint = "没有定日期的留空，到时手动解除")] DateOnly? Until = null,
+        [Asks<LinkedMeasure>] DateOnly From,
+        [Asks<LinkedMeasure>(Optional = true, Hint = "没有定日期的留空，到时手动解除")] DateOnly? Until = null,
         [Asks("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 

@@ -7,10 +7,9 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
     internal sealed record Request(
         long Version,
         [Asks("整改期限", DaysAhead = 1825, Code = "problem-due")] DateOnly MendBy,
-        [Asks("整改要求", Most = 1000, Optional = true, Hint = "不填的，每个问题各自写为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
+        [Asks<Problem>(Optional = true, Hint = "不填的，每个问题各自写为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
             string? Demand = null,
-        [Asks("责任单位", Most = 60, Optional = true, Picks = Picker.Unit, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")]
-            string? Owner = null
+        [Asks<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
     ) : IAsk;
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)

@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Mending;
 internal sealed class ListProblem(MattersDb db, IOfficers officers)
 {
     internal sealed record Request(
-        [Asks("来源")] ProblemSource Source,
-        [Asks("问题", Most = 2000)] string Matter,
-        [Asks("企业", Optional = true, Hint = "不涉及企业的留空，填写下面三项")] string? EnterpriseId = null,
-        [Asks("对象", Optional = true, Example = "例如：某施工工地")] string? Target = null,
-        [Asks("所在区县", Optional = true)] string? Division = null,
-        [Asks("地点", Optional = true)] string? Place = null,
-        [Asks("发现日期", Optional = true, Past = true, Code = "problem-found")] DateOnly? FoundOn = null,
+        [Asks<Problem>] ProblemSource Source,
+        [Asks<Problem>] string Matter,
+        [Asks<Problem>(Optional = true, Hint = "不涉及企业的留空，填写下面三项")] string? EnterpriseId = null,
+        [Asks<Problem>(Optional = true, Example = "例如：某施工工地")] string? Target = null,
+        [Asks<Problem>(Optional = true)] string? Division = null,
+        [Asks<Problem>(Optional = true)] string? Place = null,
+        [Asks<Problem>(Optional = true, Code = "problem-found")] DateOnly? FoundOn = null,
         [Asks("整改前照片", Optional = true)] IReadOnlyList<string>? BeforeIds = null
     );
 

@@ -5,7 +5,7 @@ internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Req
 {
     internal sealed record Request(
         long Version,
-        [Asks("整改情况", Most = 2000)] string Mending,
+        [Asks<Problem>] string Mending,
         [Asks("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
     ) : IAsk;
 

@@ -9,7 +9,7 @@ internal static class ProposeListing
     /// <param name="List">Code of the list.</param>
     /// <param name="Category">One of the list's categories, where it has any.</param>
     /// <param name="Reason">Why.</param>
-    internal sealed record Request(string EnterpriseId, string List, string? Category, [Asks("列入理由", Most = 500)] string Reason);
+    internal sealed record Request(string EnterpriseId, string List, string? Category, [Asks<Listing>] string Reason);
 
     internal sealed record Made(string Id);
 

@@ -7,8 +7,8 @@ internal static class BeginStationAudit
 {
     internal sealed record Request(
         [Asks("监测站")] string LaboratoryId,
-        [Asks("核查日期")] DateOnly Day,
-        [Asks("核查内容", Most = 500, Example = "例如：抽查原始记录、标准物质和仪器检定，核对实验室面积")] string Scope
+        [Asks<StationAudit>] DateOnly Day,
+        [Asks<StationAudit>(Example = "例如：抽查原始记录、标准物质和仪器检定，核对实验室面积")] string Scope
     );
 
     internal sealed record Begun(string Id);

@@ -46,6 +46,8 @@ internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string Guests { get; init; }
+
+    [Asks("名称", Most = 60)]
     public required string Title { get; init; }
     public required string Item { get; init; }
     public required string Unit { get; init; }
@@ -57,6 +59,8 @@ internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
     public required string OrganiserId { get; init; }
     public required string Organiser { get; init; }
     public DateTimeOffset SentAt { get; init; }
+
+    [Asks("报送截止时间")]
     public DateTimeOffset DueAt { get; init; }
     public IReadOnlyList<BlindAnswer> Answers { get; set; } = [];
     public BlindRoundState State { get; set; }

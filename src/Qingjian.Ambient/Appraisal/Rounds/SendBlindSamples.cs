@@ -9,7 +9,7 @@ internal static class SendBlindSamples
     private const decimal Least = 1 / Concentration.Most;
 
     internal sealed record Request(
-        [Asks("名称", Most = 60, Example = "例如：第四季度氨氮盲样考核")] string Title,
+        [Asks<BlindRound>(Example = "例如：第四季度氨氮盲样考核")] string Title,
         [Asks("项目", Most = 40, Hint = "辖区内通过这个项目资质认定的监测站都参加，您所在的站除外。")] string Item,
         [Asks("单位", Most = 20, Example = "例如：mg/L")] string Unit,
         [Asks("标准值", Hint = "揭晓之前对所有人隐藏，也不能修改，请对照证书核对。")] decimal TrueValue,

@@ -16,7 +16,7 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
     internal sealed record Request(
         SeizureKind Kind,
         string GroundId,
-        [Asks("理由", Most = 2000)] string Reason,
+        [Asks<Seizure>] string Reason,
         IReadOnlyList<HeldThing> Things,
         bool Related,
         bool NotSeizedElsewhere,

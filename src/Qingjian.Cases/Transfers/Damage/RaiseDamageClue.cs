@@ -8,8 +8,8 @@ internal sealed class RaiseDamageClue(CaseOffice office) : ActOnCase<RaiseDamage
 {
     internal sealed record Request(
         long Version,
-        [Asks("损害事实", Most = 4000, Hint = "受损的水体、土壤、生物等，范围和程度")] string Harm,
-        [Asks("赔偿义务人", Optional = true, Hint = "不填为本案当事人")] string? Liable
+        [Asks<DamageClaim>(Hint = "受损的水体、土壤、生物等，范围和程度")] string Harm,
+        [Asks<DamageClaim>(Optional = true, Hint = "不填为本案当事人")] string? Liable
     ) : IAsk;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];

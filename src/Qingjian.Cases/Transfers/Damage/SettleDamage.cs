@@ -7,7 +7,7 @@ internal sealed record DamageTerms(
     [Asks("签订或者生效日期")] DateOnly On,
     [Asks("主要内容", Most = 4000)] string Text,
     [Asks("应缴赔偿金（元）", Hint = "只须修复的填 0")] Money Amount,
-    [Asks("修复内容", Optional = true, Most = 2000, Hint = "只须赔偿的留空")] string? Repair,
+    [Asks<DamageClaim>("修复内容", Optional = true, Hint = "只须赔偿的留空")] string? Repair,
     [Asks("履行期限", Optional = true, Hint = "有赔偿金或者修复内容的必须填写")] DateOnly? PerformBy,
     [Asks("协议或者裁判文书")] IReadOnlyList<string> FileIds
 ) : IDamageNote;

@@ -8,8 +8,8 @@ internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Req
 {
     internal sealed record Request(
         long Version,
-        [Asks("人民检察院", Picks = Picker.Procuratorate, Most = 60)] string Procuratorate,
-        [Asks("检察意见书文号", Most = 60)] string Number,
+        [Asks<TransferDemand>] string Procuratorate,
+        [Asks<TransferDemand>] string Number,
         [Asks("应当移送的理由", Most = 2000)] string Text,
         [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On = null,
         [Asks("收到日期", Optional = true, Hint = "移送的期限自次日起算；不填为今天")] DateOnly? ToldOn = null,

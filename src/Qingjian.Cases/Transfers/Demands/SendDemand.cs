@@ -8,8 +8,8 @@ internal static class SendDemand
     internal sealed record Request(
         [Asks("当事人", Hint = "与文书上的名称一致")] string PartyName,
         [Asks("立案文号或者处罚决定书文号", Most = 60)] string CaseNumber,
-        [Asks("人民检察院", Picks = Picker.Procuratorate, Most = 60)] string Procuratorate,
-        [Asks("检察意见书文号", Most = 60)] string Number,
+        [Asks<TransferDemand>] string Procuratorate,
+        [Asks<TransferDemand>] string Number,
         [Asks("应当移送的理由", Most = 2000)] string Text,
         [Asks("检察意见书", Optional = true)] IReadOnlyList<string>? FileIds = null
     );

@@ -12,7 +12,7 @@ internal sealed class Detain(CaseOffice office, FileStore files) : ActOnReply<De
     internal sealed record Request(
         long Version,
         [Asks("被拘留人", Optional = true, Hint = "几人日数不同的，逐人写明姓名和日数")] string? Detainees,
-        [Asks("拘留日数", Optional = true, Hint = "几人日数不同的，填最长的")] int? Days,
+        [Asks<DetentionTransfer>(Optional = true, Hint = "几人日数不同的，填最长的")] int? Days,
         [Asks("说明", Optional = true, Most = 2000)] string? Text,
         [Asks("文号", Optional = true, Most = 60)] string? Number,
         [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,

@@ -13,7 +13,7 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
     internal sealed record Request(
         long Version,
         [Asks("移送依据")] string Ground,
-        [Asks("直接负责的主管人员和其他直接责任人员", Most = 1000)] string Persons,
+        [Asks<DetentionTransfer>] string Persons,
         [Asks("经核查尚不构成犯罪", Optional = true)] bool NoCrime,
         [Asks("处罚决定前移送的理由", Optional = true, Most = 500)] string? Early
     ) : IAsk;

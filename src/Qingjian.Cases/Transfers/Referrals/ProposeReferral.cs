@@ -10,8 +10,8 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         long Version,
         [Asks("受移送机关", Picks = Picker.Unit, Most = 60)] string Recipient,
         [Asks("对方是生态环境部门", Optional = true)] bool ToBureau,
-        [Asks("由对方管辖的理由和依据", Most = 2000)] string Why,
-        [Asks("上级指定管辖的文号", Optional = true, Most = 60, Hint = "本案是其他机关移送来的才须填写")] string? Designation,
+        [Asks<Referral>] string Why,
+        [Asks<Referral>(Optional = true, Hint = "本案是其他机关移送来的才须填写")] string? Designation,
         [Asks("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
     ) : IAsk;
 

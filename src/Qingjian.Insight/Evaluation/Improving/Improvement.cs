@@ -28,13 +28,19 @@ internal sealed class Improvement : ILiving<ImprovementState>
     public required string Area { get; init; }
     public required string EvaluationId { get; init; }
     public required string EvaluationTitle { get; init; }
+
+    [Asks("薄弱环节")]
     public required string Title { get; init; }
+
+    [Asks("改进要求")]
     public required string Demand { get; init; }
 
     /// <summary>Key of the measure, as <see cref="Gauges"/> has it.</summary>
     public required string Gauge { get; init; }
     public required string GaugeTitle { get; init; }
     public required string Unit { get; init; }
+
+    [Asks("目标值", Optional = true)]
     public decimal? Target { get; init; }
 
     /// <summary>The figure in the period of the evaluation.</summary>

@@ -7,11 +7,11 @@ internal static class ConveneSession
 {
     /// <param name="People">Ids of those of the house who take part.</param>
     internal sealed record Request(
-        [Asks("议题", Most = 100)] string Topic,
+        [Asks<JointSession>] string Topic,
         DateTimeOffset HeldAt,
-        [Asks("地点或方式", Most = 60)] string Place,
+        [Asks<JointSession>] string Place,
         IReadOnlyList<string> People,
-        [Asks("其他单位人员", Optional = true, Most = 300)] string? Others = null,
+        [Asks<JointSession>(Optional = true)] string? Others = null,
         string? TaskId = null,
         string? EmergencyId = null,
         string? EnterpriseId = null

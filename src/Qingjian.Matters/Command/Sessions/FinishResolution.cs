@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishResolution.Request>
 {
-    internal sealed record Request(long Version, [Asks("完成情况", Most = 2000)] string Result) : IAsk;
+    internal sealed record Request(long Version, [Asks<Resolution>] string Result) : IAsk;
 
     public override async Task<Refusal?> Not(Resolution thing, Work work)
     {

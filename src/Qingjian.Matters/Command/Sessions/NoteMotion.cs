@@ -5,7 +5,7 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
 {
     internal sealed record Request(
         long Version,
-        [Asks("议定事项", Most = 500, Example = "例如：调取中控记录，核对脱硫设施的运行时间")] string Text,
+        [Asks<Resolution>(Example = "例如：调取中控记录，核对脱硫设施的运行时间")] string Text,
         [Asks("负责人")] string OwnerId,
         [Asks("完成期限")] DateOnly DueOn,
         [Asks("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false

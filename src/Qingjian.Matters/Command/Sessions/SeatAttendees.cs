@@ -2,8 +2,7 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class SeatAttendees(Attendees attendees) : ActOn<JointSession, SeatAttendees.Request>
 {
-    internal sealed record Request(long Version, IReadOnlyList<string> People, [Asks("其他单位人员", Optional = true, Most = 300)] string? Others = null)
-        : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<string> People, [Asks<JointSession>(Optional = true)] string? Others = null) : IAsk;
 
     public override Task<Refusal?> Do(JointSession thing, Request ask, Work work) => attendees.Seat(thing, ask.People, ask.Others, work.Stop);
 }

@@ -11,8 +11,8 @@ internal static class PublishLesson
     /// <param name="Industries">First digits of classes of GB/T 4754; empty for all.</param>
     /// <param name="Label">Label of sources; null for all.</param>
     internal sealed record Request(
-        [Asks("标题", Most = 60)] string Title,
-        [Asks("内容", Most = 10000)] string Text,
+        [Asks<Lesson>] string Title,
+        [Asks<Lesson>] string Text,
         [Asks("学习期限", DaysAhead = 365, Code = "lesson-due")] DateOnly DueOn,
         IReadOnlyList<string> FileIds,
         IReadOnlyList<string> Industries,

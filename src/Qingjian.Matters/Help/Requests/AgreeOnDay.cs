@@ -6,7 +6,7 @@ internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
     internal sealed record Request(
         long Version,
         [Asks("日期", DaysAhead = 365, Code = "help-day")] DateOnly Day,
-        [Asks("前往人员", Picks = Picker.People, Hint = "姓名和单位，企业凭此接待")] string Visitors
+        [Asks<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
     ) : IAsk;
 
     public override Task<Refusal?> Do(HelpRequest thing, Request ask, Work work)

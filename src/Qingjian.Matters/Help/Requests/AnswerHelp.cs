@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Help.Requests;
 /// <summary>答复 in writing.</summary>
 internal sealed class AnswerHelp : ActOn<HelpRequest, AnswerHelp.Request>
 {
-    internal sealed record Request(long Version, [Asks("答复", Most = 4000, Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IAsk;
+    internal sealed record Request(long Version, [Asks<HelpRequest>("答复", Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IAsk;
 
     public override Task<Refusal?> Do(HelpRequest thing, Request ask, Work work)
     {

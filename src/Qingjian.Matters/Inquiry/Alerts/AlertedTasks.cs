@@ -80,9 +80,9 @@ internal static class AlertedTasks
 
     /// <summary>更正 of whom an alert is about.</summary>
     public static void Corrections(CorrectionRules<AlertMode> it) =>
-        it.Field(alert => alert.Element, "环境要素", optional: true)
+        it.Field(alert => alert.Element)
             .Among((_, _, _) => Task.FromResult<IEnumerable<CorrectionChoice>>([new("air", "大气"), new("water", "水")]))
-            .Field(alert => alert.Label, "标签", optional: true)
+            .Field(alert => alert.Label)
             .Then(async slip =>
             {
                 var (alert, label) = (slip.Thing, slip.Thing.Label);

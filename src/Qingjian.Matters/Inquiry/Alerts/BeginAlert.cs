@@ -17,9 +17,9 @@ internal static class AlertLife
 internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertMode> desk, Desk<FieldTask> tasks)
 {
     internal sealed record Request(
-        [Asks("原因", Most = 60, Example = "例如：重污染天气橙色预警")] string Title,
-        [Asks("环境要素", Optional = true, Hint = "不选就是全部")] AlertElement? Element = null,
-        [Asks("标签", Most = 40, Optional = true, Hint = "只涉及带这个标签的企业；不填就是全部")] string? Label = null
+        [Asks<AlertMode>(Example = "例如：重污染天气橙色预警")] string Title,
+        [Asks<AlertMode>(Optional = true, Hint = "不选就是全部")] AlertElement? Element = null,
+        [Asks<AlertMode>(Optional = true, Hint = "只涉及带这个标签的企业；不填就是全部")] string? Label = null
     );
 
     /// <param name="Tasks">Open tasks that it shortened.</param>

@@ -8,8 +8,8 @@ internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissCl
     /// <param name="Reply">What the giver was told; may follow later.</param>
     internal sealed record Request(
         long Version,
-        [Asks("理由", Most = 10_000)] string Reason,
-        [Asks("给来源方的答复", Optional = true, Most = 10_000, Hint = "可以以后再补。")] string? Reply
+        [Asks<Clue>("理由", In = nameof(Clue.Opinion))] string Reason,
+        [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IAsk, IReasoned;
 
     public override Task<Refusal?> Not(Clue thing, Work work) => Task.FromResult(thing.InCase());

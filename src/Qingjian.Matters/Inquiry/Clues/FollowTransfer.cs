@@ -25,7 +25,7 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 /// <summary>登记对方办理结果.</summary>
 internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
 {
-    internal sealed record Request(long Version, [Asks("办理结果", Most = 2000)] string Outcome) : IAsk;
+    internal sealed record Request(long Version, [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome))] string Outcome) : IAsk;
 
     public override Task<Refusal?> Not(Clue thing, Work work) =>
         Task.FromResult(thing.TransferOutcome is null ? null : Refusal.Of("transfer-ended", "办理结果已经登记。"));

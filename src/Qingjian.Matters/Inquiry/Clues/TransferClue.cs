@@ -11,8 +11,8 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     internal sealed record Request(
         long Version,
         [Asks("接收单位", Code = "receiver-missing", Picks = Picker.Unit, Hint = "本局的分局直接收到线索，结果自动反馈")] string To,
-        [Asks("理由", Most = 10_000, Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
-        [Asks("给来源方的答复", Optional = true, Most = 10_000, Hint = "可以以后再补。")] string? Reply
+        [Asks<Clue>("理由", In = nameof(Clue.Opinion), Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
+        [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IAsk, IReasoned;
 
     public override Task<Refusal?> Not(Clue thing, Work work) =>

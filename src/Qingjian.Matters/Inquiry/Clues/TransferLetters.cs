@@ -56,7 +56,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         long Version,
         [Asks("更正的理由", Most = 500)] string Reason,
         [Asks("签收日期", Optional = true, Past = true, Code = "transfer-day", Hint = "对方其实还没有签收的，清空")] DateOnly? ReceivedOn = null,
-        [Asks("办理结果", Optional = true, Most = 2000, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
+        [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
     ) : IAsk, IReasoned;
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.TransferReceivedOn is not null);

@@ -5,8 +5,8 @@ internal static class AskForMaterial
 {
     internal sealed record Request(
         [Asks("企业")] string EnterpriseId,
-        [Asks("所需材料", Most = 1000, Example = "例如：12月的治污设施运行台账、药剂采购单据")] string What,
-        [Asks("提交期限", DaysAhead = 365, Code = "material-due")] DateOnly DueOn
+        [Asks<MaterialRequest>("所需材料", Example = "例如：12月的治污设施运行台账、药剂采购单据")] string What,
+        [Asks<MaterialRequest>(Code = "material-due")] DateOnly DueOn
     );
 
     internal sealed record Asked(string Id);

@@ -24,6 +24,8 @@ internal sealed class RemoteCheck : ILiving<RemoteState>, IWithdrawable
     /// <summary>The task that it is done for.</summary>
     [UnderSeal, SealedWith]
     public required string TaskId { get; init; }
+
+    [Asks("检查事项", Most = 1000)]
     public required string Matter { get; init; }
     public DateTimeOffset BegunAt { get; init; }
     public required string BegunBy { get; init; }
@@ -67,7 +69,11 @@ internal sealed class MaterialRequest : ILiving<MaterialState>, IOfEnterprise
     public required string Division { get; init; }
     public required string EnterpriseId { get; init; }
     public required string EnterpriseName { get; init; }
+
+    [Asks("要哪些材料", Most = 1000)]
     public required string What { get; init; }
+
+    [Asks("提交期限", DaysAhead = 365)]
     public DateOnly DueOn { get; init; }
     public required string AskedBy { get; init; }
     public DateTimeOffset AskedAt { get; init; }

@@ -37,13 +37,20 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     public required string Title { get; init; }
 
     /// <summary>Facts as the source gave them; the record takes them over.</summary>
+    [Asks("检查事项", Most = 4000)]
     public required string Facts { get; set; }
+
+    [Asks("环境要素")]
     public required string Element { get; init; }
+
+    [Asks("检查对象")]
     public string? EnterpriseId { get; init; }
     public string? OutletId { get; init; }
     public string? OutletName { get; init; }
     public required string Target { get; init; }
     public required string Division { get; set; }
+
+    [Asks("检查地点")]
     public required string Place { get; set; }
 
     /// <summary>Codes of the matters of the catalogue that are looked at; their questions join the checklist.</summary>
@@ -61,11 +68,14 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     public DateOnly? ImportedOn { get; init; }
 
     // 统筹调度
+    [Asks("紧急程度")]
     public TaskPriority Priority { get; set; } = TaskPriority.Normal;
 
     /// <summary>战时: heavy-pollution alert; shorter limits.</summary>
     public bool Alert { get; set; }
     public string? TriagedBy { get; set; }
+
+    [Asks("检查要求", Most = 2000)]
     public string? Instruction { get; set; }
 
     // 派送接受
@@ -74,10 +84,14 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     public List<CrewMember> Crew { get; set; } = [];
 
     /// <summary>Person ids of the crew, for "mine" without opening the JSON.</summary>
+    [Asks("主办人")]
     public string? LeadPersonId { get; set; }
+
+    [Asks("协办人")]
     public string? SecondPersonId { get; set; }
 
     /// <summary>Beijing day the visit is planned for.</summary>
+    [Asks("检查日期")]
     public DateOnly? VisitOn { get; set; }
 
     /// <summary>People of other units who come along (协同单位), and those who take samples.</summary>
@@ -142,6 +156,7 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     public IReadOnlyList<FilledForm> Forms { get; set; } = [];
 
     /// <summary>Limit of the whole task as triage set it.</summary>
+    [Asks("办结期限")]
     public DateTimeOffset? DueAt { get; set; }
 
     /// <summary>The nearest last instant of the hotline's orders that wait for it, and the Chinese word for that channel (<see cref="OuterLimit"/>).</summary>

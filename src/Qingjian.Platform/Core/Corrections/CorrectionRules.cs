@@ -8,16 +8,12 @@ namespace Qingjian.Platform.Corrections;
 
 /// <summary>
 /// How slips in one kind of thing are put right. It says of 更正 and of 撤回 each one of three things: how it is done here, which acts of the thing's own life
-/// do it, or why it cannot be done. A field is held to the <see cref="AsksAttribute"/> of its name in the requests beside the thing.
+/// do it, or why it cannot be done. A field is held to the <see cref="AsksAttribute"/> of its property.
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
 public sealed class CorrectionRules<T>
     where T : class, ILiving
 {
-    private readonly Lazy<List<(AsksAttribute Asks, PropertyInfo Property)>> asked = new(() =>
-        [.. typeof(T).Assembly.GetTypes().Where(type => type.Namespace == typeof(T).Namespace).SelectMany(AskedFields.Of)]
-    );
-
     internal CorrectionRules() { }
 
     internal List<Duty> Duties { get; } = [];
@@ -39,54 +35,32 @@ public sealed class CorrectionRules<T>
 
     /// <summary>A field that is typed in on entry.</summary>
     /// <param name="property">A text, number, day, instant, flag or enumeration. It may be init-only.</param>
-    /// <param name="label">Chinese label.</param>
-    /// <param name="most">Most characters, where no request says it.</param>
-    /// <param name="optional">Whether it may be empty, where no request says it.</param>
-    /// <param name="picks">The register from which it is chosen, where no request says it.</param>
-    public CorrectionRules<T> Field<TValue>(Expression<Func<T, TValue>> property, string label, int? most = null, bool? optional = null, Picker? picks = null)
+    public CorrectionRules<T> Field<TValue>(Expression<Func<T, TValue>> property)
     {
         var member = PropertyOf(property);
-        var entry = asked
-            .Value.Where(each => each.Property.Name == member.Name)
-            .OrderByDescending(each => each.Asks.Label == label)
-            .ThenByDescending(each => each.Asks.Most)
-            .Select(each => each.Asks)
-            .FirstOrDefault();
-        var nullable = new NullabilityInfoContext().Create(member).ReadState == NullabilityState.Nullable;
-        var asks = new AsksAttribute(label)
-        {
-            Optional = optional ?? entry?.Optional ?? nullable,
-            Most = most ?? entry?.Most ?? 200,
-            From = entry?.From ?? 0,
-            To = entry?.To ?? double.NaN,
-            Past = entry?.Past ?? false,
-            DaysAhead = entry?.DaysAhead ?? 0,
-            Phone = entry?.Phone ?? false,
-            Picks = picks ?? entry?.Picks ?? default,
-        };
         Fields.RemoveAll(each => each.Property?.Name == member.Name);
-        Fields.Add(new(member.Name, member, asks));
+        Fields.Add(new(member.Name, member, AsksAttribute.Of(typeof(T), member.Name)));
         return this;
     }
 
     /// <summary>A field that a later act fills in. It can be corrected once it has a value, and not be emptied.</summary>
-    public CorrectionRules<T> Later<TValue>(Expression<Func<T, TValue>> property, string label, int? most = null, Picker? picks = null)
+    public CorrectionRules<T> Later<TValue>(Expression<Func<T, TValue>> property)
     {
-        var field = Field(property, label, most, optional: false, picks).Fields[^1];
+        var field = Field(property).Fields[^1];
+        field.Asks.Optional = false;
         return While(thing => field.ValueOf(thing).Length > 0);
     }
 
     /// <summary>The enterprise that it is about. Its name and the division of the thing follow, and it moves from one file to the other.</summary>
-    public CorrectionRules<T> Firm(Expression<Func<T, string?>> id, Expression<Func<T, string?>>? name, string label = "企业", bool optional = false)
+    public CorrectionRules<T> Firm(Expression<Func<T, string?>> id, Expression<Func<T, string?>>? name)
     {
-        var field = Field(id, label, optional: optional).Fields[^1];
+        var field = Field(id).Fields[^1];
         (field.Control, field.Name) = ("firm", name is null ? null : PropertyOf(name));
         return this;
     }
 
     /// <summary>A division of the caller's area.</summary>
-    public CorrectionRules<T> County(Expression<Func<T, string>> property, string label = "所在区县") =>
-        Field(property, label, optional: false).Picked("county");
+    public CorrectionRules<T> County(Expression<Func<T, string>> property) => Field(property).Picked("county");
 
     /// <summary>A text that is kept elsewhere and never shown, such as an informant's telephone. <see cref="Then"/> stores it.</summary>
     public CorrectionRules<T> Secret(string name, string label, int most, bool phone = false) =>

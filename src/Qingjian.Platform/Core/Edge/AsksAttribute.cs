@@ -64,7 +64,7 @@ public class AsksAttribute(string label) : Attribute
     private protected AsksAttribute Like(AsksAttribute stored)
     {
         (Label, Most, From, To) = (Label.Length > 0 ? Label : stored.Label, stored.Most, stored.From, stored.To);
-        (Past, DaysAhead, Phone, Picks) = (stored.Past, stored.DaysAhead, stored.Phone, stored.Picks);
+        (Past, DaysAhead, Phone, Picks) = (stored.Past, stored.DaysAhead, stored.Phone, Picks == Picker.None ? stored.Picks : Picks);
         return this;
     }
 }
@@ -76,7 +76,10 @@ public class AsksAttribute(string label) : Attribute
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
 public sealed class AsksAttribute<TEntity>(string label = "") : AsksAttribute(label)
 {
-    internal override AsksAttribute For(string property) => Like(Of(typeof(TEntity), property));
+    /// <summary>The entity's property, where it has another name.</summary>
+    public string? In { get; set; }
+
+    internal override AsksAttribute For(string property) => Like(Of(typeof(TEntity), In ?? property));
 }
 
 /// <summary>On a request that was released before its fields were declared. An empty field keeps the code <c>required</c>, and the limits of its texts are

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Agencies.ModelUnits;
 /// <summary>申报, for the organisation of one's post, with its own score.</summary>
 internal static class ApplyAsModelUnit
 {
-    internal sealed record Request([Asks("建设情况", Most = 2000)] string Statement, IReadOnlyList<ModelUnitMark> Marks);
+    internal sealed record Request([Asks<ModelUnitReview>] string Statement, IReadOnlyList<ModelUnitMark> Marks);
 
     internal sealed record Applied(string Id);
 

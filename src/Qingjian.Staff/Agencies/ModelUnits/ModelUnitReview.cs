@@ -35,6 +35,8 @@ internal sealed class ModelUnitReview : ILiving<ModelUnitState>
     /// <summary>Area of the bureau that reviews it.</summary>
     public required string ReviewedIn { get; init; }
     public required string ApplicantId { get; init; }
+
+    [Asks("建设情况", Most = 2000)]
     public required string Statement { get; init; }
 
     /// <summary>The sheet as it was on the day of the application, with what was made of each item.</summary>

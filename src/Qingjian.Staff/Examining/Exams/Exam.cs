@@ -29,6 +29,8 @@ internal sealed class Exam : ILiving<ExamState>, IShared
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string Guests { get; init; }
+
+    [Asks("考试名称", Most = 80)]
     public required string Title { get; init; }
     public required string CourseId { get; init; }
     public required ExamAward Award { get; init; }

@@ -13,7 +13,7 @@ internal static class SetExam
 
     internal sealed record Request(
         string CourseId,
-        [Asks("考试名称", Most = 80)] string Title,
+        [Asks<Exam>] string Title,
         IReadOnlyList<ExamPart> Parts,
         double PassScore,
         int Minutes,

@@ -49,6 +49,8 @@ internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHol
     public required string InviterName { get; init; }
     public DateTimeOffset InvitedAt { get; init; }
     public DateTimeOffset DueAt { get; init; }
+
+    [Asks("意见", Most = 5000)]
     public string? Opinion { get; set; }
     public List<GuideFile> Enclosures { get; set; } = [];
     public DateTimeOffset? GivenAt { get; set; }

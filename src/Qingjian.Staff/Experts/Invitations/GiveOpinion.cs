@@ -9,7 +9,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
 {
     internal sealed record Request(
         long Version,
-        [Asks("意见", Most = 5000, Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
+        [Asks<ExpertInvitation>(Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
         [Asks("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 

@@ -36,7 +36,11 @@ internal sealed class BaseBooking : ILiving<BaseBookingState>
     /// <summary>Midnight or noon; the end is the first instant after it.</summary>
     public DateTimeOffset StartsAt { get; init; }
     public DateTimeOffset EndsAt { get; init; }
+
+    [Asks("人数")]
     public int People { get; init; }
+
+    [Asks("实训内容", Most = 100)]
     public required string Purpose { get; init; }
     public required string BookedByName { get; init; }
     public BaseBookingState State { get; set; }

@@ -9,8 +9,8 @@ internal static class BookBase
         string BaseId,
         [Asks("日期", DaysAhead = 365, Code = "booking-day")] DateOnly Day,
         [Asks("时段")] BookedPart Part,
-        [Asks("人数")] int People,
-        [Asks("实训内容", Most = 100, Example = "例如：污水处理厂现场检查")] string Purpose
+        [Asks<BaseBooking>] int People,
+        [Asks<BaseBooking>(Example = "例如：污水处理厂现场检查")] string Purpose
     );
 
     internal sealed record Booked(string Id);

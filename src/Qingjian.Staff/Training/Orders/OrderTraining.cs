@@ -1,5 +1,4 @@
 using Qingjian.Staff.Training.Courses;
-using Qingjian.Staff.Training.Sessions;
 
 namespace Qingjian.Staff.Training.Orders;
 
@@ -8,10 +7,10 @@ internal static class OrderTraining
 {
     internal sealed record Request(
         [Asks("课程")] string CourseId,
-        [Asks("人数", From = 1, To = TrainingSession.MostSeats, Code = "training-people")] int People,
-        [Asks("希望的方式")] TrainingManner Manner,
-        [Asks("希望在哪天之前")] DateOnly WishedBy,
-        [Asks("具体需求", Optional = true, Most = 500)] string? Note = null
+        [Asks<TrainingOrder>(Code = "training-people")] int People,
+        [Asks<TrainingOrder>] TrainingManner Manner,
+        [Asks<TrainingOrder>] DateOnly WishedBy,
+        [Asks<TrainingOrder>(Optional = true)] string? Note = null
     );
 
     internal sealed record Ordered(string Id);

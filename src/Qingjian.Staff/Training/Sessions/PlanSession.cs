@@ -8,11 +8,11 @@ internal static class PlanSession
 {
     internal sealed record Request(
         [Asks("课程")] string CourseId,
-        [Asks("方式")] TrainingManner Manner,
-        [Asks("地点或会议号", Most = 100)] string Place,
-        [Asks("开始时间")] DateTimeOffset StartsAt,
-        [Asks("结束时间")] DateTimeOffset EndsAt,
-        [Asks("名额", From = 1, To = TrainingSession.MostSeats, Code = "training-seats")] int Seats,
+        [Asks<TrainingSession>] TrainingManner Manner,
+        [Asks<TrainingSession>] string Place,
+        [Asks<TrainingSession>] DateTimeOffset StartsAt,
+        [Asks<TrainingSession>] DateTimeOffset EndsAt,
+        [Asks<TrainingSession>(Code = "training-seats")] int Seats,
         [Asks("讲师", Optional = true)] string? TrainerId = null,
         [Asks("外请讲师", Optional = true, Most = 60, Hint = Trainers.OutsideHint)] string? Outsider = null,
         IReadOnlyList<string>? OrderIds = null

@@ -26,6 +26,8 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
 
     /// <summary>Of the system that holds it.</summary>
     public required string Name { get; init; }
+
+    [Asks("联系人", Most = 100)]
     public required string Contact { get; init; }
     public required IReadOnlyList<Duty> Duties { get; init; }
 

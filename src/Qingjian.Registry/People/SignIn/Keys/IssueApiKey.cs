@@ -9,7 +9,7 @@ internal static class IssueApiKey
     /// <param name="Networks">From where it may be used, with commas between; null for anywhere.</param>
     internal sealed record Request(
         [Asks("对方系统", Most = 50)] string Name,
-        [Asks("联系人", Most = 100)] string Contact,
+        [Asks<ApiKey>] string Contact,
         [Asks("权限")] IReadOnlyList<Duty> Duties,
         [Asks("数据范围")] string Division,
         [Asks("有效期至")] DateOnly LastDay,
