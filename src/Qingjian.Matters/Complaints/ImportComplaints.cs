@@ -88,7 +88,7 @@ internal sealed class ImportComplaints(
         return async row =>
         {
             var cells = new Cells(columns, row);
-            var number = cells.Check.Required(Number, Number, cells.Text(Number), 60);
+            var number = cells.Check.Of<Complaint>(nameof(Complaint.OuterNumber), cells.Text(Number), Number, optional: false);
             var inspected = InspectorateNumber.DayOf(number) is not null && !known.ContainsKey((Channel.CityLine, number));
             var channel = cells.Choice(From, Channels, inspected ? Channel.Superior : Channel.CityLine);
             cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : null);
@@ -99,11 +99,9 @@ internal sealed class ImportComplaints(
             var division = cells.County(Division, divisions, db.Caller.Division);
             if (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
                 cells.Fault(Division, "请填写管辖范围内的县（市、区）。");
-            var place = cells.Check.Optional(Place, Place, cells.Optional(Place) ?? divisions.Find(division)?.Name);
+            var place = cells.Check.Of<Complaint>(nameof(Complaint.Place), cells.Optional(Place) ?? divisions.Find(division)?.Name, Place, optional: true);
             cells.Fills(Place, place, "没有填写，只记区县；具体位置见经过。");
-            var text = cells.Check.Lines(Text, Text, cells.Text(Text), 2000);
-            if (text.Length == 0)
-                cells.Fault(Text, "请填写经过。");
+            var text = cells.Check.Of<Complaint>(nameof(Complaint.Text), cells.Text(Text), Text);
             var mask = await masks.Of(("", ""), null, [], [text, place], stop);
             SealInformant.Announce(cells, Place, place, mask);
             SealInformant.Announce(cells, Text, text, mask);

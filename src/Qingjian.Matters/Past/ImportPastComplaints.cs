@@ -122,16 +122,11 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
         cells.Fills(Received, taken, InspectorateNumber.Why);
         cells.Fills(From, taken is null ? null : Channel.Superior.InChinese(), InspectorateNumber.Why);
         PastReader.NoteUnregistered(cells, Firm, party);
-        var (number, text) = (cells.Check.Optional(Number, Number, cells.Text(Number), 60), cells.Check.Lines(Text, Text, cells.Text(Text), 4000));
-        if (text.Length == 0)
-            cells.Fault(Text, "请填写反映内容。");
+        var (number, text) = (Said(nameof(Complaint.OuterNumber), Number), cells.Check.Of<Complaint>(nameof(Complaint.Text), cells.Text(Text), Text));
         if (cells.Optional(From) is null && taken is null)
             cells.Fault(From, "请填写渠道。");
         var (channel, kind) = (cells.Choice(From, Channels, Channel.Superior), ImportComplaints.KindOf(cells, Nuisance));
-        var reply = string.Join(
-            '\n',
-            new[] { Findings, Result }.Select(title => cells.Check.Lines(title, title, cells.Text(title), 4000)).Where(said => said.Length > 0)
-        );
+        var reply = string.Join('\n', new[] { Findings, Result }.Select(title => Said(nameof(Complaint.Reply), title)).Where(said => said.Length > 0));
         if (reply.Length == 0)
             cells.Fault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
         var (closed, due) = (Reader.Day(cells, Closed, after: (Received, day)), cells.Day(Due));
@@ -142,7 +137,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             cells.Choice(Proved, Truths, null),
             cells.Choice(Rating, RatingsOrNone, null)
         );
-        var place = cells.Check.Optional(Place, Place, cells.Text(Place)) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
+        var place = Said(nameof(Complaint.Place), Place) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
         cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
         cells.Fills(Ending, state.InChinese());
         var mask = InformantMask.Sparing([party.Source?.ContactPhone ?? ""], "", "", text, place);
@@ -186,5 +181,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             };
             return (SealInformant.Texts(Db, complaint, mask), complaint.Number);
         }) { Name = party.Name.Length > 0 ? party.Name : mask.Hide(place), Masked = masked };
+
+        string Said(string property, string title) => cells.Check.Of<Complaint>(property, cells.Text(title), title, optional: true);
     }
 }

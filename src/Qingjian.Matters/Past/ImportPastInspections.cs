@@ -96,8 +96,8 @@ internal sealed class ImportPastInspections(PastOffice office, Desk<FieldTask> d
                 : "other";
             bool? found = cells.AsTyped(Found).Length == 0 || cells.AsTyped(Found) is "/" or "-" or "—" ? null : cells.Flag(Found);
             var (findings, measures) = (
-                cells.Check.Lines(Findings, Findings, cells.Text(Findings), 4000),
-                cells.Check.Lines(Measures, Measures, cells.Text(Measures), 2000)
+                cells.Check.Of<FieldTask>(nameof(FieldTask.Findings), cells.Text(Findings), Findings),
+                cells.Check.Of<FieldTask>(nameof(FieldTask.Measures), cells.Text(Measures), Measures)
             );
             found ??= findings switch
             {

@@ -121,6 +121,8 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
             return (problem, problem.Number);
         });
 
-        string? Said(string title) => cells.Check.Lines(title, title, cells.Text(title), 2000) is { Length: > 0 } text ? text : null;
+        // An old ledger is taken as it was written, so each of its texts may be as long as the problem itself.
+        string? Said(string title) =>
+            cells.Check.Of<Problem>(nameof(Problem.Matter), cells.Text(title), title, optional: true) is { Length: > 0 } text ? text : null;
     }
 }

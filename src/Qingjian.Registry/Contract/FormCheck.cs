@@ -32,25 +32,31 @@ public sealed class FormCheck
     public void Note(string field, string message) => Notes.Add(new(field, message));
 
     /// <summary>Non-empty text of at most <paramref name="most"/> characters, trimmed.</summary>
-    public string Required(string field, string name, string? text, int most = 200)
-    {
-        var value = Optional(field, name, text, most);
-        if (value.Length == 0)
-            Fault(field, $"请填写{name}。");
-        return value;
-    }
+    public string Required(string field, string name, string? text, int most = 200) => Read(field, new(name) { Most = most }, Typed.Line(text));
 
     /// <summary>One line of at most <paramref name="most"/> characters, trimmed; empty when missing.</summary>
     public string Optional(string field, string name, string? text, int most = 200) => Lines(field, name, Typed.Line(text), most);
 
     /// <summary>The same, on as many lines as were typed.</summary>
-    public string Lines(string field, string name, string? text, int most)
+    public string Lines(string field, string name, string? text, int most) => Read(field, new(name) { Most = most, Optional = true }, text);
+
+    /// <summary>A text that an entity stores, held to what its property declares.</summary>
+    /// <param name="column">Of a table: the fault stands there, and is worded with its heading.</param>
+    /// <param name="optional">Where this form differs from the entity.</param>
+    public string Of<TEntity>(string property, string? text, string? column = null, bool? optional = null)
+    {
+        var asks = AsksAttribute.Of(typeof(TEntity), property);
+        var here = new AsksAttribute(column ?? asks.Label) { Most = asks.Most, Optional = optional ?? asks.Optional };
+        return Read(column ?? char.ToLowerInvariant(property[0]) + property[1..], here, asks.Most > 200 ? text : Typed.Line(text));
+    }
+
+    private string Read(string field, AsksAttribute asks, string? text)
     {
         var value = Typed.Text(text).ReplaceLineEndings("\n");
-        if (value.Length > most)
-            Fault(field, $"{name}最多{most}个字，现为{value.Length}个字。");
+        if (AskedFields.Why(asks, value, null) is { } why)
+            Fault(field, why);
         if (value.Any(symbol => char.IsControl(symbol) && symbol != '\n'))
-            Fault(field, $"{name}含有不可见的控制字符，请重新录入。");
+            Fault(field, $"{asks.Label}含有不可见的控制字符，请重新录入。");
         return value;
     }
 

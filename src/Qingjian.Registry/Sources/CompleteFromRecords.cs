@@ -36,8 +36,8 @@ internal static class CompleteFromRecords
                 continue;
             var offer = new Offer(
                 party.Number,
-                Fitting(source.Address, party.Address, 200),
-                Fitting(source.LegalRepresentative, party.LegalRepresentative, 50)
+                Fitting(source.Address, party.Address, nameof(source.Address)),
+                Fitting(source.LegalRepresentative, party.LegalRepresentative, nameof(source.LegalRepresentative))
             );
             if (offer is not { Address: null, LegalRepresentative: null })
                 offers.TryAdd(source.Id, offer);
@@ -45,10 +45,10 @@ internal static class CompleteFromRecords
         return offers;
     }
 
-    private static string? Fitting(string filed, string written, int most)
+    private static string? Fitting(string filed, string written, string property)
     {
         var check = new FormCheck();
-        var value = check.Optional("", "", written, most);
+        var value = check.Of<Enterprise>(property, written);
         return filed.Length == 0 && check.IsGood && value is not ("" or "无" or "不详" or "未登记" or "/") ? value : null;
     }
 

@@ -131,7 +131,11 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     public DateTimeOffset? ArrivedAt { get; set; }
     public string? InspectionId { get; set; }
     public bool? Found { get; set; }
+
+    [Asks("检查情况", Most = 4000, Optional = true)]
     public string? Findings { get; set; }
+
+    [Asks("处理措施", Most = 2000, Optional = true)]
     public string? Measures { get; set; }
     public DateTimeOffset? FeedbackAt { get; set; }
 

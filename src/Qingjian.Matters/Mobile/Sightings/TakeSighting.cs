@@ -68,7 +68,7 @@ internal sealed class TakeSighting(
         var firm = seen.EnterpriseId is { } id ? await sources.Enterprise(id, stop) : null;
         Coordinates? at = content is { Longitude: >= -180 and <= 180 and var east, Latitude: >= -90 and <= 90 and var north } ? new(east, north) : null;
         string?[] counties = [firm?.Division, seen.Division, at is { } known ? divisions.At(known.Longitude, known.Latitude) : null];
-        var place = Cut(content.Place, 200, "地点未填写");
+        var place = Cut(content.Place, Most(nameof(Sighting.Place)), "地点未填写");
         var sighting = new Sighting
         {
             Id = NewId.Make(),
@@ -85,7 +85,7 @@ internal sealed class TakeSighting(
             Longitude = at?.Longitude,
             Latitude = at?.Latitude,
             Element = law.Sources(db.Today).Elements.Any(each => each.Code == seen.Element) ? seen.Element : "other",
-            Matter = Cut(seen.Matter, 4000, "现场发现，没有文字说明。"),
+            Matter = Cut(seen.Matter, Most(nameof(Sighting.Matter)), "现场发现，没有文字说明。"),
             State = SightingState.Reported,
         };
         await TakeParty(sighting, noted, stop);
@@ -139,12 +139,14 @@ internal sealed class TakeSighting(
     private async Task TakeParty(Sighting sighting, Noted noted, CancellationToken stop)
     {
         var content = noted.Content();
-        (sighting.PartyForm, sighting.PartyName, sighting.PartyNote) = (content.PartyForm, Cut(content.PartyName, 100), LastOnParty(noted));
-        (sighting.Representative, sighting.Address) = (Cut(content.LegalRepresentative, 50), Cut(content.PartyAddress, 200));
+        (sighting.PartyForm, sighting.PartyNote) = (content.PartyForm, LastOnParty(noted));
+        sighting.PartyName = Cut(content.PartyName, Most(nameof(sighting.PartyName)));
+        sighting.Representative = Cut(content.LegalRepresentative, Most(nameof(sighting.Representative)));
+        sighting.Address = Cut(content.PartyAddress, Most(nameof(sighting.Address)));
         sighting.CreditCode = CodeText.Normalise(Cut(content.CreditCode, 30), out _);
         sighting.PartyIdentity = CodeText.Normalise(Cut(content.PartyIdentity, 30), out _);
         if (sighting.ClueId is null)
-            sighting.Place = Cut(content.Place, 200, sighting.Place);
+            sighting.Place = Cut(content.Place, Most(nameof(Sighting.Place)), sighting.Place);
         if (sighting.EnterpriseId is null || await NamesAnother(sighting, noted.Sighted?.EnterpriseId, stop))
             await linking.Move(sighting, null, sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place, stop);
     }
@@ -158,6 +160,8 @@ internal sealed class TakeSighting(
         && new[] { firm.Name, firm.PartyName, firm.LegalRepresentative }.All(name => Typed.NameKey(name) != Typed.NameKey(sighting.PartyName));
 
     private static int LastOnParty(Noted noted) => noted.Notes.LastOrDefault(note => note.Write is { } fields && PartyFields.Any(fields.ContainsKey))?.N ?? 0;
+
+    private static int Most(string property) => AsksAttribute.Of(typeof(Sighting), property).Most;
 
     private static string Cut(string? typed, int most, string absent = "") =>
         Typed.Text(typed) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(most)) : absent;

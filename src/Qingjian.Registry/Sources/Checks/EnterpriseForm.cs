@@ -27,15 +27,15 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Kind">Kind of source; null leaves the stored one, and is an enterprise for a new one.</param>
 /// <param name="LegalName">Name on the business licence where it is not <paramref name="Name"/>; null leaves the stored one.</param>
 internal sealed record EnterpriseForm(
-    string Name,
+    [Asks<Enterprise>] string Name,
     string? CreditCode,
     bool NoCreditCode,
     string? PermitNo,
     string Division,
     string Industry,
-    string? Address,
-    string? LegalRepresentative,
-    string? ContactName,
+    [Asks<Enterprise>(Optional = true)] string? Address,
+    [Asks<Enterprise>(Optional = true)] string? LegalRepresentative,
+    [Asks<Enterprise>(Optional = true)] string? ContactName,
     string? ContactPhone,
     double? Longitude,
     double? Latitude,
@@ -43,10 +43,10 @@ internal sealed record EnterpriseForm(
     bool CoordinateConfirmed,
     IReadOnlyList<string>? Tags,
     EnterpriseState State,
-    string? Note,
+    [Asks<Enterprise>(Optional = true)] string? Note,
     long Version,
     string? Kind = null,
-    string? LegalName = null
+    [Asks<Enterprise>(Optional = true)] string? LegalName = null
 ) : IPlant;
 
 /// <summary>Checks and normalises what was entered about an enterprise.</summary>
@@ -68,7 +68,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         }
         // Only whoever must have a code says that it has none.
         form = form with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
-        var name = check.Required("name", "企业名称", form.Name, 100);
+        var name = check.Of<Enterprise>(nameof(form.Name), form.Name);
         if (name.Length == 1)
             check.Fault("name", "请填写企业全称。");
         var division = places.Division(check, form.Division, callerScope, fromList);
@@ -83,19 +83,19 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         return form with
         {
             Name = name,
-            LegalName = form.LegalName is null ? null : check.Optional("legalName", "营业执照名称", form.LegalName, 100),
+            LegalName = form.LegalName is null ? null : check.Of<Enterprise>(nameof(form.LegalName), form.LegalName),
             CreditCode = ReadCreditCode(form, fromList || stored is { CreditCodeUnknown: true }, check),
             PermitNo = ReadPermit(form, fromList, stored?.PermitNo, check),
             Division = division,
             Industry = kind.HasIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, fromList, check) : "",
-            Address = check.Optional("address", "地址", form.Address),
-            LegalRepresentative = check.Optional("legalRepresentative", "法定代表人", form.LegalRepresentative, 50),
-            ContactName = check.Optional("contactName", "联系人", form.ContactName, 50),
+            Address = check.Of<Enterprise>(nameof(form.Address), form.Address),
+            LegalRepresentative = check.Of<Enterprise>(nameof(form.LegalRepresentative), form.LegalRepresentative),
+            ContactName = check.Of<Enterprise>(nameof(form.ContactName), form.ContactName),
             ContactPhone = form.ContactPhone is null ? null : check.Phone("contactPhone", "联系电话", form.ContactPhone),
             Longitude = at?.Longitude,
             Latitude = at?.Latitude,
             Tags = [.. (form.Tags ?? []).Select(t => check.Optional("tags", "标签", t, 20)).Where(t => t.Length > 0).Distinct().Take(20)],
-            Note = check.Lines("note", "备注", form.Note, 1000),
+            Note = check.Of<Enterprise>(nameof(form.Note), form.Note),
         };
     }
 
