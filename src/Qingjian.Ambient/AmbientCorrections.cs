@@ -24,7 +24,11 @@ internal static class AmbientCorrections
                 .NotFor((x, caller) => !caller.Is(x.AuditorId), "核查的内容由核查人更正。")
                 .Field(x => x.Scope)
                 .Field(x => x.Day)
-                .Holds(x => x.Day <= BeijingTime.DayOf(x.BegunAt), "核查日期不能晚于登记的那天。")
+                .Meets([
+                    new("correction-value", Lawful, "核查不晚于登记的那天", "", x =>
+                        x.Day > BeijingTime.DayOf(x.BegunAt) ? "核查日期不能晚于登记的那天。" : null
+                    ),
+                ])
                 .ReliedOn(x => x.State != StationAuditState.Auditing, "已经反馈给监测站")
                 .WithdrawnBy("cancel")
         );
@@ -64,7 +68,7 @@ internal static class AmbientCorrections
                 .Field(x => x.Text)
                 .Field(x => x.Element)
                 .Field(x => x.FoundAt)
-                .Holds(x => x.FoundAt <= x.EnteredAt, "发现时间不能晚于登记时间。")
+                .Meets([new("correction-value", Lawful, "发现不晚于登记", "", x => x.FoundAt > x.EnteredAt ? "发现时间不能晚于登记时间。" : null)])
                 .WithdrawnBy("dismiss")
         );
         services.Corrects<Survey>(it => it.By(Duty.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"));

@@ -125,7 +125,7 @@ internal static class CasesCorrections
                 .Guarded()
                 .Later(x => x.Days)
                 .While(x => x.Replies is [.., { FromPaper: true }])
-                .Holds(x => x.Days is null or (>= 1 and <= 15), "拘留日数应为1至15的整数，请按决定书填写。")
+                .Meets([new("correction-value", Lawful, "拘留1至15日", "", x => x.Days is < 1 or > 15 ? "拘留日数应为1至15的整数，请按决定书填写。" : null)])
                 .ReliedOn(x => x.State == DetentionState.Detained, "公安机关已经决定拘留")
                 .Parts(CorrectReplies.Parts)
                 .Then(slip => slip.Get<CorrectReplies>().Correct(slip))
@@ -221,7 +221,7 @@ internal static class CasesCorrections
                 .Later(x => x.Receiver)
                 .Later(x => x.ReceivedOn)
                 .Later(x => x.ReceiptNumber)
-                .Holds(x => !x.ReceivedTooEarly(), ArchiveTransfer.TooEarly)
+                .Meets([new("correction-value", Lawful, "接收不早于移交", "", x => x.ReceivedTooEarly() ? ArchiveTransfer.TooEarly : null)])
                 .CorrectedBy("reopen")
                 .WithdrawnBy("cancel")
         );

@@ -71,7 +71,6 @@ internal static class StaffCorrections
                 .Field(x => x.Manner)
                 .Field(x => x.WishedBy)
                 .Field(x => x.Note)
-                .Holds(x => x.People > 0, "人数至少为1。")
                 .WithdrawnBy("withdraw")
         );
         services.Corrects<TrainingSession>(it =>
@@ -82,8 +81,10 @@ internal static class StaffCorrections
                 .Field(x => x.StartsAt)
                 .Field(x => x.EndsAt)
                 .Field(x => x.Seats)
-                .Holds(x => x.StartsAt < x.EndsAt, "结束时间应晚于开始时间。")
-                .Holds(x => x.Seats >= Math.Max(1, x.Enrolled), "名额不能少于已经报名的人数。")
+                .Meets([
+                    new("correction-value", Lawful, "结束晚于开始", "", x => x.EndsAt <= x.StartsAt ? "结束时间应晚于开始时间。" : null),
+                    new("correction-value", Lawful, "名额不少于报名人数", "", x => x.Seats < x.Enrolled ? "名额不能少于已经报名的人数。" : null),
+                ])
                 .CorrectedBy("invite")
                 .WithdrawnBy("cancel")
         );

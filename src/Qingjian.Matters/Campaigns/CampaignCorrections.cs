@@ -17,7 +17,7 @@ internal static class CampaignCorrections
                     .Field(c => c.Hours)
                     .Field(c => c.Presence)
                     .Later(c => c.Summary)
-                    .Holds(c => c.From <= c.Until, "结束日期不能早于开始日期。")
+                    .Meets([new("correction-value", Lawful, "结束不早于开始", "", c => c.Until < c.From ? "结束日期不能早于开始日期。" : null)])
                     .Withdraws(WithdrawCampaign)
             )
             .Corrects<CampaignPoint>(it =>

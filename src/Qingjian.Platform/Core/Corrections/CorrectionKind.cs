@@ -2,6 +2,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Corrections;
@@ -199,12 +200,18 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
                 return unfit;
             asked.Add((field, choices, value, await Shown(field, thing, choices, lookups, run.Stop), field.ValueOf(thing)));
         }
+        var binding = new List<Rule<T>>();
+        foreach (var rule in Rules.RuleLists.SelectMany(list => list(slip)))
+            if (asked.Exists(each => each.Field.Key == rule.Field) || await rule.Why(thing) is null)
+                binding.Add(rule);
         // The enterprise comes last: its name and county replace what was typed.
         foreach (var each in asked.OrderBy(each => each.Field.Control == "firm"))
             if (await Put(slip, run, each.Field, each.Value, lookups) is { } why)
                 return why;
         // Compared before masking: "nothing has changed" would confirm a name that was typed in place of its mask.
         asked.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(thing) == each.OldValue);
+        if (await slip.Work.Check(binding, thing) is { } broken)
+            return broken;
         await Screen(slip, run);
         foreach (var field in asked.Select(each => each.Field).Where(each => each.Part is not null))
             slip.Entered[field.Key] = field.Part!.Value;

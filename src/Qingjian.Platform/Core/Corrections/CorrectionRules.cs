@@ -3,6 +3,7 @@ using System.Reflection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Rules;
 
 namespace Qingjian.Platform.Corrections;
 
@@ -20,6 +21,7 @@ public sealed class CorrectionRules<T>
     internal List<CorrectedField<T>> Fields { get; } = [];
     internal List<Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectedPart>>>> PartSources { get; } = [];
     internal List<Func<T, Caller, string?>> Bars { get; } = [];
+    internal List<Func<Correcting<T>, IEnumerable<Rule<T>>>> RuleLists { get; } = [];
     internal List<Func<T, string?>> Reliances { get; } = [];
     internal List<Func<Correcting<T>, Task<Refusal?>>> AfterCorrection { get; } = [];
     internal List<Func<Correcting<T>, Task<Refusal?>>> AfterWithdrawal { get; } = [];
@@ -99,9 +101,11 @@ public sealed class CorrectionRules<T>
     /// <summary>Others rely on the thing while this holds, so a second person approves. They also do once somebody else has acted on it.</summary>
     public CorrectionRules<T> ReliedOn(Func<T, bool> holds, string why) => With(() => Reliances.Add(thing => holds(thing) ? why : null));
 
-    /// <summary>A rule across fields that the corrected thing has to meet.</summary>
-    public CorrectionRules<T> Holds(Func<T, bool> rule, string otherwise) =>
-        Then(slip => Task.FromResult(rule(slip.Thing) ? null : Refusal.Of("correction-value", otherwise)));
+    /// <summary>Rules that the corrected thing has to meet. One that it broke before stands in the way only when its field is corrected.</summary>
+    public CorrectionRules<T> Meets(Rule<T>[] rules) => With(() => RuleLists.Add(_ => rules));
+
+    /// <summary>The same where a class that is made of services has the list.</summary>
+    public CorrectionRules<T> Meets<TRules>(Func<TRules, IEnumerable<Rule<T>>> rules) => With(() => RuleLists.Add(slip => rules(slip.Get<TRules>())));
 
     /// <summary>Runs when the new values are set: checks them further, and changes and names what follows. It saves nothing.</summary>
     public CorrectionRules<T> Then(Func<Correcting<T>, Task<Refusal?>> follow) => With(() => AfterCorrection.Add(follow));

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
@@ -115,6 +116,14 @@ public static class AskedFields
         return Fault(request, released ? "required" : AsksAttribute.Unfit, (asks, value) =>
             released && Beyond(asks, value) is not null ? null : Why(asks, value, today)
         );
+    }
+
+    /// <summary>The limit of an entity's text as a rule, for a way in that has no request of declared fields.</summary>
+    public static Rule<T> Limit<TEntity, T>(string property, RuleClass kind, Func<T, string?> text)
+    {
+        var asks = AsksAttribute.Of(typeof(TEntity), property);
+        var field = char.ToLowerInvariant(property[0]) + property[1..];
+        return new(AsksAttribute.Unfit, kind, $"{asks.Label}不超过{asks.Most}个字", "", it => Beyond(asks, text(it))) { Field = field };
     }
 
     /// <summary>The texts that are too long, each beside its field; null when none is.</summary>

@@ -21,6 +21,10 @@ public static class RuleChecks
     public static Refusal? CheckNow<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) =>
         rules.Select(rule => rule.WhyNow(subject) is { } why && !Skips(db.Context, rule) ? why : null).FirstOrDefault(why => why is not null);
 
+    /// <summary>The refusals of all of them, for a form or a row that shows every fault at once.</summary>
+    public static List<Refusal> CheckEach<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) =>
+        [.. rules.Select(rule => db.CheckNow([rule], subject)).OfType<Refusal>()];
+
     /// <summary>The first broken one of some rules that read no database, whoever asks; null when all hold.</summary>
     public static Rule<T>? FirstBroken<T>(this IEnumerable<Rule<T>> rules, T subject) => rules.FirstOrDefault(rule => rule.WhyNow(subject) is not null);
 

@@ -98,6 +98,13 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
                 Fault(field, message);
     }
 
+    /// <summary>Hands the row back for the rules that it breaks, each in the column of its field.</summary>
+    public void Fault(IEnumerable<Refusal> broken, params (string Field, string Title)[] titles)
+    {
+        foreach (var why in broken)
+            Fault(titles.FirstOrDefault(each => why.Fields?.ContainsKey(each.Field) == true).Title ?? "", why.Message);
+    }
+
     /// <summary>The row with faults and notes by column; field names of forms are turned into columns by <paramref name="titles"/>.</summary>
     /// <param name="titles">Columns by the names of the form's fields.</param>
     /// <param name="take">Prepares the change of a good row.</param>
