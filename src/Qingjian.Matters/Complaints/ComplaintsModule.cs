@@ -17,6 +17,7 @@ internal static class ComplaintsModule
             .AddSingleton<RewardLaw>()
             .AddRuleSheet<RewardSheet>()
             .AddScoped<ReceiveComplaint>()
+            .AddScoped<ComplaintRules>()
             .AddScoped<SealInformant>()
             .AddScoped<IQuestionInformants, QuestionInformants>()
             .AddScoped<SuggestForComplaint>()

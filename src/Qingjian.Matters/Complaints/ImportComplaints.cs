@@ -11,6 +11,7 @@ internal sealed class ImportComplaints(
     MattersDb db,
     IDivisions divisions,
     ReceiveComplaint receive,
+    ComplaintRules rules,
     InformantMasks masks,
     Desk<Complaint> desk,
     LiveSignals live
@@ -97,8 +98,7 @@ internal sealed class ImportComplaints(
             else if (number.Length > 0 && !above.TryAdd((channel, number), row.Place()))
                 cells.Fault(Number, $"这个工单已经登记：{above[(channel, number)]}。");
             var division = cells.County(Division, divisions, db.Caller.Division);
-            if (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-                cells.Fault(Division, "请填写管辖范围内的县（市、区）。");
+
             var place = cells.Check.Of<Complaint>(nameof(Complaint.Place), cells.Optional(Place) ?? divisions.Find(division)?.Name, Place, optional: true);
             cells.Fills(Place, place, "没有填写，只记区县；具体位置见经过。");
             var text = cells.Check.Of<Complaint>(nameof(Complaint.Text), cells.Text(Text), Text);
@@ -110,11 +110,9 @@ internal sealed class ImportComplaints(
             var (received, due) = (Instant(cells, Received, BeijingTime.StartOf), Instant(cells, Due, BeijingTime.EndOf));
             if (cells.Optional(Received) is null)
                 cells.Fills(Received, db.Today, "没有填写，法定期限从导入当天起算。");
-            else if (received > db.Now)
-                cells.Fault(Received, "收到时间不能晚于现在。");
-            if (due < received)
-                cells.Fault(Due, "办理期限早于收到时间，请核对年份和月份。");
-            else if (due < db.Now)
+            var broken = db.CheckEach(rules.All, new(division, received, due, db.Now));
+            cells.Fault(broken, ("division", Division), ("receivedAt", Received), ("outerDueAt", Due));
+            if (due < db.Now && broken.Count == 0)
                 cells.Check.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
             cells.Fills(Received, "导入的时刻", "没有填写，法定期限从导入时起算。");
             var what = new ReceiveComplaint.What(channel, KindOf(cells, Kind), Lasting.Unsaid, place, text, division, "", "")

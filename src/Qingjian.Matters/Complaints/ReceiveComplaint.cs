@@ -62,7 +62,7 @@ internal sealed class ReceiveComplaint(
         var mask = await masks.Of((what.Name, what.Phone), null, what.FileIds, [what.Text, what.Place], stop);
         var bureau = await DeskOf(what.Division, stop);
         var series = bureau?.Division ?? what.Division;
-        var (received, year) = (what.ReceivedAt ?? db.Now, db.Today.Year);
+        var (received, year) = (what.ReceivedAt < db.Now ? what.ReceivedAt.Value : db.Now, db.Today.Year);
         var acceptBy = Last("complaint_accept", BeijingTime.DayOf(received)) ?? received;
         var id = NewId.Make();
         var named = what.Name.Length + what.Phone.Length > 0;

@@ -5,9 +5,6 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>登记举报 that came by telephone, letter, visit or from the platform of 12345. An order of another platform is entered once.</summary>
 internal static class RegisterComplaint
 {
-    // The clock of an office computer may be ahead.
-    private static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(10);
-
     /// <param name="Secret">The informant has asked for secrecy or a reward, so it is never sent to a language model.</param>
     internal sealed record Request(
         [Asks<Complaint>] Channel Channel,
@@ -33,6 +30,7 @@ internal static class RegisterComplaint
         Request request,
         MattersDb db,
         ReceiveComplaint receive,
+        ComplaintRules rules,
         FileStore files,
         InformantMasks masks,
         CancellationToken stop
@@ -42,22 +40,11 @@ internal static class RegisterComplaint
             return fault.ToProblem();
         if (await files.Lacking(request.FileIds, stop) is { } lacking)
             return lacking.ToProblem();
-        if (!request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) || await receive.DeskOf(request.Division, stop) is null)
-            return Refusal.OfField("complaint-elsewhere", "division", "所选区县不在您的管辖范围内。").ToProblem();
-        if (request.ReceivedAt > db.Now + ClockSlack || request.ReceivedAt < db.Now.AddYears(-1))
-            return Refusal
-                .OfField("complaint-received", "receivedAt", "收到时间应在一年以内，不能晚于现在。更早办结的，请用“已办结的信访举报”导入。")
-                .ToProblem();
-        var received = request.ReceivedAt < db.Now ? request.ReceivedAt.Value : db.Now;
-        // An order may be overdue when it comes, but not by half a year.
-        if (request.OuterDueAt < received.AddMonths(-6))
-            return Refusal.OfField("complaint-outer-due", "outerDueAt", "来源平台的期限比收到时间早了半年以上，请核对年份。").ToProblem();
-        var outer = Typed.Text(request.OuterNumber) is { Length: > 0 } number ? number : null;
-        if (
-            outer is not null
-            && await db.Set<Complaint>().FirstOrDefaultAsync(each => each.OuterNumber == outer && each.Channel == request.Channel, stop) is { } known
-        )
-            return Refusal.OfField("complaint-known", "outerNumber", $"这个工单已经登记为{known.Number}。").ToProblem();
+        var outer = Typed.Optional(request.OuterNumber);
+        if (db.CheckNow(rules.All, new(request.Division, request.ReceivedAt ?? db.Now, request.OuterDueAt, db.Now)) is { } broken)
+            return broken.ToProblem();
+        if (await db.Check([rules.Once], (request.Channel, outer, null)) is { } known)
+            return known.ToProblem();
         var made = await receive.Enter(
             new(
                 request.Channel,
@@ -72,7 +59,7 @@ internal static class RegisterComplaint
             {
                 OuterNumber = outer,
                 OuterDueAt = request.OuterDueAt,
-                ReceivedAt = received,
+                ReceivedAt = request.ReceivedAt,
                 Secret = request.Secret,
                 FileIds = request.FileIds ?? [],
             },

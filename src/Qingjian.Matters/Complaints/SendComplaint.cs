@@ -115,6 +115,9 @@ internal static class SendComplaint
         var code = await CountyOf(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, stop);
         if (code is null || await receive.DeskOf(code, stop) is null)
             return NotOurs(code, divisions).ToProblem();
+        var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
+        if (db.CheckNow(new ComplaintRules(db, divisions).All, new(code, db.Now, null, db.Now)) is { } broken)
+            return broken.ToProblem();
         // Whoever chose the county after his telephone said where he is, far from there, has not pointed at the place.
         var pinned = request is { Longitude: { } lon, Latitude: { } lat } && !divisions.IsOutside(code, lon, lat);
         var made = await receive.Enter(

@@ -38,6 +38,7 @@ internal sealed class CorrectComplaint(
         it.Later(one => one.CalledBack).Guarded();
         it.Secret("name", "举报人姓名", 50).Only(Duty.TriageClues).While(IsTyped);
         it.Secret("phone", "举报人电话", 60, phone: true).Only(Duty.TriageClues).While(IsTyped);
+        it.Meets<ComplaintRules>(rules => rules.Stored);
         it.ReliedOn(one => one.RepliedAt is not null, "已经答复举报人");
         it.Then(slip => slip.Get<CorrectComplaint>().Correct(slip));
         it.Withdraws(slip => slip.Get<CorrectComplaint>().Withdraw(slip));
@@ -56,8 +57,7 @@ internal sealed class CorrectComplaint(
         var (one, stop) = (slip.Thing, slip.Work.Stop);
         if (slip.Secrets.Count > 0)
             return await Reseal(slip);
-        if (await Unfit(slip) is { } unfit)
-            return unfit;
+
         if (slip.Changed(nameof(one.EnterpriseId)) && one.EnterpriseId is null)
             slip.Set(each => each.EnterpriseName, null);
         Recount(slip);
@@ -78,27 +78,6 @@ internal sealed class CorrectComplaint(
         if (!slip.IsPreview)
             await after.Run(one, slip.Work);
         return null;
-    }
-
-    private async Task<Refusal?> Unfit(Correcting<Complaint> slip)
-    {
-        var (one, stop) = (slip.Thing, slip.Work.Stop);
-        if (slip.Changed(nameof(one.ReceivedAt)))
-        {
-            var latest = one.AcceptedAt ?? one.RepliedAt ?? db.Now;
-            if (one.ReceivedAt > latest || one.ReceivedAt < latest.AddYears(-1))
-                return Refusal.OfField("complaint-received", "receivedAt", "收到时间不能晚于现在和受理时间，也不能比它们早一年以上。");
-        }
-        if (slip.Changed(nameof(one.OuterDueAt)) && one.OuterDueAt < one.ReceivedAt.AddMonths(-6))
-            return Refusal.OfField("complaint-outer-due", "outerDueAt", "来源平台的期限比收到时间早了半年以上，请核对年份。");
-        if (slip.Changed(nameof(one.Division)) && await receive.DeskOf(one.Division, stop) is null)
-            return Refusal.OfField("complaint-elsewhere", "division", "所选区县不在您的管辖范围内。");
-        if (one.OuterNumber is null || !slip.Changed(nameof(one.OuterNumber), nameof(one.Channel)))
-            return null;
-        var same = db.Set<Complaint>().Where(each => each.OuterNumber == one.OuterNumber && each.Channel == one.Channel && each.Id != one.Id);
-        return await same.Select(each => each.Number).FirstOrDefaultAsync(stop) is { } known
-            ? Refusal.OfField("complaint-known", "outerNumber", $"这个工单已经登记为{known}。重复登记的请撤回一件。")
-            : null;
     }
 
     private void Recount(Correcting<Complaint> slip)

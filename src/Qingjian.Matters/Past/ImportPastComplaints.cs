@@ -130,8 +130,8 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
         if (reply.Length == 0)
             cells.Fault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
         var (closed, due) = (Reader.Day(cells, Closed, after: (Received, day)), cells.Day(Due));
-        if (due < day)
-            cells.Fault(Due, "办理期限早于收到日期，请核对年份和月份。");
+        var days = new ComplaintRules.Entry(party.Division, Start(day), Start(due), Db.Now);
+        cells.Fault(Db.CheckEach(ComplaintRules.Days, days), ("receivedAt", Received), ("outerDueAt", Due));
         var (state, proved, rating) = (
             cells.Choice(Ending, Endings, ComplaintState.Replied),
             cells.Choice(Proved, Truths, null),
@@ -174,7 +174,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
                 EnterpriseName = party.Source?.Name ?? (party.Name.Length > 0 ? party.Name : null),
                 Proved = proved,
                 Reply = reply,
-                RepliedAt = closed is { } told ? BeijingTime.StartOf(told) : null,
+                RepliedAt = Start(closed),
                 // Without the day of the reply it would count as overdue.
                 DueAt = closed is not null && due is { } last ? BeijingTime.EndOf(last) : null,
                 Satisfaction = rating,
@@ -182,6 +182,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             return (SealInformant.Texts(Db, complaint, mask), complaint.Number);
         }) { Name = party.Name.Length > 0 ? party.Name : mask.Hide(place), Masked = masked };
 
+        static DateTimeOffset? Start(DateOnly? day) => day is { } known ? BeijingTime.StartOf(known) : null;
         string Said(string property, string title) => cells.Check.Of<Complaint>(property, cells.Text(title), title, optional: true);
     }
 }
