@@ -25,6 +25,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         it.Later(one => one.Demand);
         it.Later(one => one.MendBy).While(one => ProblemLife.Open.Contains(one.State));
         it.Later(one => one.Mending).While(one => one.EnterpriseId is null || one.FollowedIn is not null);
+        it.Meets<ProblemRules>(rules => rules.Stored);
         it.ReliedOn(one => one.State != ProblemState.Listed, "问题已经交办");
         it.Then(slip => slip.Get<CorrectProblem>().Correct(slip));
         it.Withdraws(Withdraw);
@@ -45,8 +46,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
     private async Task<Refusal?> Correct(Correcting<Problem> slip)
     {
         var (one, work) = (slip.Thing, slip.Work);
-        if (slip.Changed(nameof(one.FoundOn), nameof(one.MendBy)) && one.MendBy < one.FoundOn)
-            return Refusal.OfField("problem-due", "mendBy", "整改期限早于发现日期，请核对。");
+
         if (slip.Changed(nameof(one.EnterpriseId)) && one.EnterpriseId is null)
         {
             if (one.Owner == one.Target)

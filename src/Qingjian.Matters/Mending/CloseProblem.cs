@@ -5,8 +5,12 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
 {
     internal sealed record Request(long Version, [Asks("验收意见", Most = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IAsk;
 
-    public override Task<Refusal?> Not(Problem thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.MendedBy) ? Refusal.Of("problem-own", "提交整改的人不能自己验收，请由另一人销号。") : null);
+    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    [
+        new("problem-own", WhoActs, "不由提交整改的人验收", "", it => it.Work.Caller.Is(it.Problem.MendedBy), "提交整改的人不能自己验收，请由另一人销号。"),
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {

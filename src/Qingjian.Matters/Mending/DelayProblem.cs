@@ -11,13 +11,27 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
 
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.DelayUntil is null);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) =>
-        Task.FromResult(thing.DelayUntil is null ? null : Refusal.Of("problem-delay-open", "已经有一份延期申请在等待审批。"));
+    private static readonly Rule<Problem>[] Rules =
+    [
+        new("problem-delay-open", Lawful, "没有等待审批的延期申请", "", it => it.DelayUntil is not null, "已经有一份延期申请在等待审批。"),
+    ];
+
+    private static readonly Rule<(DateOnly? Now, DateOnly Until)>[] RequestRules =
+    [
+        new("problem-due", Lawful, "延期后的期限晚于现在的期限", "", it =>
+            it.Until <= it.Now ? $"请选择现在的期限（{PaperWords.Of(it.Now.Value)}）以后的日期。" : null
+        )
+        {
+            Field = "until",
+        },
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, thing);
 
     public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        if (ask.Until <= thing.MendBy)
-            return Task.FromResult<Refusal?>(Refusal.OfField("problem-due", "until", $"请选择现在的期限（{PaperWords.Of(thing.MendBy.Value)}）以后的日期。"));
+        if (work.CheckNow(RequestRules, (thing.MendBy, ask.Until)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         (thing.DelayUntil, thing.DelayReason, thing.DelayAskedBy, thing.DelayAskedAt) = (ask.Until, ask.Reason.Trim(), work.Caller.PersonId, work.Now);
         work.Say($"申请延期至{PaperWords.Of(ask.Until)}");
         return Task.FromResult<Refusal?>(null);
@@ -32,12 +46,16 @@ internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
 {
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.DelayUntil is not null);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) =>
-        Task.FromResult(
-            thing.DelayUntil is null ? Refusal.Of("problem-no-delay", "这个问题没有等待审批的延期申请。")
-            : work.Caller.Is(thing.DelayAskedBy) ? Refusal.Of("problem-own", "申请延期的人不能自己审批，请由另一位负责人审批。")
-            : thing.NotHis(work)
-        );
+    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    [
+        new("problem-no-delay", Lawful, "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "这个问题没有等待审批的延期申请。"),
+        new("problem-own", WhoActs, "不由申请延期的人审批", "", it =>
+            it.Work.Caller.Is(it.Problem.DelayAskedBy) ? "申请延期的人不能自己审批，请由另一位负责人审批。" : null
+        ),
+        ProblemRules.ByAssigner,
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
 }
 
 /// <summary>同意延期, with a notice to whoever mends it.</summary>

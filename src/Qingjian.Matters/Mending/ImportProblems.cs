@@ -17,6 +17,18 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
         Demand = "整改要求",
         MendBy = "整改期限";
 
+    private static readonly (string, string)[] Titles =
+    [
+        ("matter", Matter),
+        ("target", Target),
+        ("division", Division),
+        ("place", Place),
+        ("foundOn", Found),
+        ("owner", Owner),
+        ("demand", Demand),
+        ("mendBy", MendBy),
+    ];
+
     public static readonly IReadOnlyList<string> SourceNames = [.. Enum.GetValues<ProblemSource>().Select(source => source.InChinese())];
     public static readonly (string, ProblemSource)[] Sources =
     [
@@ -50,7 +62,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
     {
-        var (owners, book, today) = (await sources.Owners(stop), await units.Book(stop), db.Today);
+        var (owners, book, today, rules) = (await sources.Owners(stop), await units.Book(stop), db.Today, new ProblemRules(db, divisions).All);
         var stored = await db.Set<Problem>()
             .Select(each => new
             {
@@ -72,25 +84,16 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
         {
             var cells = new Cells(columns, row);
             var (matter, source, found) = (cells.Text(Matter), cells.Choice(Source, Sources, ProblemSource.Superior), cells.Day(Found) ?? today);
-            if (matter.Length is 0 or > 2000)
-                cells.Fault(Matter, matter.Length == 0 ? "请填写问题。" : "问题不超过2000个字。");
-            if (found > today)
-                cells.Fault(Found, "发现日期不能晚于今天。");
-            var firm = cells.Text(Owners.EnterpriseTitle).Length > 0 ? owners.Enterprise(cells) : null;
+            var registered = cells.Text(Owners.EnterpriseTitle).Length > 0;
+            var firm = registered ? owners.Enterprise(cells) : null;
             var division = firm?.Division ?? cells.County(Division, divisions, db.Caller.Division);
-            if (cells.Text(Owners.EnterpriseTitle).Length == 0 && cells.Text(Target).Length == 0)
-                cells.Fault(Target, "请填写企业，或者对象。");
-            if (
-                cells.Text(Owners.EnterpriseTitle).Length == 0
-                && (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            )
-                cells.Fault(Division, "请填写管辖范围内的县（市、区）。");
             var (owner, due) = (cells.Optional(Owner), cells.Day(MendBy));
+            var entry = new ProblemRules.Entry(registered ? null : cells.Text(Target), division, matter, cells.Text(Place), cells.Day(Found));
+            var broken = db.CheckEach(rules, entry with { Order = (owner, cells.Text(Demand), due) });
+            cells.Fault(broken, Titles);
             if (owner is null != due is null)
                 cells.Fault(owner is null ? Owner : MendBy, "责任单位和整改期限要一起填写。");
-            if (due < found && cells.Optional(Found) is not null)
-                cells.Fault(MendBy, "整改期限早于发现日期，请核对年份和月份。");
-            else if (due < today)
+            if (due < today && broken.Count == 0)
                 cells.Check.Note(MendBy, "期限已经过去，导入后会建议督办。");
             var unit = book.Find(owner, division);
             if (unit is not null && unit.Name != owner)

@@ -58,6 +58,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         ISources sources,
         IDivisions divisions,
         ListProblem list,
+        ProblemRules rules,
         Desk<Problem> desk,
         CancellationToken stop
     )
@@ -67,15 +68,12 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
-        if (firm is null && Typed.Text(request.Target).Length == 0)
-            return Refusal.OfField("problem-target", "target", "请选择企业，或者写明对象。").ToProblem();
-        var division = firm?.Division ?? request.Division ?? "";
-        if (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("problem-division", "division", "请选择管辖范围内的区县。").ToProblem();
-        var today = db.Today;
+        var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? Typed.Text(request.Target) : null);
+        if (db.CheckNow(rules.All, new(target, division, request.Matter, request.Place, request.FoundOn)) is { } broken)
+            return broken.ToProblem();
         var place = Typed.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
         var problem = await list.Make(
-            new(request.Source, division, firm?.Id, firm?.Name ?? Typed.Text(request.Target), place, request.Matter.Trim(), request.FoundOn ?? today)
+            new(request.Source, division, firm?.Id, firm?.Name ?? target!, place, request.Matter.Trim(), request.FoundOn ?? db.Today)
             {
                 BeforeIds = request.BeforeIds ?? [],
             },

@@ -12,6 +12,7 @@ internal static class MendingModule
             .AddRows(Map)
             .AddSingleton<ProblemLaw>()
             .AddScoped<ListProblem>()
+            .AddScoped<ProblemRules>()
             .AddScoped<IConduct, ProblemConduct>()
             .AddScoped<IDataset, ProblemSet>()
             .AddScoped<IImportKind, ImportProblems>()

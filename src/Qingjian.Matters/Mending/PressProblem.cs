@@ -10,7 +10,7 @@ internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
 
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => Task.FromResult(thing.NotLate(work) ?? thing.NotHis(work));
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(ProblemRules.Pressing, (thing, work));
 
     public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
@@ -35,14 +35,19 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
         [Asks("约谈事项", Most = 1000)] string Topic
     ) : IAsk;
 
+    private static readonly Rule<(DateTimeOffset At, DateTimeOffset Now)>[] RequestRules =
+    [
+        new("problem-talk", Lawful, "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
+    ];
+
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => Task.FromResult(thing.NotLate(work) ?? thing.NotHis(work));
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(ProblemRules.Pressing, (thing, work));
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        if (ask.At < work.Now)
-            return Refusal.OfField("problem-talk", "at", "约谈时间已经过去，请改正。");
+        if (work.CheckNow(RequestRules, (ask.At, work.Now)) is { } why)
+            return why;
         thing.PressedOn = BeijingTime.DayOf(ask.At);
         return await work.Say($"通知约谈{thing.Owner}")
             .Because(thing.Lateness(work))
@@ -71,7 +76,7 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
         [Asks("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
     ) : IAsk;
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => Task.FromResult(thing.NotHis(work));
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check([ProblemRules.ByAssigner], (thing, work));
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
@@ -128,8 +133,13 @@ internal sealed class DeclineStep : ActOn<Problem, Reasoned>
 {
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.Proposal() is not null);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) =>
-        Task.FromResult(thing.Proposal() is null ? Refusal.Of("problem-no-proposal", "这个问题没有等待签发的建议。") : thing.NotHis(work));
+    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    [
+        new("problem-no-proposal", Lawful, "有等待签发的建议", "", it => it.Problem.Proposal() is null, "这个问题没有等待签发的建议。"),
+        ProblemRules.ByAssigner,
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work)
     {
@@ -154,13 +164,4 @@ internal sealed class RouteProblem : ActOn<Problem, NamedUnit>
 internal static class Pressing
 {
     public static string Lateness(this Problem problem, Work work) => $"超过整改期限{work.Today.DayNumber - problem.MendBy!.Value.DayNumber}天";
-
-    public static Refusal? NotLate(this Problem problem, Work work) =>
-        problem.MendBy < work.Today ? null : Refusal.Of("problem-not-late", "还没有超过整改期限。");
-
-    /// <summary>A county does not decide on what the city handed to it.</summary>
-    public static Refusal? NotHis(this Problem problem, Work work) =>
-        problem.AssignedIn?.StartsWith(work.Caller.Division, StringComparison.Ordinal) == false
-            ? Refusal.OfCaller("problem-above", "这个问题是上级交办的，由交办的单位决定。")
-            : null;
 }

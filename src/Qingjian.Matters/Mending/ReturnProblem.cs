@@ -11,13 +11,24 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
             DateOnly? MendBy = null
     ) : IAsk, IReasoned;
 
+    private static readonly Rule<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>[] Rules =
+    [
+        ProblemRules
+            .ByAssigner.For<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>(it => (it.Problem, it.Work))
+            .When(it => it.Demand != it.Problem.Demand || it.Last != it.Problem.MendBy),
+        new("problem-own", WhoActs, "不由提交整改的人延长期限", "", it =>
+            it.Last > it.Problem.MendBy && it.Work.Caller.Is(it.Problem.MendedBy) ? "提交整改的人不能自己延长期限，请由另一位负责人退回。" : null
+        )
+        {
+            Field = "mendBy",
+        },
+    ];
+
     public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
         var (demand, last) = (string.IsNullOrWhiteSpace(ask.Demand) ? thing.Demand : ask.Demand.Trim(), ask.MendBy ?? thing.MendBy);
-        if ((demand != thing.Demand || last != thing.MendBy) && thing.NotHis(work) is { } above)
-            return Task.FromResult<Refusal?>(above);
-        if (last > thing.MendBy && work.Caller.Is(thing.MendedBy))
-            return Task.FromResult<Refusal?>(Refusal.OfField("problem-own", "mendBy", "提交整改的人不能自己延长期限，请由另一位负责人退回。"));
+        if (work.CheckNow(Rules, (thing, work, demand, last)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         var until = last is { } day && day != thing.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";
         work.Say($"退回整改{until}{(demand == thing.Demand ? "" : $"，整改要求改为：{demand}")}");
         (thing.Demand, thing.MendBy) = (demand, last);

@@ -82,8 +82,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
             cells.Fault(State, "请填写状态，或者销号日期。");
         else if (closed is not null && state != ProblemState.Closed)
             cells.Fault(State, "有销号日期，状态却不是已销号，请核对。");
-        if (due < day)
-            cells.Fault(MendBy, "整改期限早于发现日期，请核对年份和月份。");
+        cells.Fault(Db.CheckEach([ProblemRules.DueAfterFinding], (day, due)), ("mendBy", MendBy));
         if (state is not (null or ProblemState.Listed or ProblemState.Closed) && (owner is null || due is null))
             cells.Fault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
         else if (state is { } open && ProblemLife.Open.Contains(open) && due < Db.Today)
