@@ -31,10 +31,15 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
             ? await originals.Answer("complaint", id, one.Number, fileId, stop)
             : Problems.NotFound();
 
-    public override async Task<Refusal?> Not(Complaint thing, Work work) =>
-        !thing.Named && !await db.HasSealed(thing.Id, work.Stop) ? Refusal.Of("informant-none", "本系统没有登记举报人的姓名和电话。")
-        : await db.Investigates(thing.ClueId, work.Stop) ? LookAtReporter.Investigator
-        : null;
+    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+        [
+            new("informant-none", Lawful, "登记了举报人", "", async it =>
+                it.Complaint.Named || await db.HasSealed(it.Complaint.Id, it.Work.Stop) ? null : "本系统没有登记举报人的姓名和电话。"
+            ),
+            LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Stop)),
+        ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
     {

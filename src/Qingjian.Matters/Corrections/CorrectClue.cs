@@ -33,6 +33,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         it.Later(clue => clue.Opinion).Guarded().Only(Duty.TriageClues).While(clue => clue.State != ClueState.Inspecting);
         it.Later(clue => clue.Reply).Guarded().Only(Duty.ReadClues);
         it.Later(clue => clue.TransferOutcome).Only(Duty.ReadClues);
+        it.Meets<ClueRules>((rules, clue) => rules.Stored(clue));
         it.ReliedOn(clue => clue.FindingsAt is not null, "线索已经核查");
         it.Then(slip => slip.Get<CorrectClue>().Correct(slip));
         it.Withdraws(slip => slip.Get<CorrectClue>().Withdraw(slip));
@@ -81,11 +82,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         if (slip.Changed(nameof(clue.SourceCode)))
             slip.Set(each => each.SourceSubcode, null);
         if (slip.Changed(nameof(clue.FoundAt)))
-        {
-            if (clue.FoundAt > clue.RegisteredAt)
-                return Refusal.OfField("clue-incomplete", "foundAt", "发现时间不能晚于登记时间。");
             Recount(slip);
-        }
         var moves = slip.Changed(nameof(clue.EnterpriseId), nameof(clue.Division));
         if (moves && await Fixed(clue, stop) is { } why)
             return Refusal.OfField("correction-visited", "enterpriseId", $"这条线索{why}，不能再改对象。请先撤回任务，或者另行登记线索。");

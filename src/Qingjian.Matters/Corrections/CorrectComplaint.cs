@@ -38,7 +38,7 @@ internal sealed class CorrectComplaint(
         it.Later(one => one.CalledBack).Guarded();
         it.Secret("name", "举报人姓名", 50).Only(Duty.TriageClues).While(IsTyped);
         it.Secret("phone", "举报人电话", 60, phone: true).Only(Duty.TriageClues).While(IsTyped);
-        it.Meets<ComplaintRules>(rules => rules.Stored);
+        it.Meets<ComplaintRules>((rules, _) => rules.Stored);
         it.ReliedOn(one => one.RepliedAt is not null, "已经答复举报人");
         it.Then(slip => slip.Get<CorrectComplaint>().Correct(slip));
         it.Withdraws(slip => slip.Get<CorrectComplaint>().Withdraw(slip));

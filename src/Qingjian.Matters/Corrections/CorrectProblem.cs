@@ -25,7 +25,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         it.Later(one => one.Demand);
         it.Later(one => one.MendBy).While(one => ProblemLife.Open.Contains(one.State));
         it.Later(one => one.Mending).While(one => one.EnterpriseId is null || one.FollowedIn is not null);
-        it.Meets<ProblemRules>(rules => rules.Stored);
+        it.Meets<ProblemRules>((rules, _) => rules.Stored);
         it.ReliedOn(one => one.State != ProblemState.Listed, "问题已经交办");
         it.Then(slip => slip.Get<CorrectProblem>().Correct(slip));
         it.Withdraws(Withdraw);

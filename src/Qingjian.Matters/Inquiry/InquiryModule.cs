@@ -29,6 +29,7 @@ internal static class InquiryModule
         services.AddScoped<IDataset, InspectionSet>().AddScoped<IDataset, ClueSet>();
         services.AddScoped<IReportable, ReportableInspections>();
         services
+            .AddScoped<ClueRules>()
             .AddLife<MattersDb, Clue>(ClueLife.Table)
             .AddLife<MattersDb, FieldTask>(TaskLife.Table)
             .AddLife<MattersDb, Inspection>(InspectionLife.Table)

@@ -88,7 +88,4 @@ internal static class ClueLife
         .House<FileClue, FilingDecision>("file", "立案", From(Verified, Inspecting, Confirmed).To(Filed))
         .House<PunishOnSpot, PunishOnSpot.Decided>("punish-on-spot", "当场处罚", From(Verified, Inspecting, Confirmed).To(Punished))
         .House<RefuseClue, FilingDecision>("refuse-filing", "不予立案", From(Verified, Inspecting, Confirmed, Unfounded).To(NotFiled));
-
-    /// <summary>Why the clue itself is not to be moved while its case is being decided.</summary>
-    public static Refusal? InCase(this Clue clue) => clue.CaseId is null ? null : Refusal.Of("already-filed", "这条线索已经提请立案，请在案件中办理。");
 }

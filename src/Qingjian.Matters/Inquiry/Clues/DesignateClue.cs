@@ -18,13 +18,18 @@ internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, Designa
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.Dispute is { Outcome: null });
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(
-            thing.Dispute is not { Outcome: null } dispute ? Refusal.Of("dispute-none", "没有等待指定的管辖争议。")
-            : dispute.ArbiterDivision?.StartsWith(work.Caller.Division, StringComparison.Ordinal) == false
-                ? Refusal.Of("dispute-party", $"由{dispute.Arbiter}指定，请等待它的决定。")
-            : thing.InCase()
-        );
+    private static readonly Rule<(Clue Clue, Work Work)>[] Rules =
+    [
+        new("dispute-none", Lawful, "有等待指定的管辖争议", "", it => it.Clue.Dispute is not { Outcome: null }, "没有等待指定的管辖争议。"),
+        new("dispute-party", WhoActs, "由报请的机关指定", "", it =>
+            it.Clue.Dispute!.ArbiterDivision?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false
+                ? $"由{it.Clue.Dispute.Arbiter}指定，请等待它的决定。"
+                : null
+        ),
+        ClueRules.NotInCase.For<(Clue Clue, Work Work)>(it => it.Clue),
+    ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

@@ -12,7 +12,7 @@ internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissCl
         [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => Task.FromResult(thing.InCase());
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

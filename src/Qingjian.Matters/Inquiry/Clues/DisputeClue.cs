@@ -20,12 +20,16 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing is { Dispute: null, TransferReceivedOn: null });
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(
-            thing.InCase()
-                ?? (thing.TransferReceivedOn is null ? null : Refusal.Of("dispute-received", $"{thing.TransferredTo}已经签收；它不接受的，由它报请指定管辖。"))
-                ?? (thing.Dispute is { } known ? Refusal.Of("dispute-known", $"已经报请{known.Arbiter}指定管辖，不能再次报请。") : null)
-        );
+    private static readonly Rule<Clue>[] Rules =
+    [
+        ClueRules.NotInCase,
+        new("dispute-received", Lawful, "对方还没有签收", "", it =>
+            it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收；它不接受的，由它报请指定管辖。"
+        ),
+        new("dispute-known", Lawful, "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
+    ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

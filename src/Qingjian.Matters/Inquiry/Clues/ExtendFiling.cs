@@ -5,11 +5,18 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>延长立案期限: once, with the head's approval, before the time is over (办法30 art 18).</summary>
 internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolders holders) : ActOn<Clue, Reasoned>
 {
-    public override async Task<Refusal?> Not(Clue thing, Work work) =>
-        thing.FilingExtended
-            ? Refusal.Of("filing-extended-already", "立案期限已经延长过一次，依法不能再延长。")
-            : clock.NoExtension(thing.FilingFrom, work.Today)
-                ?? (thing.IsHandledBy(work.Caller) ? await holders.LeaveToAnother(Duty.ApproveFiling, thing.Division, work) : null);
+    private Rule<(Clue Clue, Work Work)>[] Rules =>
+        [
+            new("filing-extended-already", Lawful, "立案期限只延长一次", "生态环境行政处罚办法第十八条", it =>
+                it.Clue.FilingExtended ? "立案期限已经延长过一次，依法不能再延长。" : null
+            ),
+            new("extension-late", Lawful, "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.NoExtension(it.Clue.FilingFrom, it.Work.Today)),
+            new("own-approval", WhoActs, "有另一位局领导的，不由经办人自己批准", "", async it =>
+                it.Clue.IsHandledBy(it.Work.Caller) ? await holders.LeaveToAnother(Duty.ApproveFiling, it.Clue.Division, it.Work) : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Clue thing, Reasoned ask, Work work)
     {

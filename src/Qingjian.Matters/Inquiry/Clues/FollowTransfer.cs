@@ -9,13 +9,24 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
         [Asks("签收人或者回执文号", Most = 100)] string By
     ) : IAsk;
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(thing.TransferReceivedOn is null ? null : Refusal.Of("transfer-received", $"{thing.TransferredTo}已经签收。"));
+    private static readonly Rule<Clue>[] Rules =
+    [
+        new("transfer-received", Lawful, "还没有登记签收", "", it => it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收。"),
+    ];
+
+    public static readonly Rule<(Clue Clue, DateOnly? On)> AfterTransfer = new("transfer-day", Lawful, "签收不早于移送", "", it =>
+        it.On < it.Clue.FilingDone ? "签收日期在移送之后、今天以前。" : null
+    )
+    {
+        Field = "on",
+    };
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 
     public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
-        if (ask.On < thing.FilingDone)
-            return Task.FromResult<Refusal?>(Refusal.OfField("transfer-day", "on", "签收日期在移送之后、今天以前。"));
+        if (work.CheckNow([AfterTransfer], (thing, ask.On)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         thing.TransferReceivedOn = ask.On;
         work.Say($"{thing.TransferredTo}签收：{ask.By.Trim()}");
         return Task.FromResult<Refusal?>(null);
@@ -27,8 +38,12 @@ internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
 {
     internal sealed record Request(long Version, [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome))] string Outcome) : IAsk;
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(thing.TransferOutcome is null ? null : Refusal.Of("transfer-ended", "办理结果已经登记。"));
+    private static readonly Rule<Clue>[] Rules =
+    [
+        new("transfer-ended", Lawful, "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。"),
+    ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 
     public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

@@ -5,7 +5,10 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>查看举报人 of a clue that was entered with him in its text: for a stated purpose, on the time line for good.</summary>
 internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
 {
-    public static readonly Refusal Investigator = Refusal.Of("informant-investigator", "承办该事项的执法人员不能查看举报人。");
+    public static Rule<(string? ClueId, CancellationToken Stop)> NotInvestigator(MattersDb db) =>
+        new("informant-investigator", WhoActs, "不由承办该事项的执法人员查看", "生态环境法典第一百四十六条", async it =>
+            await db.Investigates(it.ClueId, it.Stop) ? "承办该事项的执法人员不能查看举报人。" : null
+        );
 
     internal sealed record Opened(IReadOnlyList<OriginalWords> Words);
 
@@ -31,10 +34,15 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
             ? TypedResults.Ok(done.Work.Born.OfType<Opened>().Single())
             : problem;
 
-    public override async Task<Refusal?> Not(Clue thing, Work work) =>
-        !await db.HasSealed(thing.Id, work.Stop) ? Refusal.Of("informant-none", "这条线索没有隐去的内容。来自举报件的，请在举报件上查看举报人。")
-        : await db.Investigates(thing.Id, work.Stop) ? Investigator
-        : null;
+    private Rule<(string? ClueId, CancellationToken Stop)>[] Rules =>
+        [
+            new("informant-none", Lawful, "线索有隐去的内容", "", async it =>
+                await db.HasSealed(it.ClueId!, it.Stop) ? null : "这条线索没有隐去的内容。来自举报件的，请在举报件上查看举报人。"
+            ),
+            NotInvestigator(db),
+        ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing.Id, work.Stop));
 
     public override async Task<Refusal?> Do(Clue thing, Reasoned ask, Work work)
     {

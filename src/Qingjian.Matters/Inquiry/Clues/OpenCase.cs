@@ -7,7 +7,7 @@ internal sealed class OpenCase : ActOn<Clue, OpenCase.Into>
     internal sealed record Into(Func<Clue, Work, Task<Outcome<string>>> Begin);
 
     public override Refusal? Closed(Clue thing) =>
-        thing.InCase()
+        ClueRules.NotInCase.WhyNow(thing)
         ?? Refusal.Of(
             "clue-state",
             thing.State == ClueState.Registered
@@ -15,7 +15,7 @@ internal sealed class OpenCase : ActOn<Clue, OpenCase.Into>
                 : $"线索现在是“{thing.State.InChinese()}”，不能提请立案。"
         );
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => Task.FromResult(thing.InCase());
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
 
     public override async Task<Refusal?> Do(Clue thing, Into ask, Work work)
     {

@@ -8,7 +8,7 @@ internal sealed class PunishOnSpot : ActOn<Clue, PunishOnSpot.Decided>
     /// <param name="Path">Its page.</param>
     internal sealed record Decided(string Id, string Number, string Path);
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => Task.FromResult(thing.InCase());
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
 
     public override Task<Refusal?> Do(Clue thing, Decided ask, Work work)
     {

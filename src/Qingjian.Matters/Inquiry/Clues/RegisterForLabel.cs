@@ -23,8 +23,7 @@ internal static class RegisterForLabel
         Request request,
         MattersDb db,
         ISources sources,
-        IDivisions divisions,
-        InquiryLaw law,
+        ClueRules rules,
         EnterClue entry,
         CancellationToken stop
     )
@@ -41,7 +40,7 @@ internal static class RegisterForLabel
                         : $"带这个标签的在产企业有{found.Count}家，一次最多{Most}家，请用条件更窄的标签。"
                 )
                 .ToProblem();
-        var known = law.Sources(db.Today);
+
         var clues = new List<NewClue>();
         foreach (var source in found)
         {
@@ -58,7 +57,7 @@ internal static class RegisterForLabel
                 request.Content,
                 null
             );
-            if (!RegisterClue.Decide(one, source, null, known, divisions, db.Caller, db.Now).Try(out var what, out var why))
+            if (!RegisterClue.Decide(one, source, null, rules, db).Try(out var what, out var why))
                 return why.ToProblem();
             clues.Add(what);
         }

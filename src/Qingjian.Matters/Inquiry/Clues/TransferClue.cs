@@ -15,18 +15,17 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(
-            thing.InCase()
-                ?? (
-                    thing is { SourceCode: "dept_transfer", SourceSubcode: not "third_party" }
-                        ? Refusal.Of(
-                            "transferred-already",
-                            "这条线索是其他机关移送来的，不得再自行移送；认为不属于本机关管辖的，请报共同的上一级生态环境主管部门指定管辖。"
-                        )
-                        : null
-                )
-        );
+    private static readonly Rule<Clue>[] Rules =
+    [
+        ClueRules.NotInCase,
+        new("transferred-already", Lawful, "不是其他机关移送来的线索", "", it =>
+            it is { SourceCode: "dept_transfer", SourceSubcode: not "third_party" }
+                ? "这条线索是其他机关移送来的，不得再自行移送；认为不属于本机关管辖的，请报共同的上一级生态环境主管部门指定管辖。"
+                : null
+        ),
+    ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

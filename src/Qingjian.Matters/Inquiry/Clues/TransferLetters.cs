@@ -10,11 +10,17 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.TransferOutcome is null);
 
-    public override async Task<Refusal?> Not(Clue thing, Work work) =>
-        thing.TransferOutcome is not null ? Refusal.Of("transfer-ended", "对方已经反馈办理结果，不能再改送。")
-        : await Theirs(thing).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, work.Stop)
-            ? Refusal.Of("transfer-begun", $"{thing.TransferredTo}已经开始办理，不能改送；对管辖有争议的，请报请指定管辖。")
-        : null;
+    private Rule<(Clue Clue, Work Work)>[] Rules =>
+        [
+            new("transfer-ended", Lawful, "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
+            new("transfer-begun", Lawful, "对方还没有开始办理", "", async it =>
+                await Theirs(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Stop)
+                    ? $"{it.Clue.TransferredTo}已经开始办理，不能改送；对管辖有争议的，请报请指定管辖。"
+                    : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
@@ -61,11 +67,20 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.TransferReceivedOn is not null);
 
+    private static readonly Rule<(Clue Clue, DateOnly? On, string? Outcome)>[] Rules =
+    [
+        ReceiptOfClue.AfterTransfer.For<(Clue Clue, DateOnly? On, string? Outcome)>(it => (it.Clue, it.On)) with
+        {
+            Field = "receivedOn",
+        },
+        new("transfer-day", Lawful, "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
+    ];
+
     public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
         var outcome = Typed.Text(ask.Outcome) is { Length: > 0 } text ? text : null;
-        if (ask.ReceivedOn < thing.FilingDone || (ask.ReceivedOn is null && outcome is not null))
-            return Task.FromResult<Refusal?>(Refusal.OfField("transfer-day", "receivedOn", "签收日期在移送之后、今天以前；有办理结果的必须填写。"));
+        if (work.CheckNow(Rules, (thing, ask.ReceivedOn, outcome)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         var changes = LetterChanges.Of(("签收日期", thing.TransferReceivedOn, ask.ReceivedOn), ("办理结果", thing.TransferOutcome, outcome));
         (thing.TransferReceivedOn, thing.TransferOutcome) = (ask.ReceivedOn, outcome);
         work.Because($"{changes}。{ask.Reason.Trim()}");
@@ -87,16 +102,23 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(IsFromOutside(thing));
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(IsFromOutside(thing) ? null : Refusal.Of("transfer-no-letter", "只有外部门移送来的线索需要登记来函。"));
+    private static readonly Rule<Clue>[] Rules =
+    [
+        new("transfer-no-letter", Lawful, "是外部门移送来的线索", "", it => !IsFromOutside(it), "只有外部门移送来的线索需要登记来函。"),
+    ];
+
+    private static readonly Rule<Request>[] RequestRules =
+    [
+        new("transfer-day", Lawful, "答复期限不早于签收", "", it => it.AnswerBy < it.ReceivedOn, "答复期限不能早于签收日期。") { Field = "answerBy" },
+    ];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
         var book = await units.Book(work.Stop);
-        if (book.Unknown("from", ask.From, thing.Division, work) is { } unknown)
-            return unknown;
-        if (ask.AnswerBy < ask.ReceivedOn)
-            return Refusal.OfField("transfer-day", "answerBy", "答复期限不能早于签收日期。");
+        if ((book.Unknown("from", ask.From, thing.Division, work) ?? work.CheckNow(RequestRules, ask)) is { } why)
+            return why;
         var from = book.Find(ask.From, thing.Division)?.Name ?? Typed.Line(ask.From);
         var number = Typed.Line(ask.Number) is { Length: > 0 } text ? text : null;
         var due = ask.AnswerBy ?? (law.Steps(work.Today).Body.TransferOutcomeDays is { } days ? ask.ReceivedOn.AddDays(days) : null);
@@ -131,8 +153,9 @@ internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing is { SentBy: not null, CameFrom: null });
 
-    public override Task<Refusal?> Not(Clue thing, Work work) =>
-        Task.FromResult(thing.SentBy is null ? Refusal.Of("transfer-no-letter", "请先登记来函。") : null);
+    private static readonly Rule<Clue>[] Rules = [new("transfer-no-letter", Lawful, "已经登记来函", "", it => it.SentBy is null, "请先登记来函。")];
+
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

@@ -23,7 +23,7 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(stop));
     }
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => Task.FromResult(thing.InCase());
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {

@@ -105,7 +105,8 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> Meets(Rule<T>[] rules) => With(() => RuleLists.Add(_ => rules));
 
     /// <summary>The same where a class that is made of services has the list.</summary>
-    public CorrectionRules<T> Meets<TRules>(Func<TRules, IEnumerable<Rule<T>>> rules) => With(() => RuleLists.Add(slip => rules(slip.Get<TRules>())));
+    public CorrectionRules<T> Meets<TRules>(Func<TRules, T, IEnumerable<Rule<T>>> rules) =>
+        With(() => RuleLists.Add(slip => rules(slip.Get<TRules>(), slip.Thing)));
 
     /// <summary>Runs when the new values are set: checks them further, and changes and names what follows. It saves nothing.</summary>
     public CorrectionRules<T> Then(Func<Correcting<T>, Task<Refusal?>> follow) => With(() => AfterCorrection.Add(follow));

@@ -1,0 +1,52 @@
+namespace Qingjian.Matters.Inquiry.Clues;
+
+/// <summary>What a clue has to meet, whether it is typed in, found on a round or corrected; and the rule that most of its acts share.</summary>
+internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisions)
+{
+    public const string Incomplete = "clue-incomplete";
+
+    public static readonly Rule<Clue> NotInCase = new("already-filed", Lawful, "还没有提请立案", "", it =>
+        it.CaseId is null ? null : "这条线索已经提请立案，请在案件中办理。"
+    );
+
+    /// <summary>The released form had no limits but that of the content.</summary>
+    /// <param name="registered">When the clue is or was entered.</param>
+    public Rule<NewClue>[] All(DateTimeOffset registered) =>
+        [
+            Of("sourceCode", "来源在线索来源表里", it => !law.Sources(db.Today).Knows(it.SourceCode, it.SourceSubcode), "来源不在线索来源表里，请重新选择。"),
+            Of("element", "有环境要素", it => law.Sources(db.Today).Elements.All(each => each.Code != it.Element), "请选择环境要素。"),
+            Of("foundAt", "发现时间不晚于登记时间", it => it.FoundAt > registered, "发现时间不能晚于登记时间。"),
+            Of("content", "写明反映的事项", it => it.Content.Length == 0, "请写明反映的事项：何时、何地、什么情况。"),
+            Of("target", "写明被反映方", it => it.Target.Length == 0, "请填写被反映的单位、个人或地点。"),
+            Of("place", "没有选企业的写明地点", it => it.EnterpriseId is null && it.Place.Length == 0, "请填写地点。"),
+            Of("place", "经度和纬度一起填写", HasHalfPosition, "经度和纬度要一起填写，请核对。"),
+            Of("division", "有所在区县", it => it.EnterpriseId is null && divisions.Find(it.Division) is null, "请选择所在区县。"),
+            Of("division", "所在区县在管辖范围内", IsElsewhere, "所选区县不在您的管辖范围内，请转给有管辖权的单位登记。", WhoActs),
+            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Content), Lawful, it => it.Content),
+            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Target), AddedLater, it => it.Target),
+            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Place), AddedLater, it => it.Place),
+        ];
+
+    public IEnumerable<Rule<Clue>> Stored(Clue stored) => All(stored.RegisteredAt).Select(rule => rule.For<Clue>(Entered));
+
+    // Without its subcode, which a correction of the source takes away.
+    private static NewClue Entered(Clue clue) =>
+        new()
+        {
+            SourceCode = clue.SourceCode,
+            FoundAt = clue.FoundAt,
+            EnterpriseId = clue.EnterpriseId,
+            Target = clue.Target,
+            Division = clue.Division,
+            Place = clue.Place,
+            Element = clue.Element,
+            Content = clue.Content,
+        };
+
+    private static bool HasHalfPosition(NewClue it) => (it.Longitude, it.Latitude) is not ((null, null) or (>= -180 and <= 180, >= -90 and <= 90));
+
+    private bool IsElsewhere(NewClue it) => it.EnterpriseId is null && !it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+
+    private static Rule<NewClue> Of(string field, string condition, Func<NewClue, bool> broken, string message, RuleClass kind = Lawful) =>
+        new(Incomplete, kind, condition, "", broken, message) { Field = field };
+}
