@@ -16,6 +16,18 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         [Asks("并入的举报件", Optional = true, Hint = "已有人反映同一件事的，填它的编号，一起办理")] string? JoinNumber = null
     ) : IAsk;
 
+    private static readonly Rule<(Complaint Other, Clue Clue, DateTimeOffset Received)>[] JoinRules =
+    [
+        new("complaint-join-ended", Lawful, "并入的线索没有在收到举报之前结束", "", it =>
+            EndedBefore(it.Clue, it.Received)
+                ? $"{it.Other.Number}的线索在收到这件举报之前就已结束（{it.Clue.State.InChinese()}），并入后没有人去查。请清空这一项，另行登记线索。"
+                : null
+        )
+        {
+            Field = "joinNumber",
+        },
+    ];
+
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
         var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Stop);
@@ -30,12 +42,8 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
             if (other?.ClueId is not { } shared)
                 return Refusal.OfField("complaint-join", "joinNumber", "没有找到这个编号的举报件，或者它还没有受理。");
             var joined = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == shared, work.Stop);
-            if (EndedBefore(joined, thing.ReceivedAt))
-                return Refusal.OfField(
-                    "complaint-join-ended",
-                    "joinNumber",
-                    $"{other.Number}的线索在收到这件举报之前就已结束（{joined.State.InChinese()}），并入后没有人去查。请清空这一项，另行登记线索。"
-                );
+            if (work.CheckNow(JoinRules, (other, joined, thing.ReceivedAt)) is { } ended)
+                return ended;
             if (
                 ClueLife.Open.Contains(joined.State)
                 && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(thing.Number, ask.Matter.Trim())) is { } why

@@ -12,16 +12,28 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.OpenAppeal is not null);
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) =>
-        Task.FromResult(thing.OpenAppeal is null ? Refusal.Of("complaint-appeal-none", "没有等待意见的复查、复核请求，请先登记请求。") : null);
+    private static readonly Rule<Complaint>[] Rules =
+    [
+        new("complaint-appeal-none", Lawful, "有等待意见的复查、复核请求", "", it => it.OpenAppeal is null, "没有等待意见的复查、复核请求，请先登记请求。"),
+    ];
+
+    private static readonly Rule<(DateOnly Asked, DateOnly Told)>[] RequestRules =
+    [
+        new("complaint-appeal-day", Lawful, "收到意见不早于请求", "", it =>
+            it.Told < it.Asked ? $"请填写{BeijingTime.InChinese(it.Asked)}至今天之间的日期。" : null
+        )
+        {
+            Field = "toldOn",
+        },
+    ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
 
     public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
         var open = thing.OpenAppeal!;
-        if (ask.ToldOn < open.AskedOn)
-            return Task.FromResult<Refusal?>(
-                Refusal.OfField("complaint-appeal-day", "toldOn", $"请填写{BeijingTime.InChinese(open.AskedOn)}至今天之间的日期。")
-            );
+        if (work.CheckNow(RequestRules, (open.AskedOn, ask.ToldOn)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         thing.Appeals = [.. thing.Appeals.SkipLast(1), open with { Result = ask.Result, Opinion = ask.Opinion.Trim(), ToldOn = ask.ToldOn }];
         work.Say($"{open.Body}{open.Stage.InChinese()}：{ask.Result.InChinese()}").Because(ask.Opinion);
         return Task.FromResult<Refusal?>(null);

@@ -3,12 +3,26 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>延长办理期限, once and before it has run out, by the head of the bureau (环保举报热线工作管理办法 art 11; 信访工作条例 art 34).</summary>
 internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IPostHolders holders) : ActOn<Complaint, Reasoned>
 {
-    public override async Task<Refusal?> Not(Complaint thing, Work work) =>
-        thing.Extended ? Refusal.Of("complaint-extended", "办理期限只能延长一次。")
-        : Extended(thing, work) is null ? Refusal.Of("extension-late", "办理期限已经届满，不能再延长，请尽快答复。")
-        : work.Now > thing.CloseBy ? Refusal.Of("calendar-missing", "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。")
-        : await IsHis(thing, work) ? await holders.LeaveToAnother(Duty.ApproveFiling, thing.Division, work)
-        : null;
+    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+        [
+            new("complaint-extended", Lawful, "办理期限只延长一次", "信访工作条例第三十四条", it => it.Complaint.Extended, "办理期限只能延长一次。"),
+            new(
+                "extension-late",
+                Lawful,
+                "办理期限还没有届满",
+                "",
+                it => Extended(it.Complaint, it.Work) is null,
+                "办理期限已经届满，不能再延长，请尽快答复。"
+            ),
+            new("calendar-missing", Lawful, "能够算出期限是否届满", "", it =>
+                it.Work.Now > it.Complaint.CloseBy ? "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。" : null
+            ),
+            new("own-approval", WhoActs, "有另一位局领导的，不由经办人自己批准", "", async it =>
+                await IsHis(it.Complaint, it.Work) ? await holders.LeaveToAnother(Duty.ApproveFiling, it.Complaint.Division, it.Work) : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
     {

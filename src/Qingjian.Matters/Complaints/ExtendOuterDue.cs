@@ -13,8 +13,22 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.OuterDueAt is not null);
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) =>
-        Task.FromResult(thing.OuterDueAt is null ? Refusal.Of("complaint-outer-none", "这件举报没有来源平台的期限，需要延期的请用“延长办理期限”。") : null);
+    private static readonly Rule<Complaint>[] Rules =
+    [
+        new("complaint-outer-none", Lawful, "有来源平台的期限", "", it => it.OuterDueAt is null, "这件举报没有来源平台的期限，需要延期的请用“延长办理期限”。"),
+    ];
+
+    private static readonly Rule<(DateTimeOffset Was, DateTimeOffset Until, DateTimeOffset Now)>[] RequestRules =
+    [
+        new("extension-backwards", Lawful, "延期后的期限晚于原期限，并在一年以内", "", it =>
+            it.Until <= it.Was || it.Until > it.Now.AddYears(1) ? $"延期后的期限应晚于原期限（{OuterLimit.Moment(it.Was)}），并在一年以内，请核对。" : null
+        )
+        {
+            Field = "until",
+        },
+    ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
 
     public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
@@ -22,10 +36,8 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
         // A day without a time lasts to its end.
         if (ask.Until == BeijingTime.StartOf(day) && ask.Until <= work.Now.AddYears(1))
             ask = ask with { Until = BeijingTime.EndOf(day) };
-        if (ask.Until <= was || ask.Until > work.Now.AddYears(1))
-            return Task.FromResult<Refusal?>(
-                Refusal.OfField("extension-backwards", "until", $"延期后的期限应晚于原期限（{OuterLimit.Moment(was)}），并在一年以内，请核对。")
-            );
+        if (work.CheckNow(RequestRules, (was, ask.Until, work.Now)) is { } why)
+            return Task.FromResult<Refusal?>(why);
         thing.OuterDueAt = ask.Until;
         thing.DueAt = ReceiveComplaint.Nearer(thing.State == ComplaintState.Received ? thing.AcceptBy : thing.CloseBy, ask.Until);
         work.Say($"{thing.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(ask.Until)}");

@@ -11,6 +11,13 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
         [Asks<Complaint>("告知举报人的内容", Hint = "为什么转、怎样联系")] string Reply
     ) : IAsk;
 
+    private static readonly Rule<Clue>[] Rules =
+    [
+        new("complaint-inspecting", Lawful, "线索还没有派人检查", "", it =>
+            it.State is ClueState.Registered or ClueState.Verified ? null : "线索已经派人检查，查清后直接答复举报人。"
+        ),
+    ];
+
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
         (thing.ForwardedTo, thing.Reply, thing.RepliedAt) = (ask.To.Trim(), ask.Reply.Trim(), work.Now);
@@ -20,8 +27,7 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
             return null;
         if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != thing.Id && each.State == ComplaintState.Accepted, work.Stop))
             return null;
-        return clue.State is ClueState.Registered or ClueState.Verified
-            ? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, thing.ForwardedTo, ask.Reply.Trim(), null))
-            : Refusal.Of("complaint-inspecting", "线索已经派人检查，查清后直接答复举报人。");
+        return work.CheckNow(Rules, clue)
+            ?? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, thing.ForwardedTo, ask.Reply.Trim(), null));
     }
 }

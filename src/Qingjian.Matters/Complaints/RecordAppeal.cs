@@ -12,26 +12,41 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.NextAppeal is not null);
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) =>
-        Task.FromResult(
-            thing.NextAppeal is not null ? null
-            : thing.OpenAppeal is { } open ? Refusal.Of("complaint-appeal-open", $"{open.Body}的{open.Stage.InChinese()}意见还没有登记，请先登记。")
-            : Refusal.Of("complaint-appeal-final", "已经复核。仍以同一事实和理由提出的，不再受理（《信访工作条例》第三十六条）。")
-        );
+    private static readonly Rule<Complaint>[] Rules =
+    [
+        new("complaint-appeal-open", Lawful, "没有等待意见的请求", "", it =>
+            it.OpenAppeal is { } open ? $"{open.Body}的{open.Stage.InChinese()}意见还没有登记，请先登记。" : null
+        ),
+        new("complaint-appeal-final", Lawful, "还没有复核", "信访工作条例第三十六条", it =>
+            it.NextAppeal is null ? "已经复核。仍以同一事实和理由提出的，不再受理（《信访工作条例》第三十六条）。" : null
+        ),
+    ];
 
-    public override Task<Refusal?> Do(Complaint thing, Request ask, Work work) => Task.FromResult(Record(thing, ask, work));
+    private static readonly Rule<(AppealStage Stage, DateOnly From, DateOnly? Last, DateOnly On)>[] RequestRules =
+    [
+        new("complaint-appeal-day", Lawful, "请求不早于答复或者复查意见", "", it =>
+            it.On < it.From ? $"请填写{BeijingTime.InChinese(it.From)}至今天之间的日期。" : null
+        )
+        {
+            Field = "on",
+        },
+        new("complaint-appeal-late", Lawful, "在期限内请求", "信访工作条例第三十五条、第三十六条", it =>
+            it.On > it.Last
+                ? $"请求{it.Stage.InChinese()}的期限到{BeijingTime.InChinese(it.Last.Value)}为止（《信访工作条例》{(it.Stage == AppealStage.Review ? "第三十五条" : "第三十六条")}）。有新的事实的，请另行登记举报。"
+                : null
+        )
+        {
+            Field = "on",
+        },
+    ];
 
-    private Refusal? Record(Complaint thing, Request ask, Work work)
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
+
+    public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
         var (stage, from) = thing.NextAppeal!.Value;
-        if (ask.On < from)
-            return Refusal.OfField("complaint-appeal-day", "on", $"请填写{BeijingTime.InChinese(from)}至今天之间的日期。");
-        if (receive.AppealBy(thing) is { } last && ask.On > last)
-            return Refusal.OfField(
-                "complaint-appeal-late",
-                "on",
-                $"请求{stage.InChinese()}的期限到{BeijingTime.InChinese(last)}为止（《信访工作条例》{(stage == AppealStage.Review ? "第三十五条" : "第三十六条")}）。有新的事实的，请另行登记举报。"
-            );
+        if (await work.Check(RequestRules, (stage, from, receive.AppealBy(thing), ask.On)) is { } why)
+            return why;
         thing.Appeals = [.. thing.Appeals, new(stage, ask.Body.Trim(), ask.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", ask.On))];
         work.Say($"举报人向{ask.Body.Trim()}请求{stage.InChinese()}");
         return null;

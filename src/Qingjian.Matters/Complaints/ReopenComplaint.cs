@@ -5,8 +5,12 @@ internal sealed class ReopenComplaint : ActOn<Complaint, Reasoned>
 {
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.ImportedOn is null);
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) =>
-        Task.FromResult(thing.ImportedOn is null ? null : Refusal.Of("complaint-imported", "这是导入的历史记录。需要再办的，请另行登记举报。"));
+    private static readonly Rule<Complaint>[] Rules =
+    [
+        new("complaint-imported", Lawful, "不是导入的历史记录", "", it => it.ImportedOn is not null, "这是导入的历史记录。需要再办的，请另行登记举报。"),
+    ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
 
     public override Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
     {

@@ -16,13 +16,18 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
         long? TaskVersion = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Not(Complaint thing, Work work) =>
-        await db.Clues.AnyAsync(
-            clue => clue.Id == thing.ClueId && (clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting),
-            work.Stop
-        )
-            ? Refusal.Of("complaint-open", "线索还没有查清，查清后再答复。")
-            : null;
+    private static readonly ClueState[] Unsettled = [ClueState.Registered, ClueState.Verified, ClueState.Inspecting];
+
+    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+        [
+            new("complaint-open", Lawful, "线索已经查清", "", async it =>
+                await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Stop)
+                    ? "线索还没有查清，查清后再答复。"
+                    : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {

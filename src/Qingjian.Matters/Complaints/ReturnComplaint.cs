@@ -11,16 +11,19 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
 
     public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(HandedOver(thing));
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) =>
-        Task.FromResult(
-            !HandedOver(thing) ? Refusal.Of("complaint-own", "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。")
-            : receive.Last("petition_return", BeijingTime.DayOf(thing.ReceivedAt)) is { } last && work.Now > last
-                ? Refusal.Of(
-                    "complaint-return-late",
-                    $"提出异议的期限到{BeijingTime.InChinese(BeijingTime.DayOf(last))}为止（《信访工作条例》第二十三条），请受理。"
-                )
-            : null
-        );
+    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+        [
+            new("complaint-own", Lawful, "是其他机关转来的举报", "", it =>
+                HandedOver(it.Complaint) ? null : "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。"
+            ),
+            new("complaint-return-late", Lawful, "在期限内提出异议", "信访工作条例第二十三条", it =>
+                receive.Last("petition_return", BeijingTime.DayOf(it.Complaint.ReceivedAt)) is { } last && it.Work.Now > last
+                    ? $"提出异议的期限到{BeijingTime.InChinese(BeijingTime.DayOf(last))}为止（《信访工作条例》第二十三条），请受理。"
+                    : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
