@@ -1,4 +1,3 @@
-using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 
@@ -6,12 +5,9 @@ namespace Qingjian.Matters.Complaints;
 
 /// <summary>受理并派发: accepts it, verifies its clue, and sends two officers. Each is the act that a person would take alone, all in one commit. On a
 /// complaint that was accepted before, or whose task came back, it takes the steps that are left.</summary>
-internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, CarryLastDay lastDay, Timetable timetable, SealInformant seal, InquiryLaw law)
+internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, CarryLastDay lastDay, Timetable timetable, SealInformant seal, TaskRules rules)
     : ActOn<Complaint, DispatchComplaint.Request>
 {
-    private const int MostLetters = 2000,
-        MostForPlace = 200;
-
     /// <param name="Lead">Person id of the leading officer.</param>
     /// <param name="Matter">As at acceptance, like enterprise and place; not read once it is accepted.</param>
     /// <param name="VisitOn">Beijing day of the visit; null means today.</param>
@@ -32,13 +28,54 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
 
     public override async Task<bool> Useful(Complaint thing, Work work) => thing.State == ComplaintState.Received || await WaitsForCrew(thing, work);
 
-    public override async Task<Refusal?> Not(Complaint thing, Work work) =>
-        await Useful(thing, work) ? null : Refusal.Of("complaint-dispatched", "已经派人或者已经查过。要换人的，请在任务上改派。");
+    private sealed record Sent(Complaint Complaint, Request Ask);
+
+    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+        [
+            new("complaint-dispatched", Lawful, "还没有派人", "", async it =>
+                await Useful(it.Complaint, it.Work) ? null : "已经派人或者已经查过。要换人的，请在任务上改派。"
+            ),
+        ];
+
+    private Rule<Sent>[] RequestRules =>
+        [
+            new("field-unfit", Lawful, "写明核查事项", "", it =>
+                it.Complaint.State == ComplaintState.Received
+                    ? AskedFields.Why(AsksAttribute.Of(typeof(Clue), nameof(Clue.Content)), it.Ask.Matter, null)
+                    : null
+            )
+            {
+                Field = "matter",
+            },
+            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Place), Lawful, it => it.Ask.Place),
+            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Instruction), Lawful, it => it.Ask.Instruction),
+            rules.KnownMatters.For<Sent>(it => it.Ask.Matters),
+            new("complaint-feedback-by", Lawful, "反馈期限晚于现在，不早于到场日期", "", it =>
+                it.Ask.FeedbackBy is { } by && (by <= db.Now || BeijingTime.DayOf(by) < it.Ask.VisitOn) ? "反馈期限应晚于现在，并且不早于到场日期。" : null
+            )
+            {
+                Field = "feedbackBy",
+            },
+            InTime("feedbackBy", (ask, last) => ask.FeedbackBy > last),
+            InTime("visitOn", (ask, last) => ask.VisitOn > BeijingTime.DayOf(last)),
+        ];
+
+    private Rule<Sent> InTime(string field, Func<Request, DateTimeOffset, bool> later) =>
+        new("complaint-beyond-outer", Lawful, "不晚于来源平台的期限", "", it =>
+            it.Complaint.OuterDueAt is { } last && last > db.Now && later(it.Ask, last)
+                ? $"不能晚于{it.Complaint.Channel.InChinese()}的期限（{OuterLimit.Moment(last)}）。来不及的，请先申请延期。"
+                : null
+        )
+        {
+            Field = field,
+        };
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
         var fresh = thing.State == ComplaintState.Received;
-        if (Fault(thing, ask, work) is { } unfit)
+        if (work.CheckNow(RequestRules, new(thing, ask)) is { } unfit)
             return unfit;
         if (fresh && await accept.Do(thing, new(ask.Version, ask.Matter!, ask.EnterpriseId, ask.Place), work) is { } refused)
             return refused;
@@ -57,11 +94,11 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         // Where the bureau asks for a form or another role at a step, the task waits there.
         if (
             task.State == TaskState.Initiated
-            && task.StepFault(work.Caller) is null
+            && TaskRules.Step.WhyNow((task, work)) is null
             && await work.Along<FieldTask, TriageTask, TriageTask.Request>(task, new(task.Version, task.Priority, task.Alert, null, instruction)) is { } stuck
         )
             return stuck;
-        if (task.StepFault(work.Caller) is { } waits)
+        if (TaskRules.Step.WhyNow((task, work)) is { } waits)
         {
             if (!fresh)
                 return waits;
@@ -71,23 +108,6 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         work.Say(fresh ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
         return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, ask.Lead, ask.Second, ask.VisitOn, instruction));
     }
-
-    private Refusal? Fault(Complaint thing, Request ask, Work work) =>
-        thing.State == ComplaintState.Received && Typed.Text(ask.Matter).Length is 0 or > MostLetters
-            ? Refusal.OfField("field-unfit", "matter", $"请填写核查事项，不超过{MostLetters}个字。")
-        : ask.Place?.Length > MostForPlace ? Refusal.OfField("field-unfit", "place", $"检查地点不超过{MostForPlace}个字。")
-        : ask.Instruction?.Length > MostLetters ? Refusal.OfField("field-unfit", "instruction", $"检查要求不超过{MostLetters}个字。")
-        : ask.Matters is { } codes && law.Matters(work.Today).Body.Of(codes).Count() < codes.Distinct().Count()
-            ? Refusal.OfField("check-matters", "matters", "事项目录里没有所选的事项，请刷新后重新选择。")
-        : ask.FeedbackBy is { } by && (by <= work.Now || BeijingTime.DayOf(by) < ask.VisitOn)
-            ? Refusal.OfField("complaint-feedback-by", "feedbackBy", "反馈期限应晚于现在，并且不早于到场日期。")
-        : thing.OuterDueAt is { } last && last > work.Now && (ask.FeedbackBy > last || ask.VisitOn > BeijingTime.DayOf(last))
-            ? Refusal.OfField(
-                "complaint-beyond-outer",
-                ask.FeedbackBy > last ? "feedbackBy" : "visitOn",
-                $"不能晚于{thing.Channel.InChinese()}的期限（{OuterLimit.Moment(last)}）。来不及的，请先申请延期。"
-            )
-        : null;
 
     private DateTimeOffset? CountedBack(Complaint thing, Request ask, Work work) =>
         thing.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(ask.VisitOn ?? work.Today, work.Now)) : null;

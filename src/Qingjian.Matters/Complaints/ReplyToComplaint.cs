@@ -53,7 +53,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
         if (task.State == TaskState.Feedback && await work.Along<FieldTask, VerifyTask, Remarked>(task, new(read, null)) is { } why)
             return why;
         // Where the bureau asks for a form or another role to close it, the task waits there.
-        return task.State == TaskState.Verified && task.StepFault(work.Caller) is null
+        return task.State == TaskState.Verified && TaskRules.Step.WhyNow((task, work)) is null
             ? await work.Along<FieldTask, CloseTask, Remarked>(task, new(read, $"随{thing.Number}的答复办结"))
             : null;
     }

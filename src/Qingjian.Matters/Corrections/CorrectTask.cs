@@ -11,7 +11,6 @@ namespace Qingjian.Matters.Corrections;
 internal sealed class CorrectTask(
     MattersDb db,
     ISources sources,
-    IListings listings,
     InquiryLaw law,
     VisitBudget budget,
     TaskClock clock,
@@ -32,6 +31,7 @@ internal sealed class CorrectTask(
         it.Later(task => task.Instruction).Guarded().While(IsComing);
         it.Field(task => task.Priority).While(task => IsComing(task) && task.State != TaskState.Initiated);
         it.Later(task => task.DueAt).While(task => !TaskLife.Ended.Contains(task.State) && task.DrawId is null);
+        it.Meets<TaskRules>((rules, _) => rules.Stored);
         it.ReliedOn(IsSent, "任务已经派发");
         it.Then(slip => slip.Get<CorrectTask>().Correct(slip));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");
@@ -78,10 +78,7 @@ internal sealed class CorrectTask(
             slip.Set(each => each.Title, task.Target + task.Title[old.Length..]);
         if (slip.Changed(nameof(task.EnterpriseId)) && await Move(slip) is { } unfit)
             return unfit;
-        if (slip.Changed(nameof(task.DueAt)) && task.DueAt <= work.Now)
-            return Refusal.OfField("task-due", "dueAt", "办结期限应晚于现在。");
-        if (slip.Changed(nameof(task.VisitOn)) && task.VisitOn < work.Today)
-            return Refusal.OfField("visit-past", "visitOn", "检查日期不能早于今天。");
+
         if (slip.Changed(nameof(task.DueAt), nameof(task.Priority)))
         {
             var (roles, form) = (task.StepRoles, task.StepForm);
@@ -161,10 +158,7 @@ internal sealed class CorrectTask(
             slip.Stays("今年入企检查次数", "核查线索的检查不计入年度频次");
             return null;
         }
-        if (firm.State == EnterpriseState.Closed)
-            return Refusal.OfField("check-closed", "enterpriseId", $"{firm.Name}已关闭，不安排日常检查；有线索的请登记线索。");
-        if (await listings.ExemptsFromVisit(firm.Id, work.Stop) is { } list)
-            return Refusal.OfField("visit-exempt", "enterpriseId", $"{firm.Name}在{list}内，没有线索的不安排现场检查。请撤回任务，另行安排非现场检查。");
+
         var day = task.VisitOn ?? work.Today;
         if (!IsSent(task) || await budget.Of(task, day, work.Stop) is not { } visits)
             return null;

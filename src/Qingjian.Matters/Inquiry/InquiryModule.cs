@@ -30,6 +30,7 @@ internal static class InquiryModule
         services.AddScoped<IReportable, ReportableInspections>();
         services
             .AddScoped<ClueRules>()
+            .AddScoped<TaskRules>()
             .AddLife<MattersDb, Clue>(ClueLife.Table)
             .AddLife<MattersDb, FieldTask>(TaskLife.Table)
             .AddLife<MattersDb, Inspection>(InspectionLife.Table)

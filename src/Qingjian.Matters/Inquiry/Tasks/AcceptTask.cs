@@ -3,14 +3,18 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>接受 by one of the two officers.</summary>
 internal sealed class AcceptTask(MattersDb db) : ActOn<FieldTask, Plain>
 {
-    public override async Task<Refusal?> Not(FieldTask thing, Work work)
-    {
-        if ((thing.NotOfCrew(work.Caller) ?? thing.StepFault(work.Caller)) is { } why)
-            return why;
-        return (await db.StandingRecusals(thing.EnterpriseId, work.Stop)).Against(thing) is { } recusal
-            ? Refusal.Of("officer-recused", $"{recusal.Name}已申报对这家企业回避，请派发人改派。")
-            : null;
-    }
+    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+        [
+            TaskRules.OfCrew,
+            .. TaskRules.Step,
+            new("officer-recused", WhoActs, "承办人没有对这家企业申报回避", "行政处罚法第四十三条", async it =>
+                (await db.StandingRecusals(it.Task.EnterpriseId, it.Work.Stop)).Against(it.Task) is { } recusal
+                    ? $"{recusal.Name}已申报对这家企业回避，请派发人改派。"
+                    : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Plain ask, Work work)
     {

@@ -6,8 +6,14 @@ internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reaso
     public override async Task<bool> Useful(FieldTask thing, Work work) =>
         thing.ExtraReason is null && await budget.Refuse(thing, work.Today, work.Stop) is not null;
 
-    public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
-        await Useful(thing, work) ? null : Refusal.Of("visit-within-cap", "没有达到年度检查上限，或已经申请，不用再申请。");
+    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+        [
+            new("visit-within-cap", Lawful, "达到年度检查上限，还没有申请", "", async it =>
+                await Useful(it.Task, it.Work) ? null : "没有达到年度检查上限，或已经申请，不用再申请。"
+            ),
+        ];
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
     {

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>办结 by the side that initiated. A clue that the visit did not bear out ends with the task; what was found waits for its case.</summary>
 internal sealed class CloseTask(MattersDb db) : ActOn<FieldTask, Remarked>
 {
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.OwnTask(work.Caller) ?? thing.StepFault(work.Caller));
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Remarked ask, Work work)
     {

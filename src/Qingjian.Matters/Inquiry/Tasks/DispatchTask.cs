@@ -10,7 +10,7 @@ internal sealed class DispatchTask(
     MattersDb db,
     IOfficers officers,
     ISources sources,
-    IListings listings,
+    TaskRules rules,
     InquiryLaw law,
     Rulebook book,
     VisitBudget budget,
@@ -38,16 +38,51 @@ internal sealed class DispatchTask(
         bool Strict = false
     ) : IAsk;
 
-    // 环办执法〔2021〕10号: whoever stands on the list is visited for a clue only.
-    public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
-        !thing.FollowsUp && thing.EnterpriseId is { } source && await listings.ExemptsFromVisit(source, work.Stop) is { } list
-            ? Refusal.Of("visit-exempt", $"{thing.Target}在{list}内，没有线索的不安排现场检查，请改为非现场检查。")
-            : thing.StepFault(work.Caller);
+    private sealed record Visit(FieldTask Task, DateOnly Day, Outcome<IReadOnlyList<CrewMember>> Crew, CancellationToken Stop);
+
+    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+        [
+            rules.NotExempt.For<(FieldTask Task, Work Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Stop)),
+            .. TaskRules.Step,
+        ];
+
+    private static readonly Rule<(FieldTask Task, Request Ask)>[] RequestRules =
+    [
+        new("drawn-crew", WhoActs, "改派抽中的人员写明原因", "", it =>
+            it.Task.DrawnCrew.Except([it.Ask.Lead, it.Ask.Second]).Any() && string.IsNullOrWhiteSpace(it.Ask.Instruction)
+                ? "检查人员由抽取确定。抽中的人不能到场、需要改派的，请在这里写明原因。"
+                : null
+        )
+        {
+            Field = "instruction",
+        },
+    ];
+
+    private Rule<Visit>[] VisitRules =>
+        [
+            new("visit-cap", Lawful, "不超过年度检查上限，或者已经批准", "", it => budget.Refuse(it.Task, it.Day, it.Stop)),
+            new("two-qualified-officers", WhoActs, "两名承办人都有执法资格，没有利害关系", "行政处罚法第四十二条", it => it.Crew.Fault()),
+            new("officer-barred", WhoActs, "承办人没有被暂停执法，能够操作所需装备", "", it => fitness.Refuse(it.Task, it.Crew.Result(), it.Day, it.Stop)),
+            OfTeam("lead", 0),
+            OfTeam("second", 1),
+        ];
+
+    private Rule<Visit> OfTeam(string field, int at) =>
+        new("not-member", WhoActs, "保密专案的任务只派给专案组成员", "", async it =>
+            it.Crew.Result()[at] is var member && await db.IsSealedFrom(it.Task.Id, member.PersonId, it.Stop)
+                ? $"这项任务属于保密的专案，请先把{member.Name}加入专案组。"
+                : null
+        )
+        {
+            Field = field,
+        };
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (thing.DrawnCrew.Except([ask.Lead, ask.Second]).Any() && string.IsNullOrWhiteSpace(ask.Instruction))
-            return Refusal.OfField("drawn-crew", "instruction", "检查人员由抽取确定。抽中的人不能到场、需要改派的，请在这里写明原因。");
+        if (work.CheckNow(RequestRules, (thing, ask)) is { } why)
+            return why;
         if (ask.Partners?.Length > 300 || ask.Samplers?.Length > 300)
             return Refusal.OfField("partners-long", ask.Partners?.Length > 300 ? "partners" : "samplers", "协同人员不超过300个字。");
         (thing.Partners, thing.Samplers) = (
@@ -61,19 +96,12 @@ internal sealed class DispatchTask(
     internal async Task<Refusal?> Send(FieldTask thing, string lead, string second, DateOnly? visitOn, string? instruction, Work work)
     {
         var day = visitOn ?? work.Today;
-        if (day < work.Today)
-            return Refusal.OfField("visit-past", "visitOn", "检查日期不能早于今天。");
-        if (await Follow(thing, work) is { } gone)
-            return gone;
-        if (await budget.Refuse(thing, day, work.Stop) is { } full)
-            return full;
-        if (!(await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Stop)).Try(out var crew, out var why))
-            return why;
-        if (await fitness.Refuse(thing, crew, day, work.Stop) is { } unfit)
+        if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await Follow(thing, work)) is { } unfit)
             return unfit;
-        foreach (var (field, member) in new[] { ("lead", crew[0]), ("second", crew[1]) })
-            if (await db.IsSealedFrom(thing.Id, member.PersonId, work.Stop))
-                return Refusal.OfField("not-member", field, $"这项任务属于保密的专案，请先把{member.Name}加入专案组。");
+        var chosen = await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Stop);
+        if (await work.Check(VisitRules, new(thing, day, chosen, work.Stop)) is { } why)
+            return why;
+        var crew = chosen.Result();
         (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([.. crew], crew[0].PersonId, crew[1].PersonId, day);
         thing.ReturnReason = null;
         // Nobody reports before the day that is approved now. The hotline's last day still holds.

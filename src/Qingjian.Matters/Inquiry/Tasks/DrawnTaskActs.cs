@@ -36,10 +36,13 @@ internal sealed class FindNobodyIn : ActOn<FieldTask, Reasoned>
 {
     public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.DrawId is not null && thing.VisitOn <= work.Today);
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) =>
-        Task.FromResult(
-            thing.NotOfCrew(work.Caller) ?? (thing.VisitOn > work.Today ? Refusal.Of("visit-to-come", "还没有到批准的检查日期；不能去的，请退回任务。") : null)
-        );
+    private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
+    [
+        TaskRules.OfCrew,
+        new("visit-to-come", Lawful, "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
+    ];
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
     {

@@ -31,7 +31,7 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.OwnTask(work.Caller));
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.NotOwn], (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {

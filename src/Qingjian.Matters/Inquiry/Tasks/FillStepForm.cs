@@ -13,8 +13,20 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
 
     public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.StepForm is not null);
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) =>
-        Task.FromResult(thing.StepForm is null ? Refusal.Of("step-no-form", "这一环节没有要填写的表单。") : thing.NotHisStep(work.Caller));
+    private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
+    [
+        new("step-no-form", Lawful, "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "这一环节没有要填写的表单。"),
+        new("step-of-others", WhoActs, "由办理这一环节的人填写", "", it => LiesBefore(it.Task, it.Work.Caller) ? null : TaskRules.OfOthers(it.Task)),
+        TaskRules.OfRole,
+    ];
+
+    private static bool LiesBefore(FieldTask task, Caller caller) =>
+        ((ILiving)task).Standing().Turns is [{ Of: { } duty } turn, ..]
+        && caller.May(duty)
+        && !caller.IsAmong(turn.Except)
+        && (turn.People.Count == 0 || caller.IsAmong(turn.People));
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {

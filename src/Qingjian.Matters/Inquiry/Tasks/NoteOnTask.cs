@@ -6,12 +6,17 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
     internal sealed record Request(long Version, [Asks("情况", Most = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note)
         : IAsk;
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) =>
-        Task.FromResult(
-            thing.Companions.Any(each => work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed)
-                ? null
-                : Refusal.OfCaller("not-companion", "只有协同检查和采样的人员登记。")
-        );
+    private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
+    [
+        new("not-companion", WhoActs, "由协同检查或者采样的人员登记", "", it =>
+            it.Task.Companions.Any(each => it.Work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed) ? null : "只有协同检查和采样的人员登记。"
+        )
+        {
+            OfCaller = true,
+        },
+    ];
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {

@@ -12,7 +12,7 @@ internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutr
         IReadOnlyList<HandedMaterial>? Materials = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.OfCrew], (thing, work));
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>退回 by one of the two officers; the unit sends others.</summary>
 internal sealed class ReturnTask : ActOn<FieldTask, Reasoned>
 {
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.OfCrew], (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
     {

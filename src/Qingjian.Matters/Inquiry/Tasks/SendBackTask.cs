@@ -7,13 +7,17 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
 {
     private static readonly ClueState[] Judged = [ClueState.Confirmed, ClueState.Unfounded];
 
-    public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
-        thing.OwnTask(work.Caller)
-        ?? (
-            await db.Clues.AnyAsync(clue => clue.TaskId == thing.Id && clue.CaseId != null, work.Stop)
-                ? Refusal.Of("task-in-case", "本次检查已经作为案件的依据，不能退回返工；需要补充的，请在案件中补充调查。")
-                : null
-        );
+    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+        [
+            TaskRules.NotOwn,
+            new("task-in-case", Lawful, "检查还没有作为案件的依据", "", async it =>
+                await db.Clues.AnyAsync(clue => clue.TaskId == it.Task.Id && clue.CaseId != null, it.Work.Stop)
+                    ? "本次检查已经作为案件的依据，不能退回返工；需要补充的，请在案件中补充调查。"
+                    : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
     {

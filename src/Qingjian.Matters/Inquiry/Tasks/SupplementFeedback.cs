@@ -13,9 +13,15 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
     public override Refusal? Closed(FieldTask thing) =>
         thing.State == TaskState.OnSite ? Refusal.Of("feedback-by-record", "现场检查的反馈随笔录封存一并提交，请先完成并封存笔录。") : null;
 
-    public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
-        thing.NotOfCrew(work.Caller)
-        ?? (await Record(thing, work) is null ? Refusal.Of("no-sealed-record", "这项任务还没有封存的笔录，不能只补充文字，请先到现场检查。") : null);
+    private Rule<(FieldTask Task, Work Work)>[] Rules =>
+        [
+            TaskRules.OfCrew,
+            new("no-sealed-record", Lawful, "有封存的笔录", "", async it =>
+                await Record(it.Task, it.Work) is null ? "这项任务还没有封存的笔录，不能只补充文字，请先到现场检查。" : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {

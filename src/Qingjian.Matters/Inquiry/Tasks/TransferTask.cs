@@ -8,14 +8,28 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
     /// <param name="Reason">Why.</param>
     internal sealed record Request(long Version, string OrganisationId, string Reason) : IAsk, IReasoned;
 
+    private static readonly Rule<(FieldTask Task, OrganisationCard Unit)>[] Rules =
+    [
+        new("unit-elsewhere", WhoActs, "接收单位的辖区包含任务所在地", "", it =>
+            it.Task.Division.StartsWith(DivisionScope.Prefix(it.Unit.Division), StringComparison.Ordinal)
+                ? null
+                : $"{it.Unit.ShortName}的辖区不包含任务所在地，不能转办给它。"
+        )
+        {
+            Field = "organisationId",
+        },
+        new("unit-same", Lawful, "转给另一个单位", "", it => it.Unit.Id == it.Task.OrganisationId ? $"任务已经在{it.Unit.ShortName}，不用转办。" : null)
+        {
+            Field = "organisationId",
+        },
+    ];
+
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
         if (await officers.Organisation(ask.OrganisationId, work.Stop) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
-        if (!thing.Division.StartsWith(DivisionScope.Prefix(unit.Division), StringComparison.Ordinal))
-            return Refusal.OfField("unit-elsewhere", "organisationId", $"{unit.ShortName}的辖区不包含任务所在地，不能转办给它。");
-        if (unit.Id == thing.OrganisationId)
-            return Refusal.OfField("unit-same", "organisationId", $"任务已经在{unit.ShortName}，不用转办。");
+        if (work.CheckNow(Rules, (thing, unit)) is { } why)
+            return why;
         (thing.OrganisationId, thing.OrganisationName) = (unit.Id, unit.ShortName);
         (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([], null, null, null);
         // The state stays, so nothing else gives the other unit its own time to dispatch.

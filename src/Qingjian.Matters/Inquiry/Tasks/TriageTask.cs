@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>研判 (统筹调度): priority, alert mode, limit and what to look at.</summary>
-internal sealed class TriageTask(MattersDb db) : ActOn<FieldTask, TriageTask.Request>
+internal sealed class TriageTask(MattersDb db, TaskRules rules) : ActOn<FieldTask, TriageTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Priority">normal, urgent or critical; the latter shorten the steps.</param>
@@ -10,17 +10,18 @@ internal sealed class TriageTask(MattersDb db) : ActOn<FieldTask, TriageTask.Req
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IAsk;
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.StepFault(work.Caller));
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(TaskRules.Step, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (ask.DueOn < work.Today)
-            return Task.FromResult<Refusal?>(Refusal.OfField("due-past", "dueOn", "办结期限不能早于今天。"));
+        DateTimeOffset? due = ask.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
+        if (work.CheckNow([rules.DueAhead("due-past", "dueOn")], due) is { } why)
+            return Task.FromResult<Refusal?>(why);
         work.Because(ask.Instruction);
         // Triage does not take a task out of an alert that is in force.
         var alert = ask.Alert || (db.Strict && thing.Alert);
         (thing.Priority, thing.Alert, thing.TriagedBy, thing.Instruction) = (ask.Priority, alert, work.Caller.PersonId, work.Act.Reason);
-        thing.DueAt = ask.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
+        thing.DueAt = due;
         work.Say(
             $"研判任务：{thing.Priority.InChinese()}{(thing.Alert ? "，战时" : "")}{(ask.DueOn is { } day ? $"，{BeijingTime.InChinese(day)}前办结" : "")}"
         );

@@ -8,7 +8,7 @@ internal sealed record Remarked(long Version, string? Remark) : IAsk;
 /// <summary>核验通过 by the side that initiated, never by the officers who went.</summary>
 internal sealed class VerifyTask : ActOn<FieldTask, Remarked>
 {
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => Task.FromResult(thing.OwnTask(work.Caller) ?? thing.StepFault(work.Caller));
+    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Remarked ask, Work work)
     {
