@@ -69,9 +69,8 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         // Only whoever must have a code says that it has none.
         form = form with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
         var name = check.Of<Enterprise>(nameof(form.Name), form.Name);
-        if (name.Length == 1)
-            check.Fault("name", "请填写企业全称。");
-        var division = places.Division(check, form.Division, callerScope, fromList);
+        var mayWait = fromList || stored is { CreditCodeUnknown: true };
+        var division = places.Division(check, form.Division, callerScope, fromList || form.Division == stored?.Division);
         var at = places.Coordinates(
             check,
             form.Longitude,
@@ -80,14 +79,28 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             check.Faults.ContainsKey("division") ? "" : division,
             form.CoordinateConfirmed
         );
+        var industry = kind.HasIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, check) : "";
+        var known = check.Faults.ContainsKey("industry") ? null : divisions.Industries.Find(industry);
+        var entry = new EnterpriseRules.Entry(
+            form with
+            {
+                Name = name,
+            },
+            known is null ? null : (known.Name, known.Level),
+            mayWait,
+            fromList || industry == stored?.Industry
+        );
+        foreach (var rule in EnterpriseRules.All)
+            if (rule.WhyNow(entry) is { } why)
+                check.Fault(rule.Field!, why.Message);
         return form with
         {
             Name = name,
             LegalName = form.LegalName is null ? null : check.Of<Enterprise>(nameof(form.LegalName), form.LegalName),
-            CreditCode = ReadCreditCode(form, fromList || stored is { CreditCodeUnknown: true }, check),
+            CreditCode = ReadCreditCode(form, mayWait, check),
             PermitNo = ReadPermit(form, fromList, stored?.PermitNo, check),
             Division = division,
-            Industry = kind.HasIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, fromList, check) : "",
+            Industry = industry,
             Address = check.Of<Enterprise>(nameof(form.Address), form.Address),
             LegalRepresentative = check.Of<Enterprise>(nameof(form.LegalRepresentative), form.LegalRepresentative),
             ContactName = check.Of<Enterprise>(nameof(form.ContactName), form.ContactName),
@@ -105,8 +118,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         {
             if (!form.NoCreditCode && mayWait)
                 check.Note("creditCode", "没有信用代码，列入“信息待补全”；确无代码的单位请注明“无代码”。");
-            else if (!form.NoCreditCode)
-                check.Fault("creditCode", "请填写统一社会信用代码；确无代码的单位请注明“无代码”。");
+
             return null;
         }
         if (!CreditCode.Read(form.CreditCode, form.PermitNo).Try(out var read, out var why))
@@ -142,7 +154,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         return value;
     }
 
-    private string ReadIndustry(string? typed, bool classWillDo, FormCheck check)
+    private string ReadIndustry(string? typed, FormCheck check)
     {
         var text = Typed.Narrow(typed ?? "");
         var code = LeadingCode().Match(text) is { Success: true } found
@@ -161,10 +173,9 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             );
         else if (divisions.Industries.Find(code) is not { } industry)
             check.Fault("industry", $"没有“{typed}”这个行业，请填写GB/T 4754-2017的4位小类代码或者名称。");
-        else if (industry.Level != "小类" && classWillDo)
-            check.Note("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。");
         else if (industry.Level != "小类")
-            check.Fault("industry", $"“{industry.Name}”是{industry.Level}，请填写到4位小类。");
+            check.Note("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。");
+
         return code;
     }
 
