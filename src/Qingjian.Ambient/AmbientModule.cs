@@ -23,7 +23,6 @@ public static class AmbientModule
     /// <summary>Registers the room.</summary>
     public static IServiceCollection AddAmbient(this IServiceCollection services)
     {
-        AmbientCorrections.Add(services);
         services.AddModuleDb<AmbientDb>("ambient");
         services.AddSingleton<AmbientLaw>();
         services.AddScoped<ISiteTimes, SiteTimes>().AddScoped<ISiteChanges, SiteChanges>();

@@ -11,10 +11,12 @@ using Qingjian.Cases.Oversight;
 using Qingjian.Cases.Past;
 using Qingjian.Cases.Quality;
 using Qingjian.Cases.Redress;
+using Qingjian.Cases.Slips;
 using Qingjian.Cases.Special;
 using Qingjian.Cases.Summary;
 using Qingjian.Cases.Transfers;
 using Qingjian.Cases.Weighing;
+using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases;
 
@@ -27,10 +29,22 @@ public static class CasesModule
     /// <summary>Registers the module; after that of matters, in whose tables' company its own lie.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services)
     {
-        CasesCorrections.Add(services);
         services.AddSingleton(new MigrationSource("cases", typeof(CasesModule).Assembly));
         services
             .AddLife<MattersDb, Case>(Life)
+            .Corrects<Case>(it =>
+                it.By(Duty.ServeDocuments, Duty.ExecuteDecisions)
+                    .NotWhen(x => x.ClosedElsewhere(), "历史导入的已办结案件，请在历史数据里更正或者撤回。")
+                    .NotWhen(
+                        x => x.Closing?.Archived is not null,
+                        "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。发现记错的，请写出说明，交档案人员记入备考表。"
+                    )
+                    .Parts<CorrectCase>((finder, x, stop) => finder.Parts(x, stop))
+                    .Then(slip => slip.Get<CorrectCase>().Correct(slip))
+                    .CorrectedBy("correct-party", "correct-paper", "return-filing", "return-to-investigation", "replace-officer", "exclude-evidence")
+                    .NotCorrected("送达和缴款的记录由执法人员申请更正；决定撤销或者变更以前的缴款已经结转，不能再改。已经送达的文书不改写。")
+                    .WithdrawnBy("refuse-filing", "revoke-filing", "terminate", "cancel-paper")
+            )
             .AddAttachments<MattersDb, Case>(nameof(Case.Defence), Duty.ReadCases)
             .AddAttachments<MattersDb, Case>(nameof(Case.Hearing), Duty.ReadCases)
             .AddAttachments<MattersDb, Case>(nameof(Case.Execution), Duty.ReadCases)

@@ -11,7 +11,6 @@ public static class ExchangeModule
     /// <summary>Registers the room.</summary>
     public static IServiceCollection AddExchange(this IServiceCollection services)
     {
-        ExchangeCorrections.Add(services);
         services.AddOptions<SensorThingsOptions>().BindConfiguration("SensorThings").ValidateDataAnnotations().ValidateOnStart();
         TellWebhooks.Add(services);
         return services.AddScoped<Places>().AddScoped<SeriesReader>().AddScoped<Catalogue>().AddUpward();

@@ -4,6 +4,7 @@ using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Receipts;
 using Qingjian.Exchange.Returns;
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Undo;
 using Qingjian.Platform.Upward;
@@ -32,8 +33,13 @@ internal static class UpwardModule
             .AddScoped<UndoRule, UndoAnsweredRows>()
             .AddScoped<UndoRule, UndoReturnedRows>()
             .AddLife<ExchangeDb, UpwardBatch>(UpwardBatchLife.Table)
+            .Corrects<UpwardBatch>(it =>
+                it.CorrectedBy("recheck").NotCorrected("批次的内容取自业务记录。请更正那条记录，变更会列入下一批。").WithdrawnBy("drop")
+            )
             .AddLife<ExchangeDb, ReturnedRow>(ReturnedRowLife.Table)
+            .Corrects<ReturnedRow>(it => it.CorrectedBy("mend").WithdrawnBy("waive"))
             .AddLife<ExchangeDb, Parcel>(Parcel.Life)
+            .Corrects<Parcel>(it => it.NotCorrected("交换包由下级签名后发来，只能由它重新发送。").NotWithdrawn("收到的交换包按序号留存，缺一个就对不上。"))
             .AddAttachments<ExchangeDb>(Duty.ReportUpward, (db, file) => db.Set<Parcel>().Where(row => row.FileId == file));
 
     public static void MapUpward(this IEndpointRouteBuilder app)

@@ -22,6 +22,7 @@ using Qingjian.Matters.Contract;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Guide;
@@ -37,24 +38,64 @@ public static class InsightModule
     /// <summary>Registers the module.</summary>
     public static IServiceCollection AddInsight(this IServiceCollection services, IConfiguration configuration)
     {
-        InsightCorrections.Add(services);
         services.AddModuleDb<InsightDb>("insight");
         services.AddCounting().AddSingleton<IndicatorLaw>().AddScoped<CountIndicators>();
         services.AddRuleSheet<TargetSheet>().AddScoped<IOpeningSource, OwnTargets>();
-        services.AddLife<InsightDb, Publication>(PublicationLife.Table).AddPublicationDues().AddLife<InsightDb, Report>(ReportLife.Table);
-        services.AddLife<InsightDb, FigureDoubt>(DoubtLife.Table).AddSingleton<PublicSources>().AddSingleton<ExceedingMonths>();
+        services
+            .AddLife<InsightDb, Publication>(PublicationLife.Table)
+            .Corrects<Publication>(it => it.CorrectedBy("withdraw", "edit").WithdrawnBy("withdraw"))
+            .AddPublicationDues()
+            .AddLife<InsightDb, Report>(ReportLife.Table)
+            .Corrects<Report>(it =>
+                it.CorrectedBy("edit", "recount", "send-back").NotCorrected("已经审批的报告不改写。").NotWithdrawn("每个时段只有一份报告，有误的请退回修改。")
+            );
+        services
+            .AddLife<InsightDb, FigureDoubt>(DoubtLife.Table)
+            .Corrects<FigureDoubt>(it => it.By(Duty.ReviewData).Later(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
+            .AddSingleton<PublicSources>()
+            .AddSingleton<ExceedingMonths>();
         services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
-        services.AddLife<InsightDb, Announcement>(AnnouncementLife.Table).AddScoped<PostAnnouncement>().AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
+        services
+            .AddLife<InsightDb, Announcement>(AnnouncementLife.Table)
+            .Corrects<Announcement>(it => it.NotCorrected("公告的是已经出具的文书，不能改写。请撤下，补正文书后重新公告。").WithdrawnBy("take-down"))
+            .AddScoped<PostAnnouncement>()
+            .AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
         services
             .AddLife<InsightDb, CreditRepair>(RepairLife.Table)
+            .Corrects<CreditRepair>(it => it.By(Duty.Publish).Later(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
             .AddDue<CreditRepair, ApplyForRepair>("答复期限", r => r.State == CreditRepairState.Asked, r => r.DueAt, (r, apply) => apply.SetDue(r))
             .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Duty.ReadPublicity)
             .AddScoped<RepairConditions>()
             .AddScoped<ApplyForRepair>();
-        services.AddLife<InsightDb, CreditBatch>(BatchLife.Table).AddSingleton<CreditFormats>().AddScoped<ISentRows, SentDecisions>();
-        services.AddLife<InsightDb, JointLetter>(LetterLife.Table).AddAttachments<InsightDb, JointLetter>(nameof(JointLetter.FileIds), Duty.ReadPublicity);
-        services.AddLife<InsightDb, TypicalCase>(TypicalLife.Table).AddScoped<TypicalSource>();
+        services
+            .AddLife<InsightDb, CreditBatch>(BatchLife.Table)
+            .Corrects<CreditBatch>(it =>
+                it.By(Duty.Publish)
+                    .Later(x => x.Receipt)
+                    .NotCorrected("报送的内容取自公开的决定，请在决定公开里修改。")
+                    .NotWithdrawn("已经报送的由撤回公开产生撤回批次。")
+            )
+            .AddSingleton<CreditFormats>()
+            .AddScoped<ISentRows, SentDecisions>();
+        services
+            .AddLife<InsightDb, JointLetter>(LetterLife.Table)
+            .Corrects<JointLetter>(it =>
+                it.By(Duty.Publish)
+                    .Field(x => x.Recipient)
+                    .While(IsDraft)
+                    .Field(x => x.Measures)
+                    .While(IsDraft)
+                    .Field(x => x.Basis)
+                    .While(IsDraft)
+                    .Later(x => x.Reply)
+                    .WithdrawnBy("drop", "recall")
+            )
+            .AddAttachments<InsightDb, JointLetter>(nameof(JointLetter.FileIds), Duty.ReadPublicity);
+        services
+            .AddLife<InsightDb, TypicalCase>(TypicalLife.Table)
+            .Corrects<TypicalCase>(it => it.CorrectedBy("edit", "send-back").WithdrawnBy("withdraw"))
+            .AddScoped<TypicalSource>();
         services.AddScoped<IDataset, PublicationSet>();
         services.AddEvaluation();
         services.AddDrills();
@@ -127,4 +168,6 @@ public static class InsightModule
         FollowActs.Map(app.MapGroup("/api/public/follows").WithTags("public"));
         PublicDecisions.Map(app.MapGroup("/api/public/decisions").WithTags("public"));
     }
+
+    private static bool IsDraft(JointLetter letter) => letter.State == JointLetterState.Drafted;
 }

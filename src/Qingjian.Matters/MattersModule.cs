@@ -3,6 +3,7 @@ using Qingjian.Matters.Calls;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Command;
 using Qingjian.Matters.Complaints;
+using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Matters.Drafting;
 using Qingjian.Matters.Draws;
@@ -34,7 +35,7 @@ public static class MattersModule
     /// <summary>Registers the module.</summary>
     public static IServiceCollection AddMatters(this IServiceCollection services)
     {
-        MattersCorrections.Add(services);
+        services.AddDoubles().AddScoped<HiddenInformants>();
         services.AddModuleDb<MattersDb>("matters");
         services.AddSingleton(
             new ViewOver("platform_coming_visit", "matters_field_task", "matters_resolution", "platform_stamp_request", "platform_countersignature")

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Guide;
@@ -44,7 +45,6 @@ public static class RegistryModule
     /// <summary>Registers the room.</summary>
     public static IServiceCollection AddRegistry(this IServiceCollection services, IConfiguration configuration)
     {
-        RegistryCorrections.Add(services);
         services.AddOptions<RegistryOptions>().Bind(configuration.GetSection("Registry")).ValidateDataAnnotations().ValidateOnStart();
         services.AddOptions<MapOptions>().Bind(configuration.GetSection("Map")).ValidateDataAnnotations().ValidateOnStart();
         services.AddSetting<MapOptions>(MapOptions.Setting);
@@ -70,7 +70,20 @@ public static class RegistryModule
             .AddSingleton<CreditLaw>()
             .AddSingleton<RiskLaw>()
             .AddSingleton<DisclosureLaw>();
-        services.AddLife<RegistryDb, Listings.Listing>(ListingLife.Table).AddRecurring<WatchListings>(TimeSpan.FromHours(1));
+        services
+            .AddLife<RegistryDb, Listings.Listing>(ListingLife.Table)
+            .Corrects<Listings.Listing>(it =>
+                it.By(Duty.EditSources, Duty.DispatchTasks)
+                    .Field(x => x.Reason)
+                    .Later(x => x.From)
+                    .While(x => x.Year is null)
+                    .Later(x => x.Until)
+                    .While(x => x.Year is null)
+                    .Then(slip => Task.FromResult(CorrectListing.Days(slip)))
+                    .NotCorrected("企业或名单选错的，请不予列入或者移出，再重新提出。")
+                    .WithdrawnBy("refuse", "remove")
+            )
+            .AddRecurring<WatchListings>(TimeSpan.FromHours(1));
         services.AddScoped<IEntries, EntryQuestions>().AddScoped<Renewals>().AddScoped<IInboxSource, RenewalInbox>();
         services.AddCameras(configuration);
         services.AddScoped<Grounds>().AddScoped<IListings, ListingQuestions>();
@@ -79,10 +92,21 @@ public static class RegistryModule
             .AddAttachments<RegistryDb, Patrol>(nameof(Patrol.Files), Duty.ReadOwnReports);
         services
             .AddLife<RegistryDb, CreditRating>(CreditLife.Table)
+            .Corrects<CreditRating>(it =>
+                it.CorrectedBy("object", "untell", "withdraw-objection", "review")
+                    .NotCorrected("扣分取自处罚和督办记录，请先更正那些记录。")
+                    .NotWithdrawn("评价已经告知企业，有误的通过异议和复核改正。")
+            )
             .AddAttachments<RegistryDb, CreditRating>(nameof(CreditRating.FileIds), Duty.ReadSources)
             .AddScoped<Rate>();
         services.AddScoped<IConduct, CreditConduct>().AddScoped<ICredit, CreditQuestions>();
-        services.AddLife<RegistryDb, ThirdParty>(ThirdPartyLife.Table).AddRecurring<Barred>(TimeSpan.FromHours(1)).AddScoped<IThirdParties, Barred>();
+        services
+            .AddLife<RegistryDb, ThirdParty>(ThirdPartyLife.Table)
+            .Corrects<ThirdParty>(it =>
+                it.CorrectedBy("edit", "readmit").By(Duty.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
+            )
+            .AddRecurring<Barred>(TimeSpan.FromHours(1))
+            .AddScoped<IThirdParties, Barred>();
         services.AddScoped<IDataset, RiskSourceSet>();
         services.AddScoped<IReportable, ReportableSources>();
         services.AddScoped<IParks, Parks>();

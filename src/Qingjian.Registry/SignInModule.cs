@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract;
@@ -43,7 +44,16 @@ public static class SignInModule
         services.AddSingleton<Policies.Memory>().AddScoped<Policies>().AddSingleton<CallRates>().AddScoped<SecondFactors>();
         services.AddScoped<Tallies>().AddScoped<CredentialChecker>().AddScoped<FailedSignIns>().AddScoped<IInboxSource, GuessingInbox>();
         services.AddRecurring<SumFailedSignIns>(FailedSignIns.Window);
-        services.AddLife<RegistryDb, ApiKey>(ApiKeyLife.Table).AddRecurring<ExpireApiKeys>(TimeSpan.FromHours(1));
+        services
+            .AddLife<RegistryDb, ApiKey>(ApiKeyLife.Table)
+            .Corrects<ApiKey>(it =>
+                it.By(Duty.ManagePeople)
+                    .Field(x => x.Contact)
+                    .CorrectedBy("limit", "renew")
+                    .NotCorrected("权限和数据范围只能通过签发新的密钥改变。")
+                    .WithdrawnBy("revoke")
+            )
+            .AddRecurring<ExpireApiKeys>(TimeSpan.FromHours(1));
         services.AddScoped<AdmitKey>().AddSingleton<KeyQuotas>().AddSingleton<KeyUse>();
         services.AddWebhooks();
         services.AddStaffing();

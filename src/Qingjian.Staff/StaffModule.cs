@@ -18,7 +18,6 @@ public static class StaffModule
     /// <summary>Registers the room.</summary>
     public static IServiceCollection AddStaff(this IServiceCollection services)
     {
-        StaffCorrections.Add(services);
         services.AddModuleDb<StaffDb>("staff");
         services.AddSingleton<EquipmentLaw>().AddScoped<Colleagues>();
         services.AddTraining().AddExamining();

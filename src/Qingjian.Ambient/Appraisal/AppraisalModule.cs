@@ -2,6 +2,7 @@ using Qingjian.Ambient.Appraisal.Audits;
 using Qingjian.Ambient.Appraisal.Plans;
 using Qingjian.Ambient.Appraisal.Rounds;
 using Qingjian.Ambient.Appraisal.Scores;
+using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Ambient.Appraisal;
 
@@ -14,9 +15,33 @@ internal static class AppraisalModule
             .AddScoped<PlanCompletion>()
             .AddScoped<ScoreCounties>()
             .AddLife<AmbientDb, MonitoringPlan>(MonitoringPlanLife.Table)
+            .Corrects<MonitoringPlan>(it => it.CorrectedBy("plan-site", "drop-site", "send-back").NotWithdrawn("一个地区一年只有一份方案，有误的请退回修改。"))
             .AddLife<AmbientDb, BlindRound>(BlindRoundLife.Table)
+            .Corrects<BlindRound>(it =>
+                it.By(Duty.WriteReports)
+                    .NotFor((x, caller) => !caller.Is(x.OrganiserId), "盲样考核由组织者更正。")
+                    .Field(x => x.Title)
+                    .Later(x => x.DueAt)
+                    .While(x => x.State == BlindRoundState.Open)
+                    .NotCorrected("标准值和允许误差在发样时定下，事后改动会让考核失去意义；填错的请作废重发。")
+                    .WithdrawnBy("void")
+            )
             .AddLife<AmbientDb, StationAudit>(StationAuditLife.Table)
+            .Corrects<StationAudit>(it =>
+                it.By(Duty.WriteReports)
+                    .NotFor((x, caller) => !caller.Is(x.AuditorId), "核查的内容由核查人更正。")
+                    .Field(x => x.Scope)
+                    .Field(x => x.Day)
+                    .Meets([
+                        new("correction-value", Lawful, "核查不晚于登记的那天", "", x =>
+                            x.Day > BeijingTime.DayOf(x.BegunAt) ? "核查日期不能晚于登记的那天。" : null
+                        ),
+                    ])
+                    .ReliedOn(x => x.State != StationAuditState.Auditing, "已经反馈给监测站")
+                    .WithdrawnBy("cancel")
+            )
             .AddLife<AmbientDb, YearAppraisal>(YearAppraisalLife.Table)
+            .Corrects<YearAppraisal>(it => it.NotCorrected("得分由记录算出。请先更正那些记录，撤回后重新提交。").WithdrawnBy("withdraw"))
             .AddAttachments<AmbientDb, StationAudit>(nameof(StationAudit.Mendings), Duty.ReadReports);
 
     public static void MapAppraisal(this ModelBuilder model)

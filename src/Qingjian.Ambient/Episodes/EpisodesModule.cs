@@ -1,5 +1,6 @@
 using Qingjian.Ambient.Episodes.Plan;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract.Imports;
@@ -16,6 +17,13 @@ internal static class EpisodesModule
             .AddScoped<Staging>()
             .AddScoped<IImportKind, ImportCuts>()
             .AddLife<AmbientDb, Episode>(EpisodeLife.Table)
+            .Corrects<Episode>(it =>
+                it.By(Duty.WriteReports, Duty.ApproveReports)
+                    .Field(x => x.Reason)
+                    .ReliedOn(x => x.State != EpisodeState.Proposed, "预警已经批准")
+                    .CorrectedBy("raise", "lower", "extend")
+                    .WithdrawnBy("withdraw", "decline", "end")
+            )
             .AddRecurring<WatchEpisodes>(WatchEpisodes.Every);
 
     public static void MapEpisodes(this ModelBuilder model)

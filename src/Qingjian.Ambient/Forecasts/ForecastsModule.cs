@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Law;
@@ -20,12 +21,14 @@ internal static class ForecastsModule
             .AddScoped<RaiseWarning>()
             .AddScoped<IDataset, ForecastSet>()
             .AddLife<AmbientDb, ForecastWarning>(ForecastWarningLife.Table)
+            .Corrects<ForecastWarning>(it => it.NotCorrected("提醒由预报算出，没有人工填写的内容。").WithdrawnBy("weigh"))
             .AddScoped<ForecastReader>()
             .AddScoped<OfficialOutlook>()
             .AddScoped<CompareForecasts>()
             .AddScoped<IImportKind, ImportOfficialForecasts>()
             .AddScoped<UndoRule, UndoOfficialForecasts>()
             .AddLife<AmbientDb, OfficialForecast>(OfficialForecastLife.Table)
+            .Corrects<OfficialForecast>(it => it.CorrectedBy("revise").WithdrawnBy("withdraw"))
             .AddRecurring<WatchOfficialForecasts>(WatchOfficialForecasts.Every)
             .AddRecurring<ForecastDaily>(ForecastDaily.Every);
 

@@ -1,6 +1,7 @@
 using Qingjian.Ambient.Laboratories.Records;
 using Qingjian.Ambient.Laboratories.Stations;
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Registry.Contract.Imports;
@@ -20,6 +21,9 @@ internal static class LaboratoriesModule
             .AddScoped<IDataset, LabAnalysisSet>()
             .AddScoped<ILaboratoryRecords, RecordsOfInspections>()
             .AddLife<AmbientDb, LabSample>(LabSampleLife.Table)
+            .Corrects<LabSample>(it =>
+                it.CorrectedBy("strike", "send-back", "correct").NotCorrected("接样记录是原始记录，登记错的请作废后重新接收。").WithdrawnBy("void")
+            )
             .AddAttachments<AmbientDb, LabSample>(nameof(LabSample.Analyses), Duty.ReadReports);
 
     public static void MapLaboratories(this ModelBuilder model)

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Ambient.Quality;
@@ -10,7 +11,12 @@ internal static class QualityModule
         services.AddSingleton<QualityLaw>().AddSingleton<AirEvaluation>().AddSingleton<WaterEvaluation>().AddSingleton<PublicQuality>();
         services.AddSingleton<RiverEvaluation>();
         services.AddScoped<QualityAreas>().AddScoped<SiteDays>().AddScoped<AirHours>().AddScoped<RiverSections>().AddScoped<ShowAir>().AddScoped<ShowWater>();
-        services.AddScoped<AirScreening>().AddScoped<SuspectMatters>().AddSingleton<AreaAir>().AddLife<AmbientDb, DustPeriod>(DustPeriodLife.Table);
+        services
+            .AddScoped<AirScreening>()
+            .AddScoped<SuspectMatters>()
+            .AddSingleton<AreaAir>()
+            .AddLife<AmbientDb, DustPeriod>(DustPeriodLife.Table)
+            .Corrects<DustPeriod>(it => it.NotCorrected("日期、范围或者依据有误的，请撤销扣除后重新登记。").WithdrawnBy("cancel"));
         return services.AddScoped<IDataset, AirDaySet>().AddScoped<IDataset, WaterMonthSet>().AddRecurring<KeepSiteDays>(KeepSiteDays.Every);
     }
 

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Ambient.Ranking;
@@ -9,7 +10,9 @@ internal static class RankingModule
     {
         services.AddSingleton<AirTracking>().AddSingleton<WaterTracking>().AddScoped<TrackTargets>().AddScoped<RankCounties>();
         services.AddMessageKind(IssueBulletin.Warned, "环境质量预警通报", "环境质量预警");
-        return services.AddLife<AmbientDb, QualityBulletin>(BulletinLife.Table);
+        return services
+            .AddLife<AmbientDb, QualityBulletin>(BulletinLife.Table)
+            .Corrects<QualityBulletin>(it => it.CorrectedBy("edit", "recount", "send-back").WithdrawnBy("drop", "withdraw"));
     }
 
     public static void MapRanking(this ModelBuilder model)

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Undo;
 
 namespace Qingjian.Ambient.Release;
@@ -6,7 +7,12 @@ namespace Qingjian.Ambient.Release;
 internal static class ReleaseModule
 {
     public static IServiceCollection AddRelease(this IServiceCollection services) =>
-        services.AddSingleton<ToleranceLaw>().AddScoped<ComparePlaces>().AddScoped<UndoRule, UndoValues>().AddLife<AmbientDb, DataRelease>(ReleaseLife.Table);
+        services
+            .AddSingleton<ToleranceLaw>()
+            .AddScoped<ComparePlaces>()
+            .AddScoped<UndoRule, UndoValues>()
+            .AddLife<AmbientDb, DataRelease>(ReleaseLife.Table)
+            .Corrects<DataRelease>(it => it.CorrectedBy("explain", "send-back").WithdrawnBy("drop", "withdraw"));
 
     public static void MapRelease(this ModelBuilder model)
     {

@@ -1,4 +1,5 @@
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract.Imports;
@@ -15,7 +16,19 @@ internal static class SurveysModule
             .AddScoped<IImportKind, ImportOffsiteFindings>()
             .AddScoped<ISourceHappenings, OffsiteHappenings>()
             .AddLife<AmbientDb, Survey>(SurveyLife.Table)
+            .Corrects<Survey>(it => it.By(Duty.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"))
             .AddLife<AmbientDb, OffsiteFinding>(OffsiteLife.Table)
+            .Corrects<OffsiteFinding>(it =>
+                it.By(Duty.CheckOrders, Duty.TriageClues)
+                    .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或者排除，请在它的线索上办理。")
+                    .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
+                    .While(x => x.SurveyId is null)
+                    .Field(x => x.Text)
+                    .Field(x => x.Element)
+                    .Field(x => x.FoundAt)
+                    .Meets([new("correction-value", Lawful, "发现不晚于登记", "", x => x.FoundAt > x.EnteredAt ? "发现时间不能晚于登记时间。" : null)])
+                    .WithdrawnBy("dismiss")
+            )
             .AddEnteredFiles(SurveyLife.Table.Type, Duty.ReadReports)
             .AddEnteredFiles(OffsiteLife.Table.Type, Duty.ReadReports)
             .AddAttachments<AmbientDb, OffsiteFinding>(nameof(OffsiteFinding.FileIds), Duty.ReadReports)

@@ -1,4 +1,5 @@
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 
@@ -17,6 +18,7 @@ internal static class TracingModule
             .AddScoped<BeginTrace>()
             .AddScoped<IDataset, TraceSet>()
             .AddLife<AmbientDb, SourceTrace>(TraceLife.Table)
+            .Corrects<SourceTrace>(it => it.By(Duty.CheckOrders, Duty.TriageClues).Later(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
             .Hears<ResponseAnswered, HearTraceResult>()
             .Hears<ResponseCalledOff, HearTraceResult>()
             .AddRecurring<WatchSites>(WatchSites.Every);

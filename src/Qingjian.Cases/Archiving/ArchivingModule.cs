@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Evidence.Bundles;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Archiving;
@@ -46,7 +47,32 @@ internal static class ArchivingModule
 
     public static IServiceCollection AddArchiving(this IServiceCollection services)
     {
-        services.AddRows(Map).AddLife<MattersDb, CaseVolume>(VolumeLife).AddLife<MattersDb, ArchiveTransfer>(TransferLife);
+        services
+            .AddRows(Map)
+            .AddLife<MattersDb, CaseVolume>(VolumeLife)
+            .Corrects<CaseVolume>(it =>
+                it.By(Duty.CloseCases)
+                    .NotWhen(x => x.State == VolumeState.Waiting, "还没有归档。档号和保管期限在归档时填写。")
+                    .Field(x => x.Number)
+                    .Field(x => x.Term)
+                    .Field(x => x.ClassCode)
+                    .Field(x => x.Remark)
+                    .ReliedOn(x => x.State == VolumeState.Received, "档案机构已经签收")
+                    .Then(slip => slip.Get<CorrectVolume>().Correct(slip))
+                    .NotWithdrawn("案卷归档后不得抽取材料（生态环境行政处罚办法第八十条）。有错的请更正，或者写入备考说明。")
+            )
+            .AddLife<MattersDb, ArchiveTransfer>(TransferLife)
+            .Corrects<ArchiveTransfer>(it =>
+                it.By(Duty.CloseCases)
+                    .NotWhen(x => x.State == ArchiveTransferState.Cancelled, "这次移交已经撤销。")
+                    .Field(x => x.Archive)
+                    .Later(x => x.Receiver)
+                    .Later(x => x.ReceivedOn)
+                    .Later(x => x.ReceiptNumber)
+                    .Meets([new("correction-value", Lawful, "接收不早于移交", "", x => x.ReceivedTooEarly() ? ArchiveTransfer.TooEarly : null)])
+                    .CorrectedBy("reopen")
+                    .WithdrawnBy("cancel")
+            );
         services.AddSingleton<ArchiveLaw>().AddScoped<Volumes>().AddScoped<Packer>().AddScoped<PieceReader>();
         services.Hears<VolumeQueued, StartPacking>();
         return services

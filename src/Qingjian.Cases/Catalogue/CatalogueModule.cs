@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Cases.Catalogue;
@@ -12,7 +13,8 @@ internal static class CatalogueModule
             .AddScoped<ReadCause>()
             .AddScoped<IInboxSource, ChangedCauseInbox>()
             .AddRows(model => model.Entity<CauseDraft>())
-            .AddLife<MattersDb, CauseDraft>(CauseDraftLife.Table);
+            .AddLife<MattersDb, CauseDraft>(CauseDraftLife.Table)
+            .Corrects<CauseDraft>(it => it.CorrectedBy("recall", "send-back").WithdrawnBy("withdraw"));
 
     public static void MapCatalogue(this IEndpointRouteBuilder app)
     {

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
 
@@ -10,6 +11,7 @@ internal static class GuideModule
         services
             .AddRows(model => model.Entity<Rehearsal>().Property(each => each.Roles).AsJson())
             .AddLife<MattersDb, Rehearsal>(RehearsalLife.Table)
+            .Corrects<Rehearsal>(it => it.NotCorrected("演练只是试走一遍，不留业务数据。").WithdrawnBy("abandon"))
             .AddScoped<OpeningParts>()
             .AddScoped<IOpeningSource, AgencyStep>()
             .AddScoped<IOpeningSource, RehearsalStep>()

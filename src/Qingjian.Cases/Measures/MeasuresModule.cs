@@ -5,6 +5,8 @@ using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Slips;
+using Qingjian.Platform.Corrections;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Measures;
@@ -15,9 +17,31 @@ internal static class MeasuresModule
     public static IServiceCollection AddMeasures(this IServiceCollection services)
     {
         services.AddRows(Map).AddSingleton<MeasureLaw>().AddScoped<DailyReckoning>().AddSingleton<CountedKinds>();
-        services.AddTrack<Preservation, PreservationServed>(PreservationLife.Table);
-        services.AddTrack<Seizure, SeizureServed>(SeizureLife.Table);
-        services.AddTrack<Curb, CurbServed>(CurbLife.Table);
+        services
+            .AddTrack<Preservation, PreservationServed>(PreservationLife.Table)
+            .Corrects<Preservation>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Reason)
+                    .While(x => x.State == PreservationState.Proposed)
+                    .NotCorrected("批准以后以文书为准。文字有误的，请在案件里补正文书。")
+                    .WithdrawnBy("refuse", "withdraw")
+            );
+        services
+            .AddTrack<Seizure, SeizureServed>(SeizureLife.Table)
+            .Corrects<Seizure>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Reason)
+                    .While(x => x.State == SeizureState.Proposed)
+                    .Parts<CorrectSeizure>((finder, x, stop) => finder.Parts(x, stop))
+                    .Then(slip => slip.Get<CorrectSeizure>().Correct(slip))
+                    .NotCorrected("文书的送达日期在案件里更正。文书的文字有误的，请在案件里补正文书。")
+                    .WithdrawnBy("refuse", "release")
+            );
+        services
+            .AddTrack<Curb, CurbServed>(CurbLife.Table)
+            .Corrects<Curb>(it => it.NotCorrected("限产停产以决定书为准。文字有误的，请在案件里补正文书。").WithdrawnBy("end"));
         services.AddSingleton(CountedKind.DailyFines);
         services.AddSingleton(CountedKind.Of<Seizure>("seizure", "查封扣押", "已实施的查封、扣押，按实施日期", nameof(Measure.InEffectAt)));
         services.AddSingleton(CountedKind.Of<Curb>("curb", "限产停产", "已送达的责令限制生产、停产整治，按送达日期", nameof(Measure.InEffectAt)));

@@ -1,4 +1,5 @@
 using Qingjian.Matters.Mobile.Sightings;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Facts;
 using static Qingjian.Cases.Mobile.PhoneServiceState;
 
@@ -52,6 +53,17 @@ internal static class PhoneServicesModule
         services
             .AddRows(model => model.Entity<PhoneService>())
             .AddLife<MattersDb, PhoneService>(Table)
+            .Corrects<PhoneService>(it =>
+                it.By(Duty.ServeDocuments)
+                    .NotWhen(x => x.State == PhoneServiceState.Filed && x.IsOfCase(), "已经入卷，送达的记录请在案件里更正。")
+                    .Field(x => x.ReceivedOn)
+                    .Field(x => x.Receiver)
+                    .Field(x => x.Relation)
+                    .Parts(CorrectByReceipt.Parts)
+                    .ReliedOn(_ => true, "送达决定当事人的期限")
+                    .Then(slip => slip.Get<CorrectByReceipt>().Correct(slip))
+                    .WithdrawnBy("set-aside")
+            )
             .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) => db.Set<PhoneService>().Where(each => each.ReceiptId == file))
             .AddScoped<PapersToServe>()
             .AddScoped<ReceiveReceipt>()

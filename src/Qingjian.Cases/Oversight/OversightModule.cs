@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Cases.Oversight;
@@ -10,7 +11,19 @@ internal static class OversightModule
         services.AddRows(Tables).AddScoped<AgencyWork>().AddRecurring<WatchFindings>(TimeSpan.FromHours(1));
         services
             .AddLife<MattersDb, OversightRound>(OversightLives.OfRound)
+            .Corrects<OversightRound>(it =>
+                it.By(Duty.ScoreFiles)
+                    .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "稽查由组织它的机关更正。")
+                    .NotWhen(x => x.State != OversightState.Planned, "已经抽取案卷，稽查的范围不再改。")
+                    .Field(x => x.Subject)
+                    .Field(x => x.FinishBy)
+                    .CorrectedBy("send-back")
+                    .WithdrawnBy("void")
+            )
             .AddLife<MattersDb, OversightFinding>(OversightLives.OfFinding)
+            .Corrects<OversightFinding>(it =>
+                it.NotCorrected("问题写在稽查意见书里，被稽查单位据此整改。记错的请撤销后重新记录。").CorrectedBy("assign", "send-back").WithdrawnBy("drop")
+            )
             .AddAttachments<MattersDb, OversightFinding>(nameof(OversightFinding.Files), Duty.ReadCases);
         services.AddMessageKind(IssueOpinion.Notice, "稽查意见书下达", "稽查意见书").AddMessageKind(RemindOfFinding.Notice, "稽查整改逾期");
     }

@@ -3,6 +3,7 @@ using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 
@@ -21,7 +22,11 @@ internal static class QualityModule
         services.AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
         services.AddScoped<IDataset, KindSet>().AddScoped<IDataset, FineSet>().AddScoped<IDataset, RemedySet>();
         services.AddScoped<IDataset, DiscretionSet>().AddScoped<IDataset, ScoreSet>();
-        services.AddLife<MattersDb, ReviewRound>(ScoringLives.Round).AddLife<MattersDb, FileReview>(ScoringLives.File);
+        services
+            .AddLife<MattersDb, ReviewRound>(ScoringLives.Round)
+            .Corrects<ReviewRound>(it => it.NotCorrected("批次封存后才能证明抽取没有被干预。范围选错的，请作废后重新封存。").WithdrawnBy("void"))
+            .AddLife<MattersDb, FileReview>(ScoringLives.File)
+            .Corrects<FileReview>(it => it.CorrectedBy("object", "answer").NotWithdrawn("案卷是随机抽中的，撤回就等于挑卷。"));
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
         return services
             .Hears<CaseDecided, KeepTallies>()

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Ordinary.CaseState;
 using static Qingjian.Cases.Redress.RemedyState;
 using static Qingjian.Platform.Lives.Way;
@@ -52,9 +53,29 @@ internal static class RedressModule
             .AddScoped<Undoing>()
             .AddAttachments<MattersDb, Remedy>(nameof(Remedy.FileIds), Duty.ReadCases)
             .AddTrack(Life)
+            .Corrects<Remedy>(it =>
+                it.By(Duty.LegalReview)
+                    .Field(x => x.Body)
+                    .Field(x => x.Number)
+                    .Field(x => x.Claim)
+                    .Later(x => x.OutcomeNumber)
+                    .ReliedOn(x => x.State != RemedyState.Answering, "已经提交答复")
+                    .Field(x => x.AppliedOn)
+                    .Field(x => x.CopyReceivedOn)
+                    .Later(x => x.EndedOn)
+                    .While(CorrectRemedy.LeftStanding)
+                    .Later(x => x.Outcome)
+                    .While(x => CorrectRemedy.Unheard(x.Outcome))
+                    .Later(x => x.Reason)
+                    .Parts(CorrectRemedy.Parts)
+                    .Then(slip => slip.Get<CorrectRemedy>().Correct(slip))
+                    .NotCorrected("结果选错的，点“撤回，重新登记”。此后已经退款、重新调查或者另作决定等情形不能撤回，点开会写明怎么办。")
+                    .WithdrawnBy("conclude")
+            )
             .AddRows(model => model.Entity<ReviewApplication>().Property(each => each.FileIds).AsJson())
             .AddAttachments<MattersDb, ReviewApplication>(nameof(ReviewApplication.FileIds), Duty.ReadCases)
-            .AddTrack(Applications);
+            .AddTrack(Applications)
+            .Corrects<ReviewApplication>(it => it.By(Duty.LegalReview).Field(x => x.Claim).WithdrawnBy("withdraw"));
 
     public static void MapRedress(this IEndpointRouteBuilder app)
     {

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 using static Qingjian.Cases.Special.SpecialState;
 using static Qingjian.Platform.Lives.Way;
@@ -20,7 +21,14 @@ internal static class SpecialModule
         .Act<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Duty.DecideCases, From(Working).To(Ended));
 
     public static IServiceCollection AddSpecial(this IServiceCollection services) =>
-        services.AddScoped<LeaderlessCases>().AddScoped<IInboxSource, LeaderlessCases>().AddRows(Map).AddTrack(Life);
+        services
+            .AddScoped<LeaderlessCases>()
+            .AddScoped<IInboxSource, LeaderlessCases>()
+            .AddRows(Map)
+            .AddTrack(Life)
+            .Corrects<SpecialCase>(it =>
+                it.By(Duty.DecideCases).Field(x => x.Name).Field(x => x.Aim).Later(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
+            );
 
     public static void Acts(Life<Case, CaseState> life) =>
         life.Act<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Duty.DecideCases, From(Sealing.Open));

@@ -5,6 +5,8 @@ using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Redress;
+using Qingjian.Cases.Slips;
+using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Summary.SpotState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -54,6 +56,13 @@ internal static class SummaryModule
             .AddRows(Map)
             .AddSingleton<SummaryLaw>()
             .AddLife<MattersDb, SpotPenalty>(Life)
+            .Corrects<SpotPenalty>(it =>
+                it.By(Duty.ExecuteDecisions)
+                    .Parts<CorrectCase>((finder, x, stop) => finder.Parts(x, stop))
+                    .Then(slip => slip.Get<CorrectCase>().Correct(slip))
+                    .NotCorrected("决定书已经当场交给当事人，它和当场收缴的记录不能改写。有错的请撤销决定，重新作出。")
+                    .WithdrawnBy("revoke")
+            )
             .AddAttachments<MattersDb, SpotPenalty>(nameof(SpotPenalty.Execution), Duty.ReadCases);
         services.AddSingleton(new FirstStep("spot-penalty.decide", "当场处罚", typeof(DecideOnSpot)));
         services.AddScoped<SpotCases>().AddScoped<IStandIns>(all => all.GetRequiredService<SpotCases>()).AddScoped<IFollowsOnTheSpot, FollowsOnTheSpot>();

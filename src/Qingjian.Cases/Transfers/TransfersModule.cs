@@ -2,12 +2,14 @@ using Qingjian.Cases.Measures.Counts;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
+using Qingjian.Cases.Slips;
 using Qingjian.Cases.Transfers.Crime;
 using Qingjian.Cases.Transfers.Damage;
 using Qingjian.Cases.Transfers.Demands;
 using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Cases.Transfers.Referrals;
+using Qingjian.Platform.Corrections;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Transfers;
@@ -15,6 +17,9 @@ namespace Qingjian.Cases.Transfers;
 /// <summary>What goes from a case to police, prosecutor or another authority, and what the polluter owes for the damage.</summary>
 internal static class TransfersModule
 {
+    private const string Answered =
+        "移送以后，依纸质文书登记的回执和答复可以更正日期、文号和内容。对方自己登记的，请它来函说明；本局的文书有误的，请在案件里补正文书。";
+
     public static IServiceCollection AddTransfers(this IServiceCollection services) =>
         services
             .AddRows(Map)
@@ -28,10 +33,79 @@ internal static class TransfersModule
             )
             .AddSingleton(CountedKind.Of<CrimeTransfer>("crime", "移送涉嫌犯罪", "已移送公安机关的涉嫌犯罪案件，按移送日期", nameof(Transfer.DeliveredAt)))
             .AddTrack(CrimeLife.Table)
+            .Corrects<CrimeTransfer>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Charge)
+                    .While(x => x.State == CrimeState.Proposed)
+                    .Field(x => x.Basis)
+                    .While(x => x.State == CrimeState.Proposed)
+                    .Field(x => x.Facts)
+                    .While(x => x.State == CrimeState.Proposed)
+                    .Field(x => x.Suspects)
+                    .While(x => x.State == CrimeState.Proposed)
+                    .Guarded()
+                    .Parts(CorrectReplies.Parts)
+                    .Then(slip => slip.Get<CorrectReplies>().Correct(slip))
+                    .NotCorrected(Answered)
+                    .CorrectedBy("enclose", "supplement")
+                    .WithdrawnBy("refuse")
+            )
             .AddTrack(DemandLife.Table)
+            .Corrects<TransferDemand>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Procuratorate)
+                    .Field(x => x.Number)
+                    .Parts(CorrectReplies.Parts)
+                    .Then(slip => slip.Get<CorrectReplies>().Correct(slip))
+                    .ReliedOn(_ => true, "检察意见是案卷的一部分")
+                    .WithdrawnBy("withdraw")
+            )
             .AddTrack(DetentionLife.Table)
+            .Corrects<DetentionTransfer>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Persons)
+                    .While(x => x.State is DetentionState.Proposed or DetentionState.SentBack)
+                    .Guarded()
+                    .Later(x => x.Days)
+                    .While(x => x.Replies is [.., { FromPaper: true }])
+                    .Meets([
+                        new("correction-value", Lawful, "拘留1至15日", "", x => x.Days is < 1 or > 15 ? "拘留日数应为1至15的整数，请按决定书填写。" : null),
+                    ])
+                    .ReliedOn(x => x.State == DetentionState.Detained, "公安机关已经决定拘留")
+                    .Parts(CorrectReplies.Parts)
+                    .Then(slip => slip.Get<CorrectReplies>().Correct(slip))
+                    .NotCorrected(Answered)
+                    .CorrectedBy("resubmit", "supplement")
+                    .WithdrawnBy("refuse")
+            )
             .AddTrack(ReferralLife.Table)
-            .AddTrack(DamageLife.Table);
+            .Corrects<Referral>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Why)
+                    .While(x => x.State == ReferralState.Proposed)
+                    .Field(x => x.Designation)
+                    .While(x => x.State == ReferralState.Proposed)
+                    .Parts(CorrectReplies.Parts)
+                    .Then(slip => slip.Get<CorrectReplies>().Correct(slip))
+                    .NotCorrected($"受移送机关选错的，请不批准移送后重新提请。{Answered}")
+                    .WithdrawnBy("refuse")
+            )
+            .AddTrack(DamageLife.Table)
+            .Corrects<DamageClaim>(it =>
+                it.By(Duty.InvestigateCases)
+                    .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
+                    .Field(x => x.Harm)
+                    .Field(x => x.Liable)
+                    .Later(x => x.Appraised)
+                    .Later(x => x.Repair)
+                    .ReliedOn(x => x.State != DamageState.Raised, "已经核查")
+                    .NotCorrected("应赔金额和履行期限以协议或裁判为准。")
+                    .WithdrawnBy("decline")
+            );
 
     public static void Acts(Life<Case, CaseState> life)
     {

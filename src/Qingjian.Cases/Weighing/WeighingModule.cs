@@ -3,6 +3,7 @@ using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Cases.Weighing.Lists;
 using Qingjian.Cases.Weighing.Sheets;
 using Qingjian.Cases.Weighing.Tables;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Guide;
 using static Qingjian.Platform.Lives.Way;
 
@@ -19,6 +20,7 @@ internal static class WeighingModule
             .AddScoped<LikeCases>()
             .AddScoped<IOpeningSource, TableOpening>()
             .AddLife<MattersDb, OwnTable>(OwnTableLife.Table)
+            .Corrects<OwnTable>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw", "retire"))
             .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
 
     /// <summary>Adds its acts to the life of a case.</summary>

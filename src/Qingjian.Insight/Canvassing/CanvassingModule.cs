@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Insight.Canvassing;
@@ -8,7 +9,14 @@ internal static class CanvassingModule
     public static IServiceCollection AddCanvassing(this IServiceCollection services) =>
         services
             .AddLife<InsightDb, Canvass>(CanvassLife.Table)
+            .Corrects<Canvass>(it =>
+                it.By(Duty.DispatchTasks)
+                    .Field(x => x.Note)
+                    .NotCorrected("名称、列和期限已经发到各单位的填报表上。设错的请截止后重新发出。")
+                    .WithdrawnBy("close")
+            )
             .AddLife<InsightDb, CanvassReply>(CanvassLife.Replies)
+            .Corrects<CanvassReply>(it => it.CorrectedBy("answer", "send-back").NotWithdrawn("填报表随调度表发出，每个单位一份；填错的请重新填报。"))
             .AddMessageKind(CanvassLife.Asked, "调度表待填报")
             .AddMessageKind(CanvassLife.Urged, "调度表催报")
             .AddScoped<AskCounties>()

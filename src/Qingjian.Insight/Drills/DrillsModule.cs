@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Insight.Drills.DrillState;
@@ -17,6 +18,7 @@ internal static class DrillsModule
     public static void AddDrills(this IServiceCollection services) =>
         services
             .AddLife<InsightDb, Drill>(Life)
+            .Corrects<Drill>(it => it.CorrectedBy("amend", "score").WithdrawnBy("cancel"))
             .AddScoped<DrillForm>()
             .AddScoped<RankDrill>()
             .AddScoped<IImportKind, ImportDrillScores>()

@@ -1,5 +1,6 @@
 using Qingjian.Insight.Evaluation.Concluding;
 using Qingjian.Insight.Evaluation.Improving;
+using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Insight.Evaluation;
 
@@ -9,7 +10,20 @@ internal static class EvaluationModule
     public static void AddEvaluation(this IServiceCollection services)
     {
         services.AddSingleton<EvaluationLaw>().AddScoped<Reckoner>().AddScoped<DrawUpSheet>().AddScoped<IntegrityHints>().AddSingleton<ImprovementFigures>();
-        services.AddLife<InsightDb, ConcludedEvaluation>(EvaluationLife.Table).AddLife<InsightDb, Improvement>(ImprovementLife.Table);
+        services
+            .AddLife<InsightDb, ConcludedEvaluation>(EvaluationLife.Table)
+            .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))
+            .AddLife<InsightDb, Improvement>(ImprovementLife.Table)
+            .Corrects<Improvement>(it =>
+                it.By(Duty.ApproveReports)
+                    .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "改进事项由交办的机关更正。")
+                    .Field(x => x.Title)
+                    .Field(x => x.Demand)
+                    .Field(x => x.Target)
+                    .While(x => x.State == ImprovementState.Assigned)
+                    .CorrectedBy("reassign", "send-back")
+                    .WithdrawnBy("cancel")
+            );
     }
 
     public static void MapEvaluation(this IEndpointRouteBuilder app)

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Corrections;
+
 namespace Qingjian.Matters.Assistance;
 
 /// <summary>Evidence that another bureau obtains.</summary>
@@ -57,6 +59,14 @@ internal static class AssistanceModule
         services
             .AddRows(Map)
             .AddLife<MattersDb, AssistRequest>(AssistLife.Table)
+            .Corrects<AssistRequest>(it =>
+                it.By(Duty.HandleTasks)
+                    .NotWhen(x => x.State != AssistState.Asked, "对方已经签收。内容有误的，请撤回后重新发函，或者请求补充。")
+                    .Field(x => x.Matter)
+                    .Field(x => x.Contact)
+                    .Field(x => x.DueOn)
+                    .WithdrawnBy("withdraw")
+            )
             .AddAttachments<MattersDb, AssistRequest>(nameof(AssistRequest.Custodies), Duty.ReadCases, "fileId");
 
     public static void MapAssistance(this IEndpointRouteBuilder app)

@@ -1,4 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 
@@ -13,12 +14,46 @@ internal static class CampaignsModule
             .AddScoped<CampaignProgress>()
             .AddScoped<ExamRings>()
             .AddScoped<IInboxSource, ExamInbox>()
-            .AddCampaignCorrections()
             .AddScoped<IAfterVisit, AfterVisit>()
             .Hears<SourcesMerged, DropDoubledPoints>()
             .AddLife<MattersDb, Campaign>(CampaignLife.Table)
+            .Corrects<Campaign>(it =>
+                it.By(Duty.DispatchTasks)
+                    .Field(c => c.Title)
+                    .Field(c => c.Scheme)
+                    .Field(c => c.From)
+                    .Field(c => c.Until)
+                    .Field(c => c.Hours)
+                    .Field(c => c.Presence)
+                    .Later(c => c.Summary)
+                    .Meets([new("correction-value", Lawful, "结束不早于开始", "", c => c.Until < c.From ? "结束日期不能早于开始日期。" : null)])
+                    .Withdraws(CorrectCampaign.WithdrawCampaign)
+            )
             .AddLife<MattersDb, CampaignPoint>(CampaignLife.Points)
+            .Corrects<CampaignPoint>(it =>
+                it.By(Duty.DispatchTasks, Duty.CheckOrders)
+                    .Field(p => p.Name)
+                    .While(p => p.EnterpriseId is null)
+                    .Later(p => p.Note)
+                    .While(p => p.TaskId is null)
+                    .Then(CorrectCampaign.FollowPoint)
+                    .CorrectedBy("reopen", "regroup")
+                    .WithdrawnBy("remove")
+            )
             .AddLife<MattersDb, ExamSite>(CampaignLife.Sites)
+            .Corrects<ExamSite>(it =>
+                it.By(Duty.DispatchTasks)
+                    .Field(s => s.Name)
+                    .Field(s => s.Longitude)
+                    .Field(s => s.Latitude)
+                    .Field(s => s.Radius)
+                    .Field(s => s.BeginsAt)
+                    .Field(s => s.EndsAt)
+                    .Field(s => s.QuietHours)
+                    .Then(CorrectCampaign.FollowSite)
+                    .CorrectedBy("staff")
+                    .WithdrawnBy("drop")
+            )
             .AddAttachments<MattersDb, CampaignPoint>(nameof(CampaignPoint.FileIds), Duty.ReadCases);
 
     public static void MapCampaigns(this IEndpointRouteBuilder app)

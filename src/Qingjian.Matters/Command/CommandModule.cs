@@ -1,6 +1,7 @@
 using Qingjian.Matters.Command.Board;
 using Qingjian.Matters.Command.Screen;
 using Qingjian.Matters.Command.Sessions;
+using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Command;
 
@@ -14,7 +15,25 @@ internal static class CommandModule
             .AddScoped<FreeOfficers>()
             .AddScoped<Attendees>()
             .AddLife<MattersDb, JointSession>(JointSessionLife.Table)
-            .AddLife<MattersDb, Resolution>(ResolutionLife.Table);
+            .Corrects<JointSession>(it =>
+                it.By(Duty.TriageClues)
+                    .NotWhen(x => x.State != JointSessionState.Open, "会商记录已经形成或取消，不再改写。议定事项可以逐项更正。")
+                    .Field(x => x.Topic)
+                    .Field(x => x.Place)
+                    .Field(x => x.Others)
+                    .CorrectedBy("seat", "strike")
+                    .WithdrawnBy("cancel")
+            )
+            .AddLife<MattersDb, Resolution>(ResolutionLife.Table)
+            .Corrects<Resolution>(it =>
+                it.By(Duty.TriageClues)
+                    .Field(x => x.Text)
+                    .While(x => x.State == ResolutionState.Open)
+                    .Later(x => x.Result)
+                    .ReliedOn(_ => true, "事项是会商议定的")
+                    .CorrectedBy("change")
+                    .WithdrawnBy("drop")
+            );
 
     public static void MapCommand(this IEndpointRouteBuilder app)
     {

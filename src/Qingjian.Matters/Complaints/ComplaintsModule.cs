@@ -1,8 +1,10 @@
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Contract;
+using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Monitoring;
 using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Registry.Contract.Imports;
 
@@ -32,9 +34,11 @@ internal static class ComplaintsModule
             .AddScoped<IMapLayer, ComplaintsOnMap>()
             .AddScoped<INuisances, ReportedNuisances>()
             .AddLife<MattersDb, Complaint>(ComplaintLife.Table)
+            .Corrects<Complaint>(CorrectComplaint.Declare)
             .AddComplaintDues()
             .AddAttachments<MattersDb, Complaint>(nameof(Complaint.FileIds), Duty.ReadCases)
             .AddLife<MattersDb, Reward>(RewardLife.Table)
+            .Corrects<Reward>(it => it.CorrectedBy("refuse").NotCorrected("奖励金额按等级和罚款算出。等级选错的，不予批准后重新提出。").WithdrawnBy("refuse"))
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));
 
     public static void MapComplaints(this IEndpointRouteBuilder app)

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Corrections;
+
 namespace Qingjian.Matters.Duties;
 
 /// <summary>责任清单: who leads what, by when, and who is late.</summary>
@@ -10,6 +12,16 @@ internal static class DutiesModule
             .AddScoped<CountDuty>()
             .AddRecurring<WatchDuties>(TimeSpan.FromHours(1))
             .AddLife<MattersDb, DutyItem>(DutyLife.Table)
+            .Corrects<DutyItem>(it =>
+                it.By(Duty.TriageClues)
+                    .Field(x => x.Task)
+                    .Field(x => x.Lead)
+                    .While(x => x.LeadOrganisationId is null)
+                    .Field(x => x.Support)
+                    .Later(x => x.Progress)
+                    .CorrectedBy("postpone", "progress", "reopen")
+                    .Withdraws()
+            )
             .AddAttachments<MattersDb, DutyItem>(nameof(DutyItem.FileIds), Duty.ReadCases);
 
     public static void MapDuties(this IEndpointRouteBuilder app)

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Matters.Emergencies;
@@ -11,7 +12,22 @@ internal static class EmergenciesModule
             .AddSingleton<EmergencyLaw>()
             .AddSingleton<EmergencyLimits>()
             .AddScoped<IDataset, EmergencySet>()
-            .AddLife<MattersDb, Emergency>(EmergencyLife.Table);
+            .AddLife<MattersDb, Emergency>(EmergencyLife.Table)
+            .Corrects<Emergency>(it =>
+                it.By(Duty.StandDuty)
+                    .Field(x => x.Title)
+                    .Field(x => x.Matter)
+                    .Field(x => x.Place)
+                    .Firm(x => x.EnterpriseId, null)
+                    .Field(x => x.Drill)
+                    .Field(x => x.HappenedAt)
+                    .Later(x => x.Lessons)
+                    .Meets([new("correction-value", Lawful, "发生不晚于接报", "", x => x.HappenedAt > x.ReportedAt ? "发生时间不能晚于接报时间。" : null)])
+                    .ReliedOn(x => x.Reports > 0, "已经编发快报")
+                    .CorrectedBy("level")
+                    .Withdraws()
+                    .KeptWhen(x => x.Reports > 0, "已经编发快报的事件不能撤回，请终止响应并说明。")
+            );
 
     public static void MapEmergencies(this IEndpointRouteBuilder app)
     {

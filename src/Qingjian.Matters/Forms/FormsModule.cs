@@ -1,3 +1,5 @@
+using Qingjian.Platform.Corrections;
+
 namespace Qingjian.Matters.Forms;
 
 /// <summary>What officers ask: checklists and question banks.</summary>
@@ -10,6 +12,7 @@ internal static class FormsModule
             .AddScoped<ChecklistsInForce>()
             .AddScoped<ChecklistDrafts>()
             .AddLife<MattersDb, OwnChecklist>(ChecklistLife.Table)
+            .Corrects<OwnChecklist>(it => it.CorrectedBy("edit", "reopen").WithdrawnBy("withdraw", "retire"))
             .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) => db.Set<OwnChecklist>().Where(row => row.FileId == file))
             .AddRecurring<WatchChecklists>(TimeSpan.FromMinutes(10));
 

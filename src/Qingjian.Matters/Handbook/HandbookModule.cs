@@ -6,6 +6,7 @@ using Qingjian.Judgement;
 using Qingjian.Matters.Handbook.Loading;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Matters.Handbook;
@@ -81,6 +82,7 @@ internal static class HandbookModule
                 })
             )
             .AddLife<MattersDb, StatuteText>(StatuteTextLife.Table)
+            .Corrects<StatuteText>(it => it.CorrectedBy("describe", "mend", "correct").WithdrawnBy("withdraw"))
             .AddAttachments<MattersDb>(Duty.ReadDrafts, (db, file) => db.Set<StatuteText>().Where(text => text.FileId == file));
     }
 

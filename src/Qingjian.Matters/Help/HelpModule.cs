@@ -2,6 +2,7 @@ using Qingjian.Judgement;
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Lessons;
 using Qingjian.Matters.Help.Requests;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Matters.Help;
@@ -15,10 +16,29 @@ internal static class HelpModule
             .AddMessageKind("help.answered", "咨询已答复")
             .AddMessageKind("lesson.published", "企业培训")
             .AddLife<MattersDb, HelpRequest>(HelpLife.Table)
+            .Corrects<HelpRequest>(it =>
+                it.By(Duty.CheckOrders)
+                    .Later(x => x.Advice)
+                    .Later(x => x.Visitors)
+                    .ReliedOn(_ => true, "企业已经看到答复")
+                    .CorrectedBy("agree")
+                    .WithdrawnBy("withdraw", "decline")
+            )
             .AddDue<HelpRequest, Rulebook>("答复期限", help => help.State == HelpState.Waiting, help => help.DueAt, AskForHelp.SetDue)
             .AddLife<MattersDb, SelfAudit>(AuditLife.Table)
+            .Corrects<SelfAudit>(it =>
+                it.NotCorrected("自查是企业自己的陈述，执法部门不能改写。填错的由企业重新自查。").NotWithdrawn("自查记录属于企业，执法部门不能撤回。")
+            )
             .AddAttachments<MattersDb, SelfAudit>(nameof(SelfAudit.Problems), Duty.ReadOrders)
             .AddLife<MattersDb, Lesson>(LessonLife.Table)
+            .Corrects<Lesson>(it =>
+                it.By(Duty.CheckOrders)
+                    .Field(x => x.Title)
+                    .Field(x => x.Text)
+                    .Later(x => x.DueAt)
+                    .While(x => x.State == LessonState.Waiting)
+                    .WithdrawnBy("withdraw")
+            )
             .AddAttachments<MattersDb, Lesson>(nameof(Lesson.FileIds), Duty.ReadOrders);
 
     public static void MapHelp(this IEndpointRouteBuilder app)

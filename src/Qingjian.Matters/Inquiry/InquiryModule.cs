@@ -1,4 +1,5 @@
 using Qingjian.Matters.Contract;
+using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Alerts;
@@ -32,8 +33,11 @@ internal static class InquiryModule
             .AddScoped<ClueRules>()
             .AddScoped<TaskRules>()
             .AddLife<MattersDb, Clue>(ClueLife.Table)
+            .Corrects<Clue>(CorrectClue.Declare)
             .AddLife<MattersDb, FieldTask>(TaskLife.Table)
+            .Corrects<FieldTask>(CorrectTask.Declare)
             .AddLife<MattersDb, Inspection>(InspectionLife.Table)
+            .Corrects<Inspection>(it => it.CorrectedBy("amend").NotCorrected("封存前直接修改；封存的笔录不改写，另附补正。").WithdrawnBy("discard"))
             .AddEnteredFiles("clue", Duty.ReadClues)
             .AddEnteredFiles("inspection", Duty.ReadClues)
             .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) => db.Set<InspectionPhoto>().Where(row => row.FileId == file || row.ShownFileId == file))
@@ -63,9 +67,24 @@ internal static class InquiryModule
         services.Hears<TransferAnswered, AnswerTransfer>().AddScoped<IQuickResponse, QuickResponse>();
         services
             .AddLife<MattersDb, RemoteCheck>(RemoteLife.Table)
+            .Corrects<RemoteCheck>(it =>
+                it.By(Duty.Inspect, Duty.DispatchTasks)
+                    .Field(x => x.Matter)
+                    .While(x => x.DoneAt is null)
+                    .NotCorrected("结论已经反馈给任务的，请在任务上退回返工。")
+                    .NotWithdrawn("请撤回它的任务，非现场检查随之撤回。")
+            )
             .AddLife<MattersDb, MaterialRequest>(RemoteLife.Materials)
+            .Corrects<MaterialRequest>(it =>
+                it.By(Duty.CheckOrders)
+                    .NotWhen(x => x.State != MaterialState.Asked, "企业已经提交或者已经撤回，不再更正。还需要材料的请另行调取。")
+                    .Field(x => x.What)
+                    .Field(x => x.DueOn)
+                    .WithdrawnBy("withdraw")
+            )
             .AddAttachments<MattersDb, MaterialRequest>(nameof(MaterialRequest.FileIds), Duty.ReadOrders)
             .AddLife<MattersDb, AlertMode>(AlertLife.Table)
+            .Corrects<AlertMode>(it => it.By(Duty.TriageClues).Field(x => x.Title).WithdrawnBy("lift"))
             .AddScoped<AlertsInForce>()
             .AddScoped<BeginAlert>()
             .AddScoped<AlertClock>()

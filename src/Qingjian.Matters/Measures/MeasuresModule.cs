@@ -1,3 +1,5 @@
+using Qingjian.Platform.Corrections;
+
 namespace Qingjian.Matters.Measures;
 
 /// <summary>联动措施 of other authorities: power, water or credit cut off, with their papers.</summary>
@@ -34,6 +36,20 @@ internal static class MeasuresModule
         services
             .AddRows(Map)
             .AddLife<MattersDb, LinkedMeasure>(MeasureLife.Table)
+            .Corrects<LinkedMeasure>(it =>
+                it.By(Duty.ExecuteDecisions)
+                    .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
+                    .While(x => x.State == MeasureState.Asked)
+                    .Field(x => x.Kind)
+                    .Field(x => x.By)
+                    .Field(x => x.Basis)
+                    .Later(x => x.From)
+                    .Later(x => x.Until)
+                    .Meets([new("correction-value", Lawful, "结束不早于开始", "", x => x.Until < x.From ? "执行到的日期不能早于开始日期。" : null)])
+                    .ReliedOn(x => x.State != MeasureState.Asked, "对方已经答复")
+                    .Withdraws()
+                    .KeptWhen(x => x.State == MeasureState.InForce, "正在执行的措施请先解除。")
+            )
             .AddAttachments<MattersDb, LinkedMeasure>(nameof(LinkedMeasure.FileIds), Duty.ReadCases);
 
     public static void MapMeasures(this IEndpointRouteBuilder app)

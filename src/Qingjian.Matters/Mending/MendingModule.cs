@@ -1,4 +1,6 @@
+using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Registry.Contract.Imports;
 
@@ -18,6 +20,7 @@ internal static class MendingModule
             .AddScoped<IImportKind, ImportProblems>()
             .AddScoped<IAfterVisit, AfterVisit>()
             .AddLife<MattersDb, Problem>(ProblemLife.Table)
+            .Corrects<Problem>(CorrectProblem.Declare)
             .AddAttachments<MattersDb, Problem>(nameof(Problem.BeforeIds), Duty.ReadOrders)
             .AddAttachments<MattersDb, Problem>(nameof(Problem.AfterIds), Duty.ReadOrders)
             .AddRecurring<WatchProblems>(TimeSpan.FromHours(1));

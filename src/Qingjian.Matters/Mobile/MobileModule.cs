@@ -1,8 +1,10 @@
+using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Packs;
 using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Matters.Mobile.Sightings;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
@@ -14,9 +16,15 @@ internal static class MobileModule
 {
     public static IServiceCollection AddMobile(this IServiceCollection services)
     {
-        services.AddRows(Map).AddSingleton<FieldLaw>().AddSingleton<HouseKeys>().AddLife<MattersDb, Phone>(Phone.Table);
+        services
+            .AddRows(Map)
+            .AddSingleton<FieldLaw>()
+            .AddSingleton<HouseKeys>()
+            .AddLife<MattersDb, Phone>(Phone.Table)
+            .Corrects<Phone>(it => it.NotCorrected("登记的是手机自己生成的密钥。登记错的，报失后重新登记。").WithdrawnBy("lose"));
         services
             .AddLife<MattersDb, Notebook>(NotebookLife.Table)
+            .Corrects<Notebook>(it => it.NotCorrected("手机上的现场记录逐条签名，不能改写。入卷后请补正笔录。").WithdrawnBy("set-aside"))
             .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) =>
                 db.Set<NotebookFile>().Where(row => (row.StoredId == file || row.ShownId == file) && db.Set<Notebook>().Any(book => book.Id == row.NotebookId))
             )
@@ -24,7 +32,12 @@ internal static class MobileModule
             .AddScoped<ReadProgress>()
             .AddScoped<IBesideRecord, NotebooksOfRecord>();
         services.AddScoped<IKeptEvidence, KeptNotes>().AddScoped<Samples.IRecordSketches, SketchSheets>();
-        services.AddLife<MattersDb, Sighting>(SightingLife.Table).AddScoped<TakeSighting>().AddScoped<SightedClue>().AddScoped<SettleSighting>();
+        services
+            .AddLife<MattersDb, Sighting>(SightingLife.Table)
+            .Corrects<Sighting>(CorrectSighting.Declare)
+            .AddScoped<TakeSighting>()
+            .AddScoped<SightedClue>()
+            .AddScoped<SettleSighting>();
         services.Hears<SightingDecided, SettleSighting>();
         services.AddScoped<IDataset, NotebookSet>().AddScoped<IDataset, PhoneUseSet>();
         return services.AddScoped<PreparePack>().AddScoped<LookHere>().AddScoped<SiteData>();

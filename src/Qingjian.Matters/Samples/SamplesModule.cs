@@ -1,6 +1,7 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Samples;
 
@@ -15,6 +16,7 @@ internal static class SamplesModule
             .AddScoped<RecordSheets>()
             .AddScoped<IBottles, WaitingBottles>()
             .AddLife<MattersDb, FieldSample>(FieldSampleLife.Table)
+            .Corrects<FieldSample>(it => it.CorrectedBy("correct").NotCorrected("采样和交接记录是证据链，不能改写。").WithdrawnBy("void"))
             .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Reports), Duty.ReadClues, "id")
             .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Notices), Duty.ReadClues, "id");
 

@@ -1,5 +1,6 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using static Qingjian.Matters.Targeting.TargetListState;
 using static Qingjian.Platform.Lives.Way;
@@ -23,7 +24,8 @@ internal static class TargetingModule
             .AddScoped<IDataset, ModelClueSet>()
             .AddScoped<TargetHolds>()
             .AddScoped<RankTargets>()
-            .AddLife<MattersDb, TargetList>(Life);
+            .AddLife<MattersDb, TargetList>(Life)
+            .Corrects<TargetList>(it => it.NotCorrected("名单按规则排出，没有人工填写的内容。请作废后重新生成。").WithdrawnBy("void"));
 
     public static void MapTargeting(this IEndpointRouteBuilder app)
     {

@@ -6,6 +6,7 @@ using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Quality;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
@@ -27,6 +28,16 @@ public static class DevicesModule
         services.AddScoped<IControlResults, ControlResults>().Hears<PollutionWarningChanged, RestrictByWarning>();
         services
             .AddLife<MonitoringDb, Sample>(SampleLife.Table)
+            .Corrects<Sample>(it =>
+                it.By(Duty.CheckOrders)
+                    .Later(x => x.SealNo)
+                    .Later(x => x.ReportNo)
+                    .Later(x => x.ResultValue)
+                    .Later(x => x.ResultUnit)
+                    .Meets([new("correction-value", Lawful, "检测结果不是负数", "", x => x.ResultValue < 0 ? "检测结果不能是负数。" : null)])
+                    .ReliedOn(_ => true, "留样和检测结果是证据")
+                    .WithdrawnBy("discard")
+            )
             .AddAttachments<MonitoringDb, Sample>(nameof(Sample.Custody), Duty.ReadReadings)
             .AddScoped<Custody>()
             .AddScoped<SamplingGuard>()

@@ -12,6 +12,7 @@ using Qingjian.Monitoring.Judging.Spans;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
@@ -55,7 +56,7 @@ public static class JudgingModule
         services.AddScoped<NoteUnjudged>().AddScoped<FindUnjudged>().AddScoped<TakeFactors>().AddRecurring<JudgeWaiting>(JudgeWaiting.Every);
         services.AddScoped<IInboxSource, UnjudgedInbox>().AddScoped<IOpeningSource, OutletsOpening>();
         services.AddScoped<NoticeFlags>().AddScoped<ReportedStates>().AddScoped<MarkReportedStates>().AddRecurring<FollowStates>(FollowStates.Every);
-        services.AddLife<MonitoringDb, DeviceFlag>(DeviceFlagLife.Table);
+        services.AddLife<MonitoringDb, DeviceFlag>(DeviceFlagLife.Table).Corrects<DeviceFlag>(it => it.CorrectedBy("explain").WithdrawnBy("set-aside"));
         services.AddRecurring<CloseDays>(TimeSpan.FromMinutes(5));
         services.AddScoped<TotalSpans>().AddScoped<StopSpans>().AddScoped<SpanVerdicts>().AddScoped<SpansDue>().AddScoped<SpanReplay>();
         services.AddRecurring<JudgeSpans>(JudgeSpans.Every);
@@ -81,11 +82,20 @@ public static class JudgingModule
             .AddSingleton<PublicDisplay>();
         services
             .AddLife<MonitoringDb, Mark>(MarkLife.Table)
+            .Corrects<Mark>(it => it.CorrectedBy("change").WithdrawnBy("withdraw", "refuse"))
             .AddAttachments<MonitoringDb, Mark>(nameof(Mark.FileIds), Duty.ReadReadings)
             .AddAttachments<MonitoringDb, HourReview>(nameof(HourReview.FileIds), Duty.ReviewData)
             .AddLife<MonitoringDb, QualityCheck>(QualityLife.Table)
+            .Corrects<QualityCheck>(it =>
+                it.By(Duty.ManageMonitors, Duty.ReviewData)
+                    .Field(x => x.Worker)
+                    .Field(x => x.Note)
+                    .NotCorrected("时间和漂移决定了哪些数据有效。填错的请不予采纳，重新登记。")
+                    .WithdrawnBy("refuse")
+            )
             .AddAttachments<MonitoringDb, QualityCheck>(nameof(QualityCheck.FileIds), Duty.ReadReadings)
-            .AddLife<MonitoringDb, RuleDraft>(DraftLife.Table);
+            .AddLife<MonitoringDb, RuleDraft>(DraftLife.Table)
+            .Corrects<RuleDraft>(it => it.NotCorrected("试算和施行认的是草案的全文。写错的请撤回后重新起草。").WithdrawnBy("withdraw"));
         services.AddScoped<ExceedanceDays>().AddScoped<IPrintedVerdicts, PrintedVerdicts>();
         services.AddRecurring<CheckMarks>(TimeSpan.FromMinutes(10));
         services.AddRecurring<CloseMarking>(TimeSpan.FromMinutes(5));

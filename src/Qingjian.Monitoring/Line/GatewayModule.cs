@@ -18,6 +18,7 @@ using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Overview;
@@ -83,13 +84,24 @@ public static class GatewayModule
         services.AddHealthChecks().AddCheck<GatewayCheck>("gateway");
         services.AddScoped<IHealthSource, GatewayPart>();
         services.AddSingleton<DamagedHours>().AddSingleton<DamagedChunks>().AddScoped<StoredBlocks>().AddScoped<IKeptEvidence, CheckBlocks>();
-        services.AddLife<MonitoringDb, DamagedBlock>(DamagedBlockLife.Table).AddScoped<IHealthSource, DamagePart>();
+        services
+            .AddLife<MonitoringDb, DamagedBlock>(DamagedBlockLife.Table)
+            .Corrects<DamagedBlock>(it => it.CorrectedBy("reopen").NotWithdrawn("损坏由系统测得；能够读出后，记录自行结束。"))
+            .AddScoped<IHealthSource, DamagePart>();
         services.AddRecurring<RecordDamage>(TimeSpan.FromMinutes(1)).AddRecurring<LookForDamage>(TimeSpan.FromHours(1));
         services.AddSingleton<GatewayTraffic>().AddSingleton<ITrafficSource>(all => all.GetRequiredService<GatewayTraffic>());
-        services.AddLife<MonitoringDb, Outage>(OutageLife.Table).AddRecurring<WatchOutages>(WatchOutages.Every).AddScoped<IHealthSource, OutagePart>();
+        services
+            .AddLife<MonitoringDb, Outage>(OutageLife.Table)
+            .Corrects<Outage>(it => it.CorrectedBy("disown", "own", "change").WithdrawnBy("withdraw"))
+            .AddRecurring<WatchOutages>(WatchOutages.Every)
+            .AddScoped<IHealthSource, OutagePart>();
         services.AddScoped<ReadOutages>().AddScoped<OutageRecounts>().AddScoped<OutageGuards>();
         services.AddSingleton<KeyPlan>();
-        services.AddLife<MonitoringDb, LoggerEnrolment>(LoggerEnrolmentLife.Table).AddScoped<RecordApplicants>().AddScoped<DeliverMns>();
+        services
+            .AddLife<MonitoringDb, LoggerEnrolment>(LoggerEnrolmentLife.Table)
+            .Corrects<LoggerEnrolment>(it => it.CorrectedBy("assign").WithdrawnBy("refuse"))
+            .AddScoped<RecordApplicants>()
+            .AddScoped<DeliverMns>();
         services.AddRecurring<SealPackets>(SealPackets.Every);
         services.AddSingleton<GatewayService>();
         if (Background.Wanted)

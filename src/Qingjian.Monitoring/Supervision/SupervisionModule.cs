@@ -9,6 +9,7 @@ using Qingjian.Monitoring.Supervision.Screen;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Monitoring.Supervision.Today;
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
@@ -24,10 +25,13 @@ public static class SupervisionModule
     /// <summary>Registers orders and cards. Needs judging and Registry.</summary>
     public static IServiceCollection AddSupervision(this IServiceCollection services)
     {
-        MonitoringCorrections.Add(services);
         services
             .AddLife<MonitoringDb, SupervisionOrder>(OrderLife.Table)
+            .Corrects<SupervisionOrder>(it =>
+                it.CorrectedBy("send-back").NotCorrected("督办单由监测数据判出，企业的反馈由企业重新提交。").WithdrawnBy("withdraw")
+            )
             .AddLife<MonitoringDb, Card>(CardLife.Table)
+            .Corrects<Card>(it => it.NotCorrected("黄红牌由监测数据算出。数据有误的请先作标记，再重新测算。").WithdrawnBy("drop", "verify"))
             .AddSingleton(WithTheSource.Tables)
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Duty.ReadOrders);
         services.AddSingleton<ListeningSince>();
@@ -77,7 +81,11 @@ public static class SupervisionModule
         services.Hears<VerdictReached, TellExceedanceDays>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<ListeningSince>());
-        services.AddLife<MonitoringDb, VerdictChange>(VerdictChangeLife.Table).AddScoped<CompareVerdicts>().AddRecurring<RereadFlags>(RereadFlags.Every);
+        services
+            .AddLife<MonitoringDb, VerdictChange>(VerdictChangeLife.Table)
+            .Corrects<VerdictChange>(it => it.CorrectedBy("reopen").NotWithdrawn("变更由监测数据判出；不认可新判定的，请对数据作人工审核。"))
+            .AddScoped<CompareVerdicts>()
+            .AddRecurring<RereadFlags>(RereadFlags.Every);
         return services;
     }
 

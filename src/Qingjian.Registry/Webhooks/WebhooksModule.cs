@@ -1,4 +1,5 @@
 using Qingjian.Platform;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
@@ -18,7 +19,11 @@ internal static class WebhooksModule
         services.AddSingleton(all =>
             ActivatorUtilities.CreateInstance<WebhookLine>(all, new OutwardLine(all.GetRequiredService<IOptions<WebhookOptions>>().Value.Networks))
         );
-        services.AddLife<RegistryDb, Webhook>(WebhookLife.Table).AddRecurring<TidyWebhooks>(TidyWebhooks.Every).Hears<ApiKeyRevoked, TidyWebhooks>();
+        services
+            .AddLife<RegistryDb, Webhook>(WebhookLife.Table)
+            .Corrects<Webhook>(it => it.CorrectedBy("change").WithdrawnBy("end"))
+            .AddRecurring<TidyWebhooks>(TidyWebhooks.Every)
+            .Hears<ApiKeyRevoked, TidyWebhooks>();
         services.AddScoped<QueueEvents>().AddScoped<IWebhooks, QueueEvents>().AddScoped<SendNext>().AddSingleton<ServeWebhooks>();
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<ServeWebhooks>());

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Staff.Agencies.ModelUnits;
 
@@ -10,7 +11,17 @@ internal static class AgenciesModule
     {
         services.AddSingleton<IssuingNames>().AddScoped<ListStaff>();
         services.AddScoped<IDataset, OfficerSet>().AddScoped<IDataset, AgencySet>().AddScoped<IDataset, TownshipSet>();
-        services.AddSingleton<ModelUnitLaw>().AddScoped<UnitGauges>().AddLife<StaffDb, ModelUnitReview>(ModelUnitLife.Table);
+        services
+            .AddSingleton<ModelUnitLaw>()
+            .AddScoped<UnitGauges>()
+            .AddLife<StaffDb, ModelUnitReview>(ModelUnitLife.Table)
+            .Corrects<ModelUnitReview>(it =>
+                it.By(Duty.KeepStaffFiles)
+                    .Field(x => x.Statement)
+                    .While(x => x.State == ModelUnitState.Applied)
+                    .CorrectedBy("score")
+                    .WithdrawnBy("take-back", "withdraw")
+            );
     }
 
     public static void Map(ModelBuilder model) => model.Entity<ModelUnitReview>().Property(review => review.Lines).AsJson();

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Careers.Exemptions;
@@ -12,7 +13,11 @@ internal static class CareersModule
     public static void AddCareers(this IServiceCollection services)
     {
         services.AddSingleton<UniformLaw>().AddScoped<IAssignmentBars, AssignmentBars>().AddScoped<IImportKind, ImportStaffFiles>();
-        services.AddLife<StaffDb, Mentoring>(MentoringLife.Table).AddLife<StaffDb, Exemption>(ExemptionLife.Table);
+        services
+            .AddLife<StaffDb, Mentoring>(MentoringLife.Table)
+            .Corrects<Mentoring>(it => it.CorrectedBy("prolong", "sum-up").NotCorrected("师傅或徒弟选错的，请解除后重新结对。").WithdrawnBy("dissolve"))
+            .AddLife<StaffDb, Exemption>(ExemptionLife.Table)
+            .Corrects<Exemption>(it => it.NotCorrected("申请是本人的陈述，核查和认定以它为准。写错的请撤回后重新申请。").WithdrawnBy("withdraw"));
         services.Hears<OfficerHonoured, NoteHonour>();
     }
 

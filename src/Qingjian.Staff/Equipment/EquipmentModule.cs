@@ -1,4 +1,5 @@
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Undo;
@@ -15,6 +16,7 @@ internal static class EquipmentModule
     public static IServiceCollection AddEquipment(this IServiceCollection services) =>
         services
             .AddLife<StaffDb, Device>(DeviceLife.Table)
+            .Corrects<Device>(it => it.CorrectedBy("amend", "withdraw-calibration").WithdrawnBy("scrap"))
             .AddAttachments<StaffDb, Device>(nameof(Device.Calibrations), Duty.ReadPeople, "id")
             .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Videos), Duty.ReadPeople, "id")
             .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Manuals), Duty.ReadPeople, "id")

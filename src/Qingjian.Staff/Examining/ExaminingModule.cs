@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Undo;
@@ -24,7 +25,14 @@ internal static class ExaminingModule
             .AddScoped<IInboxSource, ExamInbox>()
             .AddRecurring<WatchExams>(TimeSpan.FromSeconds(10))
             .AddLife<StaffDb, Exam>(ExamLife.Table)
-            .AddLife<StaffDb, Sitting>(SittingLife.Table);
+            .Corrects<Exam>(it =>
+                it.By(Duty.RunTraining)
+                    .Field(x => x.Title)
+                    .NotCorrected("题数、分值和时间对所有考生必须相同。设错的请提前结束，重新安排。")
+                    .WithdrawnBy("close")
+            )
+            .AddLife<StaffDb, Sitting>(SittingLife.Table)
+            .Corrects<Sitting>(it => it.CorrectedBy("correct").NotWithdrawn("答卷是本人考过的记录。"));
 
     public static void MapExamining(this IEndpointRouteBuilder app)
     {

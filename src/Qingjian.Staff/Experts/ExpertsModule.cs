@@ -1,4 +1,5 @@
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Experts.Invitations;
 
 namespace Qingjian.Staff.Experts;
@@ -13,7 +14,18 @@ internal static class ExpertsModule
             .AddScoped<InviteExpert>()
             .AddScoped<IExpertAdvice, AdviceOnMatters>()
             .AddLife<StaffDb, Expert>(ExpertLife.Table)
+            .Corrects<Expert>(it => it.CorrectedBy("amend").WithdrawnBy("retire"))
             .AddLife<StaffDb, ExpertInvitation>(InvitationLife.Table)
+            .Corrects<ExpertInvitation>(it =>
+                it.By(Duty.ReadCases)
+                    .NotFor((x, caller) => x.PersonId is null && x.NotInviter(caller) is not null, "代外聘专家录入的意见由邀请人或者执法负责人更正。")
+                    .Later(x => x.Opinion)
+                    .While(x => x.PersonId is null)
+                    .ReliedOn(_ => true, "专家意见是案卷的一部分")
+                    .Then(slip => slip.Get<CorrectOpinion>().Correct(slip))
+                    .NotCorrected("专家本人提交的意见不改写，需要的请再次邀请。问错的请撤回邀请，重新邀请。")
+                    .WithdrawnBy("withdraw")
+            )
             .AddAttachments<StaffDb, ExpertInvitation>(nameof(ExpertInvitation.Material), Duty.ReadCases, "id")
             .AddAttachments<StaffDb, ExpertInvitation>(nameof(ExpertInvitation.Enclosures), Duty.ReadCases, "id");
 

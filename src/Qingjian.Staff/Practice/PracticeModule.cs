@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Practice.Bases;
 using Qingjian.Staff.Practice.Runs;
 using Qingjian.Staff.Practice.Scenes;
@@ -12,10 +13,27 @@ internal static class PracticeModule
             .AddScoped<ScenePictures>()
             .AddRecurring<WatchRuns>(TimeSpan.FromMinutes(1))
             .AddLife<StaffDb, TrainingBase>(BaseLife.Table)
+            .Corrects<TrainingBase>(it => it.CorrectedBy("amend").WithdrawnBy("close"))
             .AddLife<StaffDb, BaseBooking>(BookingLife.Table)
+            .Corrects<BaseBooking>(it =>
+                it.By(Duty.KeepStaffFiles)
+                    .Field(x => x.Purpose)
+                    .Field(x => x.People)
+                    .Then(slip =>
+                        Task.FromResult(
+                            slip.Thing.People > 0 && slip.Thing.People <= slip.Was(x => x.People)
+                                ? null
+                                : Refusal.OfField("correction-value", "people", "人数只能减少，至少为1。要增加的请另行预约。")
+                        )
+                    )
+                    .NotCorrected("改日期或者增加人数要占用新的名额，请重新预约。")
+                    .WithdrawnBy("cancel")
+            )
             .AddLife<StaffDb, Scene>(SceneLife.Table)
+            .Corrects<Scene>(it => it.CorrectedBy("amend", "place-spots").WithdrawnBy("withdraw"))
             .AddAttachments<StaffDb, Scene>(nameof(Scene.Pictures), Duty.ReadPeople)
-            .AddLife<StaffDb, SceneRun>(RunLife.Table);
+            .AddLife<StaffDb, SceneRun>(RunLife.Table)
+            .Corrects<SceneRun>(it => it.NotCorrected("成绩由作答算出，可以再练一次。").NotWithdrawn("每一次实训都如实计入次数。"));
 
     public static void MapPractice(this ModelBuilder model)
     {

@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Training.Courses;
 using Qingjian.Staff.Training.Orders;
 using Qingjian.Staff.Training.Sessions;
@@ -13,9 +14,34 @@ internal static class TrainingModule
             .AddScoped<CourseForm>()
             .AddScoped<Trainers>()
             .AddLife<StaffDb, Course>(CourseLife.Table)
+            .Corrects<Course>(it => it.CorrectedBy("change").WithdrawnBy("retire"))
             .AddAttachments<StaffDb, Course>(nameof(Course.Material), Duty.ReadPeople, "id")
             .AddLife<StaffDb, TrainingOrder>(TrainingOrderLife.Table)
-            .AddLife<StaffDb, TrainingSession>(TrainingSessionLife.Table);
+            .Corrects<TrainingOrder>(it =>
+                it.By(Duty.KeepStaffFiles)
+                    .NotWhen(x => x.State != TrainingOrderState.Ordered, "点单已经安排或者结束，请联系培训班的组织者。")
+                    .Field(x => x.People)
+                    .Field(x => x.Manner)
+                    .Field(x => x.WishedBy)
+                    .Field(x => x.Note)
+                    .WithdrawnBy("withdraw")
+            )
+            .AddLife<StaffDb, TrainingSession>(TrainingSessionLife.Table)
+            .Corrects<TrainingSession>(it =>
+                it.By(Duty.RunTraining)
+                    .NotWhen(x => x.State is TrainingSessionState.Held or TrainingSessionState.Cancelled, "培训班已经结束。出勤记错的请重新登记出勤。")
+                    .Field(x => x.Place)
+                    .Field(x => x.Manner)
+                    .Field(x => x.StartsAt)
+                    .Field(x => x.EndsAt)
+                    .Field(x => x.Seats)
+                    .Meets([
+                        new("correction-value", Lawful, "结束晚于开始", "", x => x.EndsAt <= x.StartsAt ? "结束时间应晚于开始时间。" : null),
+                        new("correction-value", Lawful, "名额不少于报名人数", "", x => x.Seats < x.Enrolled ? "名额不能少于已经报名的人数。" : null),
+                    ])
+                    .CorrectedBy("invite")
+                    .WithdrawnBy("cancel")
+            );
 
     public static void MapTraining(this IEndpointRouteBuilder app)
     {

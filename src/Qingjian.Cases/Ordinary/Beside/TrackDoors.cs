@@ -3,6 +3,11 @@ namespace Qingjian.Cases.Ordinary.Beside;
 /// <summary>How a wing makes a kind of side track known.</summary>
 internal static class TrackDoors
 {
+    public const string Handlers = "由本案的承办人更正。";
+
+    /// <summary>Whether the caller is none of those who may correct a track.</summary>
+    public static bool IsStranger(SideTrack track, Caller caller) => !caller.IsAmong(NameList.In(track.Handlers));
+
     /// <summary>A track that does not wait for the service of its papers.</summary>
     public static IServiceCollection AddTrack<T>(this IServiceCollection services, Life<T> life)
         where T : SideTrack => services.AddLife<MattersDb, T>(life).AddSingleton(new TrackKind(life.Type, typeof(T), null));

@@ -1,5 +1,6 @@
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Ordinary.Interviews.InterviewState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -51,7 +52,8 @@ internal static class InterviewsModule
                     interview.Property(each => each.FileIds).AsJson();
                 })
             )
-            .AddTrack(Life);
+            .AddTrack(Life)
+            .Corrects<CaseInterview>(it => it.CorrectedBy("reopen").NotCorrected("签名入卷的笔录不能改写，需要的请再作一次询问。").WithdrawnBy("drop"));
 
     public static void MapInterviews(this IEndpointRouteBuilder app)
     {

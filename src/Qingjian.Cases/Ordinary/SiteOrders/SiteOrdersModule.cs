@@ -1,3 +1,4 @@
+using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Ordinary.SiteOrders.SiteOrderState;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
@@ -61,6 +62,19 @@ internal static class SiteOrdersModule
         services
             .AddRows(model => model.Entity<SiteOrder>().Property(each => each.FileIds).AsJson())
             .AddLife<MattersDb, SiteOrder>(Table)
+            .Corrects<SiteOrder>(it =>
+                it.By(Duty.ServeDocuments)
+                    .NotWhen(x => x.State == SiteOrderState.InCase, "已经并入案件，送达的记录请在案件里更正。")
+                    .NotWhen(x => x.State == SiteOrderState.Revoked, "这份决定已经撤销。")
+                    .Field(x => x.ServedOn)
+                    .Field(x => x.Receiver)
+                    .Field(x => x.Relation)
+                    .ReliedOn(_ => true, "送达决定当事人的期限")
+                    .Then(slip => slip.Get<CorrectSiteOrder>().Correct(slip))
+                    .CorrectedBy("reopen")
+                    .NotCorrected("决定书已经交给当事人，不能改写。当事人、条款或者期限有错的，请撤销后重新作出。")
+                    .WithdrawnBy("revoke")
+            )
             .AddScoped<OrderWording>()
             .AddScoped<ReceiveSiteOrder>()
             .AddRecurring<UpdateOrderedProblems>(TimeSpan.FromMinutes(5));

@@ -4,26 +4,9 @@ using Qingjian.Platform.Corrections;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>更正 of a draw. Only its last days can be corrected: whatever decides who is drawn was made public when the lists were sealed.</summary>
-internal static class DrawCorrections
+internal static class CorrectDraw
 {
-    public static IServiceCollection AddDrawCorrections(this IServiceCollection services) =>
-        services.Corrects<Draw>(it =>
-            it.By(Duty.DispatchTasks)
-                .Field(draw => draw.VisitBy)
-                .Field(draw => draw.PublishBy)
-                .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "这次抽查已经结束，不再更正。")
-                .Meets([
-                    new("correction-value", Lawful, "查完的期限在抽取和公开之间", "", draw =>
-                        draw.LastVisitDay() < draw.ValueOn || draw.LastVisitDay() > draw.PublishBy ? "查完的期限应在抽取的日期和公开的期限之间。" : null
-                    ),
-                ])
-                .ReliedOn(_ => true, "期限已经向社会公开")
-                .Then(MoveTasks)
-                .NotCorrected("名单、数量和公开随机数的来源封存后不能改，否则结果无法复算；错了的请作废后重新准备。")
-                .WithdrawnBy("void", "annul")
-        );
-
-    private static async Task<Refusal?> MoveTasks(Correcting<Draw> slip)
+    public static async Task<Refusal?> MoveTasks(Correcting<Draw> slip)
     {
         slip.Stays("抽取结果", "名单、随机种子和抽中的对象不变");
         if (!slip.Changed(nameof(Draw.PublishBy)))

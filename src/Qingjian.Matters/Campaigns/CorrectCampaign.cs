@@ -4,47 +4,9 @@ using Qingjian.Platform.Corrections;
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>更正 and 撤回 of a campaign, its points and its exam sites.</summary>
-internal static class CampaignCorrections
+internal static class CorrectCampaign
 {
-    public static IServiceCollection AddCampaignCorrections(this IServiceCollection services) =>
-        services
-            .Corrects<Campaign>(it =>
-                it.By(Duty.DispatchTasks)
-                    .Field(c => c.Title)
-                    .Field(c => c.Scheme)
-                    .Field(c => c.From)
-                    .Field(c => c.Until)
-                    .Field(c => c.Hours)
-                    .Field(c => c.Presence)
-                    .Later(c => c.Summary)
-                    .Meets([new("correction-value", Lawful, "结束不早于开始", "", c => c.Until < c.From ? "结束日期不能早于开始日期。" : null)])
-                    .Withdraws(WithdrawCampaign)
-            )
-            .Corrects<CampaignPoint>(it =>
-                it.By(Duty.DispatchTasks, Duty.CheckOrders)
-                    .Field(p => p.Name)
-                    .While(p => p.EnterpriseId is null)
-                    .Later(p => p.Note)
-                    .While(p => p.TaskId is null)
-                    .Then(FollowPoint)
-                    .CorrectedBy("reopen", "regroup")
-                    .WithdrawnBy("remove")
-            )
-            .Corrects<ExamSite>(it =>
-                it.By(Duty.DispatchTasks)
-                    .Field(s => s.Name)
-                    .Field(s => s.Longitude)
-                    .Field(s => s.Latitude)
-                    .Field(s => s.Radius)
-                    .Field(s => s.BeginsAt)
-                    .Field(s => s.EndsAt)
-                    .Field(s => s.QuietHours)
-                    .Then(FollowSite)
-                    .CorrectedBy("staff")
-                    .WithdrawnBy("drop")
-            );
-
-    private static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
+    public static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
     {
         var (db, id) = (slip.Get<MattersDb>(), slip.Thing.Id);
         var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Stop);
@@ -58,7 +20,7 @@ internal static class CampaignCorrections
         return null;
     }
 
-    private static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
+    public static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
     {
         var point = slip.Thing;
         if (await slip.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, slip.Work.Stop) is not { } problem)
@@ -73,7 +35,7 @@ internal static class CampaignCorrections
         return null;
     }
 
-    private static async Task<Refusal?> FollowSite(Correcting<ExamSite> slip)
+    public static async Task<Refusal?> FollowSite(Correcting<ExamSite> slip)
     {
         var (site, rings) = (slip.Thing, slip.Get<ExamRings>());
         if (AddSites.Reversed(site.BeginsAt, site.EndsAt) is { } reversed)
