@@ -9,6 +9,7 @@ import { usePage } from '@/frame/usePage'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
+import { mostOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import { sayDone } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -120,7 +121,7 @@ async function save() {
         </el-select>
       </FormField>
       <FormField v-slot="{ id }" field="content" label="事项" required hint="何时、何地、什么情况。">
-        <el-input :id="id" v-model="model.content" type="textarea" :rows="5" maxlength="4000" show-word-limit />
+        <el-input :id="id" v-model="model.content" type="textarea" :rows="5" :maxlength="mostOf('/api/clues', 'content')" show-word-limit />
       </FormField>
       <FormField v-if="!model.label" v-slot="{ id }" field="fileIds" label="附件"><FileUpload :id="id" v-model="model.files" /></FormField>
     </FormPage>

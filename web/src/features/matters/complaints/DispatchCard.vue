@@ -7,6 +7,7 @@ import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import { formTie } from '@/ui/form'
 import FormField from '@/ui/FormField.vue'
+import { mostOf } from '@/ui/limits'
 import MomentPicker from '@/ui/MomentPicker.vue'
 import type { FileAct } from '@/ui/next'
 import { sayDone } from '@/ui/say'
@@ -114,7 +115,7 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         <AssistantSuggestion v-if="assistant" :of="one.id" :chosen="{ kind: one.kind, county: one.division.slice(0, 6), source: model.firm }"
           @take="(_, firm) => choose(firm)" />
         <FormField v-if="!model.firm && !model.joins" v-slot="{ id }" field="place" label="检查地点" class="noted">
-          <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" maxlength="200" />
+          <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" :maxlength="mostOf('/api/complaints/{}/accept', 'place')" />
         </FormField>
         <el-checkbox v-for="other in joinable" :key="other.number" :model-value="model.joins === other.number" class="joins"
           @update:model-value="on => { model.joins = on ? other.number : null }">
@@ -123,7 +124,8 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         </el-checkbox>
         <FormField v-slot="{ id }" field="matter" label="核查事项" class="noted">
           <span class="note">写进任务和审批表，不要能认出举报人</span>
-          <el-input :id="id" v-model="model.matter" type="textarea" :autosize="{ minRows: 1, maxRows: 4 }" maxlength="2000" />
+          <el-input :id="id" v-model="model.matter" type="textarea" :autosize="{ minRows: 1, maxRows: 4 }"
+            :maxlength="mostOf('/api/complaints/{}/accept', 'matter')" />
         </FormField>
       </template>
       <template v-if="sends">

@@ -137,7 +137,7 @@ async function add() {
       </template>
       <template v-else-if="step === 2">
         <h1>说说经过</h1>
-        <textarea v-model="model.text" rows="6" maxlength="2000" aria-label="经过" placeholder="例如：这几天晚上八点以后，有刺鼻的气味，到半夜才散。" />
+        <textarea v-model="model.text" rows="6" maxlength="4000" aria-label="经过" placeholder="例如：这几天晚上八点以后，有刺鼻的气味，到半夜才散。" />
         <div class="kinds three" role="radiogroup" aria-label="持续情况">
           <button v-for="[key, { word }] in times" :key="key" type="button" role="radio" :aria-checked="model.lasting === key"
             @click="model.lasting = key">{{ word }}</button>

@@ -6,6 +6,7 @@ import ActButtons from '@/ui/ActButtons.vue'
 import ActDialog from '@/ui/ActDialog.vue'
 import DraftButton from '@/ui/assistant/DraftButton.vue'
 import FormField from '@/ui/FormField.vue'
+import { mostOf } from '@/ui/limits'
 import type { FileAct } from '@/ui/next'
 import { sayDone } from '@/ui/say'
 import { useUnloadWarning } from '@/ui/useUnloadWarning'
@@ -63,7 +64,8 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
     <template v-if="draft.parts.length" #aside>
       <button type="button" class="as-link" @click="typed = typed === undefined ? drafted : undefined">{{ typed === undefined ? '修改' : '恢复拟稿' }}</button>
     </template>
-    <el-input v-if="typed !== undefined" v-model="typed" type="textarea" :autosize="{ minRows: 10 }" maxlength="2000" aria-label="答复"
+    <el-input v-if="typed !== undefined" v-model="typed" type="textarea" :autosize="{ minRows: 10 }"
+      :maxlength="mostOf('/api/complaints/{}/reply', 'reply')" aria-label="答复"
       placeholder="查了什么、结果怎样、怎么处理" />
     <div v-else class="draft">
       <p>{{ opening }}</p>

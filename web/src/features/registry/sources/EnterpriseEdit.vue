@@ -6,6 +6,7 @@ import { useDivisions } from '@/frame/divisions'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
+import { mostOf } from '@/ui/limits'
 import { sayDone } from '@/ui/say'
 import { plainText } from '@/ui/words'
 import { entryTable, type EntryTable } from '../file/entries'
@@ -62,13 +63,13 @@ async function save() {
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="name" :label="firm ? '企业名称' : '名称'" required>
-      <el-input :id="id" v-model="model.name" maxlength="100" @change="lookAlike" />
+      <el-input :id="id" v-model="model.name" :maxlength="mostOf('/api/sources', 'name')" @change="lookAlike" />
       <p v-if="alike.length" class="alike" role="status">已经登记：<template v-for="(one, at) in alike" :key="one.id">
         <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>（{{ one.divisionName }}）{{ at + 1 < alike.length ? '、' : '' }}
       </template>。同一家企业请勿重复登记。</p>
     </FormField>
     <FormField v-if="firm || model.legalName" v-slot="{ id }" field="legalName" label="营业执照名称" hint="上面的名称写的是厂区时填写；文书以它为当事人。">
-      <el-input :id="id" v-model="model.legalName" maxlength="100" />
+      <el-input :id="id" v-model="model.legalName" :maxlength="mostOf('/api/sources', 'legalName')" />
     </FormField>
     <FormField v-if="firm || model.creditCode" v-slot="{ id }" field="creditCode" label="统一社会信用代码"
       :required="!model.noCreditCode && kind?.hasCreditCode !== false && !source?.creditCodeUnknown"
@@ -86,11 +87,15 @@ async function save() {
       hint="GB/T 4754-2017 的 4 位小类，可输入名称查找。">
       <el-tree-select :id="id" v-model="model.industry" :data="industries" filterable :render-after-expand="false" placeholder="请选择" />
     </FormField>
-    <FormField v-slot="{ id }" field="address" label="地址"><el-input :id="id" v-model="model.address" maxlength="200" /></FormField>
-    <FormField v-if="firm || model.legalRepresentative" v-slot="{ id }" field="legalRepresentative" label="法定代表人">
-      <el-input :id="id" v-model="model.legalRepresentative" maxlength="50" />
+    <FormField v-slot="{ id }" field="address" label="地址">
+      <el-input :id="id" v-model="model.address" :maxlength="mostOf('/api/sources', 'address')" />
     </FormField>
-    <FormField v-slot="{ id }" field="contactName" :label="firm ? '环保联系人' : '联系人'"><el-input :id="id" v-model="model.contactName" maxlength="50" /></FormField>
+    <FormField v-if="firm || model.legalRepresentative" v-slot="{ id }" field="legalRepresentative" label="法定代表人">
+      <el-input :id="id" v-model="model.legalRepresentative" :maxlength="mostOf('/api/sources', 'legalRepresentative')" />
+    </FormField>
+    <FormField v-slot="{ id }" field="contactName" :label="firm ? '环保联系人' : '联系人'">
+      <el-input :id="id" v-model="model.contactName" :maxlength="mostOf('/api/sources', 'contactName')" />
+    </FormField>
     <FormField v-slot="{ id }" field="contactPhone" label="联系电话" :hint="source ? `现为 ${source.contactPhone || '未登记'}；不改请留空。` : undefined">
       <el-input :id="id" :model-value="model.contactPhone ?? ''" maxlength="40"
         @update:model-value="text => { model.contactPhone = source && text === '' ? null : text }" />
@@ -114,7 +119,9 @@ async function save() {
         <el-radio v-for="(state, key) in enterpriseStates" :key="key" :value="key">{{ state.word }}</el-radio>
       </el-radio-group>
     </FormField>
-    <FormField v-slot="{ id }" field="note" label="备注"><el-input :id="id" v-model="model.note" type="textarea" :rows="2" maxlength="1000" /></FormField>
+    <FormField v-slot="{ id }" field="note" label="备注">
+      <el-input :id="id" v-model="model.note" type="textarea" :rows="2" :maxlength="mostOf('/api/sources', 'note')" />
+    </FormField>
   </FormPage>
 </template>
 

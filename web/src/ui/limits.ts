@@ -1,0 +1,4 @@
+import { fieldsOf } from './asked'
+
+/** For a form with its own layout: the most characters of a field of what is sent to a path. */
+export const mostOf = (path: string, key: string) => fieldsOf(path)?.find(field => field.key === key)?.most
