@@ -8,11 +8,21 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
     internal sealed record Entry(string Division, DateTimeOffset? ReceivedAt, DateTimeOffset? OuterDueAt, DateTimeOffset Latest);
 
     /// <summary>The clock of an office computer may be ahead. An order may be overdue when it comes, but not by half a year.</summary>
-    public static readonly Rule<Entry>[] Days = [new("complaint-received", Lawful, "收到时间不晚于现在和受理时间", "", it => it.ReceivedAt
-            > it.Latest.AddMinutes(10)
-                ? "收到时间不能晚于现在和受理时间。"
-            : it.ReceivedAt?.Year < 1979 ? "收到时间太早，请核对年份。"
-            : null) { Field = "receivedAt" }, new("complaint-outer-due", Lawful, "来源平台的期限不比收到时间早半年以上", "", it => it.ReceivedAt is { Year: >= 1979 } at && it.OuterDueAt < at.AddMonths(-6) ? "来源平台的期限比收到时间早了半年以上，请核对年份。" : null) { Field = "outerDueAt" }];
+    public static readonly Rule<Entry>[] Days =
+    [
+        new("complaint-received", Lawful, "收到时间不晚于现在和受理时间", "", it =>
+            it.ReceivedAt > it.Latest.AddMinutes(10) || it.ReceivedAt?.Year < 1979 ? "收到时间不能晚于现在和受理时间，请核对年份和日期。" : null
+        )
+        {
+            Field = "receivedAt",
+        },
+        new("complaint-outer-due", Lawful, "来源平台的期限不比收到时间早半年以上", "", it =>
+            it.ReceivedAt is { Year: >= 1979 } at && it.OuterDueAt < at.AddMonths(-6) ? "来源平台的期限比收到时间早了半年以上，请核对年份。" : null
+        )
+        {
+            Field = "outerDueAt",
+        },
+    ];
 
     public Rule<Entry>[] All =>
         [

@@ -32,13 +32,15 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
         },
         new("complaint-appeal-late", Lawful, "在期限内请求", "信访工作条例第三十五条、第三十六条", it =>
             it.On > it.Last
-                ? $"请求{it.Stage.InChinese()}的期限到{BeijingTime.InChinese(it.Last.Value)}为止（《信访工作条例》{(it.Stage == AppealStage.Review ? "第三十五条" : "第三十六条")}）。有新的事实的，请另行登记举报。"
+                ? $"请求{it.Stage.InChinese()}的期限到{BeijingTime.InChinese(it.Last.Value)}为止（《信访工作条例》{Article(it.Stage)}）。有新的事实的，请另行登记举报。"
                 : null
         )
         {
             Field = "on",
         },
     ];
+
+    private static string Article(AppealStage stage) => stage == AppealStage.Review ? "第三十五条" : "第三十六条";
 
     public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
 
