@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Edge;
 /// it is read.</summary>
 public static class BodyLimits
 {
-    /// <summary>Enough for the longest complaint with every character written as an escape.</summary>
+    /// <summary>Enough for the longest complaint as a browser sends it, with three bytes to a character.</summary>
     public const int Open = 16 << 10;
 
     /// <summary>An open route for programs that have a key of their own: with it they may send as much as somebody who is signed in.</summary>

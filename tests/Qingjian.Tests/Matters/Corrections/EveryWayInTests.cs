@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,6 +22,8 @@ namespace Qingjian.Tests.Matters.Corrections;
 [Trait("run", "quick")]
 public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
+    private static readonly JsonSerializerOptions AsBrowser = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
     private delegate Task<bool> Way(Dictionary<string, string> values, string changed);
 
     [Fact]
@@ -212,7 +215,8 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
     private static Dictionary<string, string?> Body(Dictionary<string, string> values, params string[] nulls) =>
         values.Keys.Concat(nulls).ToDictionary(key => key, values.GetValueOrDefault);
 
-    private static Way Form(HttpClient who, string path, params string[] nulls) => (values, _) => IsTaken(who.PostAsJsonAsync(path, Body(values, nulls)));
+    private static Way Form(HttpClient who, string path, params string[] nulls) =>
+        (values, _) => IsTaken(who.PostAsJsonAsync(path, Body(values, nulls), AsBrowser));
 
     private static Way Correction(HttpClient who, string id) => (values, changed) => IsTaken(who.Preview(id, (changed, values[changed])));
 
