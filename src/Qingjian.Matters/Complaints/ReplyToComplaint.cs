@@ -10,19 +10,24 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
     /// <param name="TaskVersion">Version of the task whose findings the caller has read and passes: it is closed along with the reply.</param>
     internal sealed record Request(
         long Version,
-        [Asks("答复", Most = 2000, Hint = "查了什么、结果怎样、怎么处理。举报人凭查询码看到全文")] string Reply,
+        [Asks<Complaint>(Hint = "查了什么、结果怎样、怎么处理。举报人凭查询码看到全文")] string Reply,
         [Asks("一并答复同一件事的其他举报", Optional = true)] bool All = false,
         bool? Proved = null,
         long? TaskVersion = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Not(Complaint thing, Work work) =>
-        await db.Clues.AnyAsync(
-            clue => clue.Id == thing.ClueId && (clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting),
-            work.Stop
-        )
-            ? Refusal.Of("complaint-open", "线索还没有查清，查清后再答复。")
-            : null;
+    private static readonly ClueState[] Unsettled = [ClueState.Registered, ClueState.Verified, ClueState.Inspecting];
+
+    private Rule<(Complaint Complaint, Work Work)>[] Rules =>
+        [
+            new("complaint-open", Lawful, "线索已经查清", "", async it =>
+                await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Stop)
+                    ? "线索还没有查清，查清后再答复。"
+                    : null
+            ),
+        ];
+
+    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
@@ -48,7 +53,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
         if (task.State == TaskState.Feedback && await work.Along<FieldTask, VerifyTask, Remarked>(task, new(read, null)) is { } why)
             return why;
         // Where the bureau asks for a form or another role to close it, the task waits there.
-        return task.State == TaskState.Verified && task.StepFault(work.Caller) is null
+        return task.State == TaskState.Verified && TaskRules.Step.WhyNow((task, work)) is null
             ? await work.Along<FieldTask, CloseTask, Remarked>(task, new(read, $"随{thing.Number}的答复办结"))
             : null;
     }

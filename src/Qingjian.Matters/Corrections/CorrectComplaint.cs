@@ -21,23 +21,24 @@ internal sealed class CorrectComplaint(
     public static void Declare(CorrectionRules<Complaint> it)
     {
         it.By(Duty.CheckOrders, Duty.TriageClues);
-        it.Firm(one => one.EnterpriseId, one => one.EnterpriseName, "被反映方", optional: true);
+        it.Firm(one => one.EnterpriseId, one => one.EnterpriseName);
         it.While(one => one.State is ComplaintState.Accepted or ComplaintState.Replied);
-        it.Field(one => one.Kind, "问题类别");
+        it.Field(one => one.Kind);
         it.County(one => one.Division).While(one => one.ClueId is null);
-        it.Field(one => one.Place, "事发地点", 200, optional: false).Guarded().While(IsTyped);
-        it.Field(one => one.Text, "反映内容", 2000, optional: false).Guarded().While(IsTyped);
-        it.Field(one => one.Channel, "渠道").Among((_, _, _) => Task.FromResult(Channels())).While(IsTyped);
-        it.Field(one => one.OuterNumber, "来源编号", 60, optional: true).While(IsTyped);
-        it.Field(one => one.ReceivedAt, "收到时间").While(IsTyped);
-        it.Field(one => one.OuterDueAt, "来源平台的期限", optional: true).While(IsTyped);
-        it.Later(one => one.Reply, "答复", 2000).Guarded();
-        it.Later(one => one.Proved, "是否属实");
-        it.Later(one => one.ForwardedTo, "承办部门", 60, Picker.Unit);
-        it.Later(one => one.ExtendedFor, "延期的理由", 500);
-        it.Later(one => one.CalledBack, "回访情况", 1000).Guarded();
+        it.Field(one => one.Place).Guarded().While(IsTyped);
+        it.Field(one => one.Text).Guarded().While(IsTyped);
+        it.Field(one => one.Channel).Among((_, _, _) => Task.FromResult(Channels())).While(IsTyped);
+        it.Field(one => one.OuterNumber).While(IsTyped);
+        it.Field(one => one.ReceivedAt).While(IsTyped);
+        it.Field(one => one.OuterDueAt).While(IsTyped);
+        it.Later(one => one.Reply).Guarded();
+        it.Later(one => one.Proved);
+        it.Later(one => one.ForwardedTo);
+        it.Later(one => one.ExtendedFor);
+        it.Later(one => one.CalledBack).Guarded();
         it.Secret("name", "举报人姓名", 50).Only(Duty.TriageClues).While(IsTyped);
         it.Secret("phone", "举报人电话", 60, phone: true).Only(Duty.TriageClues).While(IsTyped);
+        it.Meets<ComplaintRules>((rules, _) => rules.Stored);
         it.ReliedOn(one => one.RepliedAt is not null, "已经答复举报人");
         it.Then(slip => slip.Get<CorrectComplaint>().Correct(slip));
         it.Withdraws(slip => slip.Get<CorrectComplaint>().Withdraw(slip));
@@ -56,8 +57,7 @@ internal sealed class CorrectComplaint(
         var (one, stop) = (slip.Thing, slip.Work.Stop);
         if (slip.Secrets.Count > 0)
             return await Reseal(slip);
-        if (await Unfit(slip) is { } unfit)
-            return unfit;
+
         if (slip.Changed(nameof(one.EnterpriseId)) && one.EnterpriseId is null)
             slip.Set(each => each.EnterpriseName, null);
         Recount(slip);
@@ -78,27 +78,6 @@ internal sealed class CorrectComplaint(
         if (!slip.IsPreview)
             await after.Run(one, slip.Work);
         return null;
-    }
-
-    private async Task<Refusal?> Unfit(Correcting<Complaint> slip)
-    {
-        var (one, stop) = (slip.Thing, slip.Work.Stop);
-        if (slip.Changed(nameof(one.ReceivedAt)))
-        {
-            var latest = one.AcceptedAt ?? one.RepliedAt ?? db.Now;
-            if (one.ReceivedAt > latest || one.ReceivedAt < latest.AddYears(-1))
-                return Refusal.OfField("complaint-received", "receivedAt", "收到时间不能晚于现在和受理时间，也不能比它们早一年以上。");
-        }
-        if (slip.Changed(nameof(one.OuterDueAt)) && one.OuterDueAt < one.ReceivedAt.AddMonths(-6))
-            return Refusal.OfField("complaint-outer-due", "outerDueAt", "来源平台的期限比收到时间早了半年以上，请核对年份。");
-        if (slip.Changed(nameof(one.Division)) && await receive.DeskOf(one.Division, stop) is null)
-            return Refusal.OfField("complaint-elsewhere", "division", "所选区县不在您的管辖范围内。");
-        if (one.OuterNumber is null || !slip.Changed(nameof(one.OuterNumber), nameof(one.Channel)))
-            return null;
-        var same = db.Set<Complaint>().Where(each => each.OuterNumber == one.OuterNumber && each.Channel == one.Channel && each.Id != one.Id);
-        return await same.Select(each => each.Number).FirstOrDefaultAsync(stop) is { } known
-            ? Refusal.OfField("complaint-known", "outerNumber", $"这个工单已经登记为{known}。重复登记的请撤回一件。")
-            : null;
     }
 
     private void Recount(Correcting<Complaint> slip)

@@ -1,4 +1,6 @@
+using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Registry.Contract.Imports;
 
@@ -12,11 +14,13 @@ internal static class MendingModule
             .AddRows(Map)
             .AddSingleton<ProblemLaw>()
             .AddScoped<ListProblem>()
+            .AddScoped<ProblemRules>()
             .AddScoped<IConduct, ProblemConduct>()
             .AddScoped<IDataset, ProblemSet>()
             .AddScoped<IImportKind, ImportProblems>()
             .AddScoped<IAfterVisit, AfterVisit>()
             .AddLife<MattersDb, Problem>(ProblemLife.Table)
+            .Corrects<Problem>(CorrectProblem.Declare)
             .AddAttachments<MattersDb, Problem>(nameof(Problem.BeforeIds), Duty.ReadOrders)
             .AddAttachments<MattersDb, Problem>(nameof(Problem.AfterIds), Duty.ReadOrders)
             .AddRecurring<WatchProblems>(TimeSpan.FromHours(1));

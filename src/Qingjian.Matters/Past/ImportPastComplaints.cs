@@ -122,27 +122,22 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
         cells.Fills(Received, taken, InspectorateNumber.Why);
         cells.Fills(From, taken is null ? null : Channel.Superior.InChinese(), InspectorateNumber.Why);
         PastReader.NoteUnregistered(cells, Firm, party);
-        var (number, text) = (cells.Check.Optional(Number, Number, cells.Text(Number), 60), cells.Check.Lines(Text, Text, cells.Text(Text), 4000));
-        if (text.Length == 0)
-            cells.Fault(Text, "请填写反映内容。");
+        var (number, text) = (Said(nameof(Complaint.OuterNumber), Number), cells.Check.Of<Complaint>(nameof(Complaint.Text), cells.Text(Text), Text));
         if (cells.Optional(From) is null && taken is null)
             cells.Fault(From, "请填写渠道。");
         var (channel, kind) = (cells.Choice(From, Channels, Channel.Superior), ImportComplaints.KindOf(cells, Nuisance));
-        var reply = string.Join(
-            '\n',
-            new[] { Findings, Result }.Select(title => cells.Check.Lines(title, title, cells.Text(title), 4000)).Where(said => said.Length > 0)
-        );
+        var reply = string.Join('\n', new[] { Findings, Result }.Select(title => Said(nameof(Complaint.Reply), title)).Where(said => said.Length > 0));
         if (reply.Length == 0)
             cells.Fault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
         var (closed, due) = (Reader.Day(cells, Closed, after: (Received, day)), cells.Day(Due));
-        if (due < day)
-            cells.Fault(Due, "办理期限早于收到日期，请核对年份和月份。");
+        var days = new ComplaintRules.Entry(party.Division, Start(day), Start(due), Db.Now);
+        cells.Fault(Db.CheckEach(ComplaintRules.Days, days), ("receivedAt", Received), ("outerDueAt", Due));
         var (state, proved, rating) = (
             cells.Choice(Ending, Endings, ComplaintState.Replied),
             cells.Choice(Proved, Truths, null),
             cells.Choice(Rating, RatingsOrNone, null)
         );
-        var place = cells.Check.Optional(Place, Place, cells.Text(Place)) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
+        var place = Said(nameof(Complaint.Place), Place) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
         cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
         cells.Fills(Ending, state.InChinese());
         var mask = InformantMask.Sparing([party.Source?.ContactPhone ?? ""], "", "", text, place);
@@ -179,12 +174,15 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
                 EnterpriseName = party.Source?.Name ?? (party.Name.Length > 0 ? party.Name : null),
                 Proved = proved,
                 Reply = reply,
-                RepliedAt = closed is { } told ? BeijingTime.StartOf(told) : null,
+                RepliedAt = Start(closed),
                 // Without the day of the reply it would count as overdue.
                 DueAt = closed is not null && due is { } last ? BeijingTime.EndOf(last) : null,
                 Satisfaction = rating,
             };
             return (SealInformant.Texts(Db, complaint, mask), complaint.Number);
         }) { Name = party.Name.Length > 0 ? party.Name : mask.Hide(place), Masked = masked };
+
+        static DateTimeOffset? Start(DateOnly? day) => day is { } known ? BeijingTime.StartOf(known) : null;
+        string Said(string property, string title) => cells.Check.Of<Complaint>(property, cells.Text(title), title, optional: true);
     }
 }

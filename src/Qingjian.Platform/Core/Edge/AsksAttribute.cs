@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Reflection;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
@@ -64,7 +65,7 @@ public class AsksAttribute(string label) : Attribute
     private protected AsksAttribute Like(AsksAttribute stored)
     {
         (Label, Most, From, To) = (Label.Length > 0 ? Label : stored.Label, stored.Most, stored.From, stored.To);
-        (Past, DaysAhead, Phone, Picks) = (stored.Past, stored.DaysAhead, stored.Phone, stored.Picks);
+        (Past, DaysAhead, Phone, Picks) = (stored.Past, stored.DaysAhead, stored.Phone, Picks == Picker.None ? stored.Picks : Picks);
         return this;
     }
 }
@@ -76,7 +77,10 @@ public class AsksAttribute(string label) : Attribute
 [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Property)]
 public sealed class AsksAttribute<TEntity>(string label = "") : AsksAttribute(label)
 {
-    internal override AsksAttribute For(string property) => Like(Of(typeof(TEntity), property));
+    /// <summary>The entity's property, where it has another name.</summary>
+    public string? In { get; set; }
+
+    internal override AsksAttribute For(string property) => Like(Of(typeof(TEntity), In ?? property));
 }
 
 /// <summary>On a request that was released before its fields were declared. An empty field keeps the code <c>required</c>, and the limits of its texts are
@@ -112,6 +116,14 @@ public static class AskedFields
         return Fault(request, released ? "required" : AsksAttribute.Unfit, (asks, value) =>
             released && Beyond(asks, value) is not null ? null : Why(asks, value, today)
         );
+    }
+
+    /// <summary>The limit of an entity's text as a rule, for a way in that has no request of declared fields.</summary>
+    public static Rule<T> Limit<TEntity, T>(string property, RuleClass kind, Func<T, string?> text)
+    {
+        var asks = AsksAttribute.Of(typeof(TEntity), property);
+        var field = char.ToLowerInvariant(property[0]) + property[1..];
+        return new(AsksAttribute.Unfit, kind, $"{asks.Label}不超过{asks.Most}个字", "", it => Beyond(asks, text(it))) { Field = field };
     }
 
     /// <summary>The texts that are too long, each beside its field; null when none is.</summary>

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Edge;
 /// it is read.</summary>
 public static class BodyLimits
 {
-    /// <summary>Enough for the longest complaint with every character written as an escape.</summary>
+    /// <summary>Enough for the longest complaint as a browser sends it, with three bytes to a character.</summary>
     public const int Open = 16 << 10;
 
     private const int LongestAddress = 8 << 10;

@@ -4,47 +4,9 @@ using Qingjian.Platform.Corrections;
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>更正 and 撤回 of a campaign, its points and its exam sites.</summary>
-internal static class CampaignCorrections
+internal static class CorrectCampaign
 {
-    public static IServiceCollection AddCampaignCorrections(this IServiceCollection services) =>
-        services
-            .Corrects<Campaign>(it =>
-                it.By(Duty.DispatchTasks)
-                    .Field(c => c.Title, "名称")
-                    .Field(c => c.Scheme, "方案")
-                    .Field(c => c.From, "开始")
-                    .Field(c => c.Until, "结束")
-                    .Field(c => c.Hours, "时段", optional: true)
-                    .Field(c => c.Presence, "方式", optional: false)
-                    .Later(c => c.Summary, "总结")
-                    .Holds(c => c.From <= c.Until, "结束日期不能早于开始日期。")
-                    .Withdraws(WithdrawCampaign)
-            )
-            .Corrects<CampaignPoint>(it =>
-                it.By(Duty.DispatchTasks, Duty.CheckOrders)
-                    .Field(p => p.Name, "点位名称", most: 100)
-                    .While(p => p.EnterpriseId is null)
-                    .Later(p => p.Note, "情况", most: 2000)
-                    .While(p => p.TaskId is null)
-                    .Then(FollowPoint)
-                    .CorrectedBy("reopen", "regroup")
-                    .WithdrawnBy("remove")
-            )
-            .Corrects<ExamSite>(it =>
-                it.By(Duty.DispatchTasks)
-                    .Field(s => s.Name, "考点名称", most: 100)
-                    .Field(s => s.Longitude, "经度")
-                    .Field(s => s.Latitude, "纬度")
-                    .Field(s => s.Radius, "禁噪半径（米）")
-                    .Field(s => s.BeginsAt, "开考时间")
-                    .Field(s => s.EndsAt, "考试结束时间")
-                    .Field(s => s.QuietHours, "禁噪时段")
-                    .Then(FollowSite)
-                    .CorrectedBy("staff")
-                    .WithdrawnBy("drop")
-            );
-
-    private static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
+    public static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
     {
         var (db, id) = (slip.Get<MattersDb>(), slip.Thing.Id);
         var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Stop);
@@ -58,7 +20,7 @@ internal static class CampaignCorrections
         return null;
     }
 
-    private static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
+    public static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
     {
         var point = slip.Thing;
         if (await slip.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, slip.Work.Stop) is not { } problem)
@@ -73,7 +35,7 @@ internal static class CampaignCorrections
         return null;
     }
 
-    private static async Task<Refusal?> FollowSite(Correcting<ExamSite> slip)
+    public static async Task<Refusal?> FollowSite(Correcting<ExamSite> slip)
     {
         var (site, rings) = (slip.Thing, slip.Get<ExamRings>());
         if (AddSites.Reversed(site.BeginsAt, site.EndsAt) is { } reversed)
