@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Summary;

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Matters.Deadlines;

@@ -1,4 +1,3 @@
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Interviews;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Cases.Ordinary.Serving;

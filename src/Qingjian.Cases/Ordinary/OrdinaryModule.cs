@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Choosing;

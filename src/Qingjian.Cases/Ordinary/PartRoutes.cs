@@ -1,4 +1,3 @@
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary;

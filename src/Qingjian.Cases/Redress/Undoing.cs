@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Matters.Contract;
 

@@ -2,7 +2,6 @@ using Qingjian.Cases.Measures;
 using Qingjian.Cases.Measures.Curbs;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Judgement;

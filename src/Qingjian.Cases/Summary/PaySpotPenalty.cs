@@ -1,7 +1,6 @@
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 
 namespace Qingjian.Cases.Summary;
 

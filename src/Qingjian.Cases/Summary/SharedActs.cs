@@ -1,5 +1,5 @@
 using Qingjian.Cases.Collection;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Redress;

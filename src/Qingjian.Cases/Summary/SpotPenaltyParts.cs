@@ -1,7 +1,6 @@
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Cases.Ordinary.Serving;

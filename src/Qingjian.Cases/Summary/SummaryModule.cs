@@ -1,7 +1,6 @@
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Redress;

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

@@ -1,4 +1,3 @@
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;

@@ -1,4 +1,3 @@
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary.Pages;

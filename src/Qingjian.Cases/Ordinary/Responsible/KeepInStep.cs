@@ -1,5 +1,3 @@
-using Qingjian.Cases.Ordinary.Acts;
-
 namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>After each act on a case of a firm or of its responsible persons: the others get its new evidence and lose what it excluded, and the persons'

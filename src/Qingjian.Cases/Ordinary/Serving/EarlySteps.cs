@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 

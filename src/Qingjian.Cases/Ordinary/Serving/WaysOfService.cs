@@ -1,4 +1,3 @@
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Platform.OfficialSeals;
 
 namespace Qingjian.Cases.Ordinary.Serving;

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Evidence.Verification;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;

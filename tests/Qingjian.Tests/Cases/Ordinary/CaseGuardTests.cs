@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Papers;

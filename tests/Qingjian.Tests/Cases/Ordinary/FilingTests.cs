@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Matters;

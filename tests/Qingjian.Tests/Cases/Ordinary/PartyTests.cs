@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;

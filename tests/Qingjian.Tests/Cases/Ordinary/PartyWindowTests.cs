@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Rivers;

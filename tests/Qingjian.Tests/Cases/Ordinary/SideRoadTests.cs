@@ -1,4 +1,4 @@
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;

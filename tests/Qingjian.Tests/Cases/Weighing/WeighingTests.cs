@@ -2,7 +2,6 @@ using System.Net;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Past;
 using Qingjian.Cases.Weighing;

@@ -1,0 +1,103 @@
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Judgement;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>申请强制执行 (DOC40): after the demand, and once neither review nor suit can be sought any more.</summary>
+[Issues("DOC40")]
+internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book) : ActOnCase<ApplyToCourt.Request>(office)
+{
+    [AsksSinceRelease]
+    internal sealed record Request([Asks("受理法院", Picks = Picker.Court)] string Court, long Version) : IAsk;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.PastBasisEntered,
+            new(
+                "demand-not-served",
+                Lawful,
+                "催告书已经送达",
+                "行政强制法第五十四条",
+                it => it.Case.Execution?.DemandedOn is null,
+                "催告书尚未送达，不能申请强制执行。"
+            ),
+            new("nothing-owed", Lawful, "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。")
+            {
+                Hides = true,
+            },
+            new(
+                "review-body-enforces",
+                Lawful,
+                "处罚没有被复议机关变更",
+                "行政复议法第七十八条",
+                it => CourtWindow.OfReviewBody(it.Case),
+                "变更处罚的复议决定由复议机关申请强制执行。请报告复议机关，法院受理后在这里登记。"
+            ),
+            new("suit-open", Lawful, "没有正在进行的复议、诉讼", "行政强制法第五十三条", it =>
+                CourtWindow.Running(it.Case) is { } contest ? $"{contest.Word}尚未结束，不能申请强制执行。" : null
+            ),
+            new(
+                "objection-open",
+                Lawful,
+                "催告后的陈述申辩已经复核",
+                "行政强制法第三十六条",
+                it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
+                "当事人收到催告书后提出了陈述申辩，请先复核，再申请强制执行。"
+            ),
+            new(
+                "demand-open",
+                Lawful,
+                "催告期已经届满",
+                "行政强制法第五十四条",
+                async it => (await Clocks(it)).LastOrDefault(clock => clock.Key == "demand") is not { DueOn: { } end } || it.Today <= end,
+                "催告期尚未届满，不能申请强制执行。"
+            ),
+            new(
+                "suit-open",
+                Lawful,
+                "申请复议、提起诉讼的期限已经届满",
+                "行政强制法第五十三条",
+                async it =>
+                    await Clocks(it) is var clocks
+                    && (
+                        CourtWindow.ContestedUntil(it.Case, clocks) is not { } end
+                        || it.Today <= end
+                        || clocks.Any(clock => clock is { Key: "litigation" or "suit_after_review", DueOn: null, DoneOn: null })
+                    ),
+                "当事人申请复议、提起诉讼的期限尚未届满，不能申请强制执行。"
+            ),
+            new("court-late", Lawful, "在申请强制执行的期限以内", "行政强制法第五十三条", Late),
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        var debt = (await debts.Of(file, work.Today, work.Stop))!;
+        var names = await PaperNames.Of(work);
+        var paper = await work.Issue("DOC40", _ => EnforcementPapers.CourtApplication(file, names, debt, request.Court.Trim(), work.Limits, work.Today));
+        file.Execution = file.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
+        await work.End("demand", "期满未履行");
+        foreach (var key in DeadlineInstance.Remedies)
+            await work.End(key, "已届满");
+        await work.Start("court_accept", work.Today, paper);
+        await debts.Settle(work);
+        work.Say($"申请强制执行 {paper.Number}");
+        return null;
+    }
+
+    private async Task<IReadOnlyList<DeadlineInstance>> Clocks(CaseWork work) => await work.Once(() => debts.ClocksOf(work.Case, work.Stop));
+
+    private async Task<string?> Late(CaseWork work)
+    {
+        var clocks = await Clocks(work);
+        var asked = new DeadlineRequest(CourtWindow.Key, CourtWindow.ContestedUntil(work.Case, clocks)!.Value)
+        {
+            Extensions = CourtWindow.DeferredUntil(work.Case, clocks) is { } deferred ? [new(1, RestartFrom: deferred)] : [],
+        };
+        return book.Deadlines.Compute(asked) is DeadlineAnswer.Known(var window) && work.Today > window.End
+            ? $"申请强制执行的期限已于{BeijingTime.InChinese(window.End)}届满（{window.Rule.LimitInChinese}，行政强制法第五十三条）。"
+            : null;
+    }
+}

@@ -1,0 +1,68 @@
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Matters.Contract;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>批准结案 (DOC41): by a head who did not propose it.</summary>
+[Issues("DOC41")]
+internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plain>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.CloseApprover;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("closing-not-proposed", Lawful, "承办人已经提请结案", "生态环境行政处罚办法第七十七条", it => it.Case.Closing is null, "承办人尚未提请结案。")
+            {
+                Hides = true,
+            },
+            new(
+                "same-person",
+                WhoActs,
+                "审批人不是提请结案的人",
+                "",
+                it => it.Caller.Is(it.Case.Closing!.ProposedBy),
+                "提请结案的人员不得审批自己的文书，请由负责人审批。"
+            )
+            {
+                OfCaller = true,
+            },
+            .. ClosingGrounds.Rules(debts),
+            ClosingGrounds.Fits(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Plain request)
+    {
+        var (file, closing) = (work.Case, work.Case.Closing!);
+        var owners = file.Owners();
+        var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OrderBy(p => p.IssuedAt).ToListAsync(work.Stop);
+        var tracks = await work.Tracks();
+        var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(file, papers, tracks, work.Caller.Name, work.Today));
+        file.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
+        if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
+            return open;
+        await work.Clocks.Close(file.Id, work.Today, "已结案", work.Stop);
+        work.Act.Tell(new CaseClosed(file.Id, file.Number, file.Division, work.Today));
+        var outcome =
+            file.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
+            : file.Undone.Count > 0 ? "处罚决定已撤销"
+            : "未作出处罚决定";
+        await work.Ends($"案件{file.Number}已结案（{outcome}）：{closing.Ground}");
+        work.Say($"批准结案 {paper.Number}", closing.Ground);
+        return null;
+    }
+
+    // The visits the case came from, and those it asked for.
+    private static async Task<Refusal?> EndTasks(CaseWork work)
+    {
+        var visited = work.Db.Clues.Where(clue => clue.CaseId == work.Case.Id).Select(clue => clue.TaskId);
+        var asked = work.Case.Visits.ConvertAll(visit => visit.TaskId);
+        var tasks = work.Db.Tasks.Where(task =>
+            (visited.Contains(task.Id) || asked.Contains(task.Id)) && (task.State == TaskState.Feedback || task.State == TaskState.Verified)
+        );
+        foreach (var task in await tasks.ToListAsync(work.Stop))
+            if (await work.Along<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(task, new(work.Case.Number)) is { } why)
+                return why;
+        return null;
+    }
+}

@@ -1,0 +1,56 @@
+using Qingjian.Cases.Ordinary.Accounts;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>登记缴款 with the late fee of 处罚法 art 72; also after a closing that left the debt to the court.</summary>
+internal sealed class RecordPayment(CaseOffice office, Debts debts) : ActOnCase<RecordPayment.Request>(office)
+{
+    /// <param name="On">Beijing day of the payment.</param>
+    /// <param name="Principal">Of the fine, in yuan.</param>
+    /// <param name="LateFee">Of the late fee, in yuan.</param>
+    /// <param name="Confiscated">Of the confiscated gains, in yuan.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("缴款日期")] DateOnly On,
+        [Asks("罚款（元）")] Money Principal,
+        [Asks("加处罚款（元）")] Money LateFee,
+        [Asks("票据号")] string ReceiptNo,
+        [Asks("缴款方式", Optional = true)] string Channel,
+        long Version,
+        [Asks("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
+    ) : IAsk;
+
+    protected override async Task<bool> Useful(CaseWork work) => (await debts.Owed(work)).Yuan > 0;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("not-served", Lawful, "决定书已经送达", "行政处罚法第六十七条", it => it.Case.Decision?.ReceivedOn is null, "决定书尚未送达，不能登记缴款。"),
+            new(
+                "no-fine",
+                Lawful,
+                "决定有罚款或者没收款",
+                "",
+                it => it.Case.Decision!.Penalty is { Fine: null, Confiscated: null },
+                "本案没有罚款，无须缴款。"
+            ),
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => PaymentGuard.Rules;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        var payment = new Payment(request.On, request.Principal, request.LateFee, request.ReceiptNo.Trim(), request.Channel.Trim(), work.Caller.Name)
+        {
+            Confiscated = request.Confiscated ?? Money.Zero,
+        };
+        if (PaymentGuard.Fault((await debts.Account(file, work.Stop))!, payment, work.Today) is { } why)
+            return why;
+        file.Execution = (file.Execution ?? new([])) with { Payments = [.. file.Execution?.Payments ?? [], payment] };
+        if (file.State == CaseState.Served)
+            file.State = CaseState.InExecution;
+        await debts.Settle(work);
+        work.Say($"登记缴款：{PaymentGuard.Said(payment)}");
+        return null;
+    }
+}

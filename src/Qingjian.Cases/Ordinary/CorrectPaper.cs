@@ -1,0 +1,91 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>补正: an officer of the case corrects a slip of the pen in an issued paper by a new paper that names it. What changes the outcome is no slip: that
+/// takes a new decision.</summary>
+[Issues("COR", "COR-IN")]
+internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request>(office)
+{
+    /// <param name="Wrong">原文: the words as they stand in the paper.</param>
+    /// <param name="Reason">Why.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("有误的原文", Most = AsksAttribute.Paragraphs, Hint = "照文书原文填写；系统会核对文书中确有这段文字。")] string Wrong,
+        [Asks("补正为", Most = AsksAttribute.Paragraphs)] string Right,
+        [Asks("补正的理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        long Version
+    ) : IAsk, IReasoned;
+
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            .. Correctable,
+            new("decision-corrected-by-head", WhoActs, "不是决定书", "", it => it.Sheet.IsDecision(), "决定书的补正由作出决定的负责人办理。"),
+            CaseRules.Handler,
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("nothing-corrected", Lawful, "补正后的文字与原文不同", "", it => it.Ask.Wrong.Trim() == it.Ask.Right.Trim(), "补正后的文字与原文相同。")
+            {
+                Field = "right",
+            },
+            new("not-in-paper", Lawful, "文书中确有要补正的文字", "", it =>
+                it.Work.Sheet is var paper && !Says(paper, it.Ask.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
+            )
+            {
+                Field = "wrong",
+            },
+        ];
+
+    protected static readonly Rule<CaseWork>[] Correctable =
+    [
+        new("paper-cancelled", Lawful, "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不需要补正。"),
+        new("correction-of-correction", Lawful, "不是补正书本身", "", it => it.Sheet.Code is "COR" or "COR-IN", "补正书有误的，请再次补正原文书。"),
+    ];
+
+    protected sealed override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
+    {
+        var file = work.Case;
+        var (wrong, right) = (request.Wrong.Trim(), request.Right.Trim());
+        // What the party was to get is corrected towards the party; an inner paper is corrected in the file.
+        var correction = await work.Issue(
+            paper.ForParty ? "COR" : "COR-IN",
+            _ =>
+                CorrectionPaper.Blocks(
+                    paper.ForParty ? file.Party.Name : $"{file.Title}案卷",
+                    paper.Title,
+                    paper.Number,
+                    paper.PrintedOn,
+                    paper.ContentSha256,
+                    wrong,
+                    right,
+                    request.Reason.Trim(),
+                    work.Caller.Name,
+                    file.Agency.Name,
+                    work.Today
+                ),
+            paper.Id
+        );
+        work.Say($"补正《{paper.Title}》{paper.Number}（{correction.Number}）");
+        return null;
+    }
+
+    // The words must stand in the paper as it was frozen, so that the correction can be held against it.
+    private static bool Says(Paper paper, string words)
+    {
+        return PaperContent
+            .FromJson(paper.Content)
+            .Blocks.Any(block =>
+                block switch
+                {
+                    Paragraph paragraph => Has(paragraph.Text),
+                    Form form => form.Rows.SelectMany(row => row.Fields).Any(field => Has(field.Label) || Has(field.Value) || Has(field.Signature)),
+                    DataTable table => table.Rows.Any(row => row.Any(Has)),
+                    SignOff sign => Has(sign.Agency) || Has(PaperWords.Of(sign.Date)),
+                    SignatureLines lines => lines.Lines.Any(Has),
+                    _ => false,
+                }
+            );
+
+        bool Has(string? text) => text?.Contains(words, StringComparison.Ordinal) == true;
+    }
+}

@@ -1,0 +1,13 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>补正 of a decision, by whoever may decide.</summary>
+internal sealed class CorrectDecision(CaseOffice office) : CorrectPaper(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            .. Correctable,
+            new("not-a-decision", Lawful, "是决定书", "", it => it.Sheet is var paper && !paper.IsDecision() ? $"《{paper.Title}》由本案承办人补正。" : null),
+        ];
+}

@@ -1,0 +1,59 @@
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>集体讨论 (DOC24, 办法30 art 52): the heads vote, the investigators attend without a vote (评查细则 item 18).</summary>
+[Issues("DOC24")]
+internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : ActOnCase<DiscussCase.Request>(office)
+{
+    /// <param name="On">Day of the meeting.</param>
+    /// <param name="Votes">Those who voted, by person id.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("讨论日期")] DateOnly On,
+        [Asks("地点")] string Place,
+        [Asks("参加人及表决", Hint = "调查人员列席，不参与表决。", Code = "votes")] IReadOnlyList<VoteGiven> Votes,
+        [Asks("记录人", Picks = Picker.Person)] string RecorderName,
+        [Asks("结论", Most = AsksAttribute.Paragraphs)] string Conclusion,
+        long Version
+    ) : IAsk
+    {
+        /// <summary>Has no effect any more: what it asked for binds every caller.</summary>
+        public bool Strict { get; init; }
+    }
+
+    internal sealed record VoteGiven(string PersonId, bool Agrees, string? Opinion);
+
+    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.ToDiscuss());
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.BasisCurrent];
+
+    protected override Rule<Sent<Request>>[] RequestRules => [HeadsMeeting.Follows.For<Sent<Request>>(it => (it.Ask.On, Follows(it.Case)))];
+
+    protected override IEnumerable<RuleHeading> ResultRules => meeting.Rules;
+
+    public override bool Stands(Case file) => file.Discussion is not null;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        if (!(await meeting.Held(work, request, CaseText.PenaltyLine(file.Notice?.Penalty ?? file.Report!.Proposed))).Try(out var discussion, out var why))
+            return why;
+        file.Discussion = discussion;
+        work.Say("登记集体讨论", $"{discussion.Votes.Count(v => v.Agrees)}人同意，{discussion.Votes.Count(v => !v.Agrees)}人不同意。{request.Conclusion}");
+        return null;
+    }
+
+    // What the heads must have had before them (评查细则 items 17, 19).
+    private static IEnumerable<(string Step, DateOnly On)> Follows(Case file)
+    {
+        (string Step, DateTimeOffset? At)[] steps =
+        [
+            ("案件审查", file.Review?.At),
+            ("当事人陈述申辩", file.Defence?.StatedAt),
+            ("听证", file.Hearing is { RecordedAt: not null, PartyAbsent: false } held ? held.At : null),
+            ("法制审核", file.LegalReviewStands() ? file.LegalReview!.At : null),
+        ];
+        return steps.Where(each => each.At is not null).Select(each => (each.Step, BeijingTime.DayOf(each.At!.Value)));
+    }
+}

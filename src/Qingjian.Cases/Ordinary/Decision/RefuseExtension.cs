@@ -1,0 +1,29 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>不同意延期: the time to decide stays as it is.</summary>
+internal sealed class RefuseExtension(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "extension-not-asked",
+                Lawful,
+                "有等待审批的延期申请",
+                "生态环境行政处罚办法第五十七条",
+                it => it.Case.Extension is not { Open: true },
+                "没有等待审批的延期申请。"
+            )
+            {
+                Hides = true,
+            },
+        ];
+
+    protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        ExtendDecision.Answer(work, "不同意延期", request.Reason.Trim());
+        work.Say("不同意延长办案期限");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

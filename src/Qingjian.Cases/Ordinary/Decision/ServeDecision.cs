@@ -1,0 +1,16 @@
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>送达决定书: the fine falls due, and review or suit may be sought, from the day of receipt.</summary>
+internal sealed class ServeDecision(CaseOffice office, Rulebook book, FileStore files, Debts debts) : ServePaper(office, book, files)
+{
+    protected override bool Fits(Paper paper) => paper.IsDecision();
+
+    protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
+    {
+        // Against what a review body or court decided, the time runs from their own decision.
+        await debts.Served(work, received, paper.Id, paper.PrintedOn, contestable: paper.Code != "AMEND-PAY");
+        return null;
+    }
+}

@@ -1,0 +1,17 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>提请法制审核 (办法30 art 49).</summary>
+internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<Plain>(office)
+{
+    // After the discussion only where a review is still owed.
+    protected override Task<bool> Useful(CaseWork work) =>
+        Task.FromResult(work.Case.State != CaseState.Collective || (CaseGuards.LegalReviewNeeded(work.Case) is not null && !work.Case.LegalReviewStands()));
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Reviewed.When(it => it.Case.Notice is null), CaseRules.BasisCurrent];
+
+    protected override Task<Refusal?> Do(CaseWork work, Plain request)
+    {
+        work.Say("提请法制审核", CaseGuards.LegalReviewNeeded(work.Case) ?? "依照本机关规定提请审核");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

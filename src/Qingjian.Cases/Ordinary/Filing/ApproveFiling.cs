@@ -1,0 +1,43 @@
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Cases.Ordinary.SiteOrders;
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>批准立案 (DOC12, 办法30 arts 18, 19): the agency head files the case, and the time to decide starts.</summary>
+[Issues("DOC12")]
+internal sealed class ApproveFiling(CaseOffice office, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(office)
+{
+    /// <param name="Linked">The filings against the responsible persons are approved too.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("审批意见", Most = AsksAttribute.Paragraphs)] string Opinion,
+        long Version,
+        [Asks("对责任人员的立案一并批准", Optional = true)] bool Linked = false
+    ) : IAsk;
+
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [FilingRules.Conditions.For<CaseWork>(it => it.Case.Filing.Conditions), CaseRules.InTime, heads.NotSentBack, heads.Endorsed];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        file.Filing = file.Filing with { Opinion = request.Opinion.Trim(), DecidedByName = work.Caller.Name, DecidedAt = work.Now };
+        file.Filing = file.Filing with { Unit = await heads.AtDecision(work) };
+        file.FiledOn = work.Today;
+        var paper = await work.Issue("DOC12", _ => FilingApproval.Blocks(file, work.Today));
+        file.Number = paper.Number!;
+        foreach (var track in await work.Tracks())
+            track.Numbered(file);
+        if (await work.Settle<FileClue>(request.Opinion, "已立案") is { } unfiled)
+            return unfiled;
+        await work.Start("decision", work.Today);
+        if (await work.TakeSiteOrders() is { } untaken)
+            return untaken;
+        work.Say($"批准立案 {file.Number}", request.Opinion);
+        return request.Linked ? await WithLinked.Each<ApproveFiling, Request>(work, _ => true, other => new(request.Opinion, other.Version)) : null;
+    }
+}

@@ -1,0 +1,162 @@
+using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>提请立案 (办法30 arts 18, 19): a case is made of a clue and its inspection; party, facts, officers and evidence are taken over, not typed
+/// again.</summary>
+internal sealed class ProposeFiling(
+    MattersDb db,
+    CaseOrigin origin,
+    CaseLaw law,
+    IOfficers officers,
+    Clocks clocks,
+    NewCase making,
+    LinkedCases linked,
+    UnitHeads heads
+) : ICaseStep
+{
+    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+
+    /// <param name="CauseCode">V-code of the catalogue, or <c>typed</c> with a typed basis.</param>
+    /// <param name="Conditions">The four conditions of art 19.</param>
+    /// <param name="SecondOfficerId">Second officer, where the inspection does not name one.</param>
+    /// <param name="Facts">Facts as worded for the case; null takes the record's.</param>
+    /// <param name="ActFrom">First day of the act; null takes the clue's.</param>
+    /// <param name="ActTo">Last day of the act; null takes the clue's.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        string CauseCode,
+        [Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        FilingConditions Conditions,
+        string? SecondOfficerId,
+        string? Facts,
+        DateOnly? ActFrom,
+        DateOnly? ActTo
+    ) : IPicksCause
+    {
+        /// <summary>The branch of the place takes it in its own name, not in that of its bureau.</summary>
+        public bool OwnName { get; init; }
+
+        /// <summary>Null takes the party of the register or the record, and leaves its kind unsaid.</summary>
+        public PartyInput? Party { get; init; }
+
+        /// <inheritdoc/>
+        public string? CauseKey { get; init; }
+
+        /// <summary>A tier of the cause. It becomes the basis of the case, unless the laws must be compared or something found out first.</summary>
+        public string? BasisKey { get; init; }
+
+        /// <inheritdoc/>
+        public TypedBasis? TypedBasis { get; init; }
+
+        /// <summary>Those who get a case of their own with it (双罚).</summary>
+        public ResponsibleChoice? Responsible { get; init; }
+    }
+
+    private sealed record Proposed(Request Ask, CaseDraft Draft, DateOnly Today);
+
+    private static readonly Rule<Proposed>[] Rules =
+    [
+        FilingRules.Conditions.For<Proposed>(it => it.Ask.Conditions),
+        FilingRules.ActDays.For<Proposed>(it => (it.Ask.ActFrom ?? it.Draft.ActFrom, it.Ask.ActTo ?? it.Draft.ActTo, it.Today)),
+        new("required", AddedLater, "写明案情", "", it => it.Draft.Facts.Length == 0 && string.IsNullOrWhiteSpace(it.Ask.Facts), "请填写案情。")
+        {
+            Field = "facts",
+        },
+        new(
+            "no-own-name",
+            WhoActs,
+            "以派出机构自己的名义立案的，它依法具有处罚权",
+            "生态环境法典第五十三条",
+            it => it.Ask.OwnName && it.Draft.Branch is null,
+            "只有登记在册的派出机构，才能依照生态环境法典第五十三条自该法施行之日起以自己的名义处罚。请以市局的名义立案。"
+        )
+        {
+            Field = "ownName",
+        },
+    ];
+
+    public IEnumerable<RuleHeading> Conditions => [.. Rules, BasisRules.FitsParty, FilingRules.InTime, FilingRules.FinedOnce, .. NamedOfficers.Rules];
+
+    public static void Map(RouteGroupBuilder clues)
+    {
+        clues.MapGet("/{clue}/case-draft", Draft).Requires(Duty.InvestigateCases);
+        clues.MapPost("/{clue}/case", Handle).Requires(Duty.InvestigateCases);
+    }
+
+    private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken stop) =>
+        await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, stop) is { } found
+            ? TypedResults.Ok(await origin.Draft(found, await db.ConfirmedWith(found, stop), stop))
+            : Problems.NotFound();
+
+    private static async Task<Results<Created<CaseDone>, ProblemHttpResult>> Handle(
+        string clue,
+        Request request,
+        ProposeFiling filing,
+        Desk<Clue> desk,
+        CancellationToken stop
+    )
+    {
+        var into = new OpenCase.Into((from, work) => filing.Begin(from, request, work));
+        if (!(await desk.Ask<OpenCase, OpenCase.Into>(clue, into, stop)).Try(out var done, out var problem))
+            return problem;
+        var file = done.Work.Born.OfType<Case>().Single(each => each.ClueId == clue);
+        return TypedResults.Created($"/api/cases/{file.Id}", CaseDone.Of(file, done.Work));
+    }
+
+    // The case of a clue, which begins with the clue's own act.
+    private async Task<Outcome<string>> Begin(Clue thing, Request ask, Work work)
+    {
+        var along = await origin.Along(thing, ask.ActFrom, ask.ActTo, work.Stop);
+        var draft = await origin.Draft(thing, along, work.Stop);
+        if ((AskedFields.Fault(ask) ?? await work.Check(Rules, new(ask, draft, work.Today))) is { } why)
+            return why;
+        var party = draft.Party;
+        if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out why))
+            return why;
+        if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
+            return NoAgency;
+        var file = making.Of(thing, draft, ask, party, agency, []);
+        if (!making.Rest(file, ask).Try(out var left, out why))
+            return why;
+        var one = file.Violations()[0];
+        IReadOnlyList<string?> ids =
+            draft.Officers.Count >= 2 && ask.SecondOfficerId is null
+                ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
+                : [work.Caller.PersonId, ask.SecondOfficerId];
+        var pair = new NamedOfficers(db, officers, ids, thing.Division, thing.EnterpriseId, work.Stop);
+        if (
+            (
+                await work.Check([FilingRules.InTime], (law, one))
+                ?? await work.Check([FilingRules.FinedOnce], (db, thing.ThreadId, one, null, work.Stop))
+                ?? await work.Check(NamedOfficers.Rules, pair)
+            ) is
+            { } barred
+        )
+            return barred;
+        var id = file.Id;
+        file.Roles = await pair.Roles();
+        db.Add(file);
+        foreach (var other in along)
+            if (await work.Along<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
+                return apart;
+        foreach (var evidence in await origin.Evidence(thing, along, file, work.Stop))
+            db.Add(evidence);
+        await clocks.Start(new("case", id, file.Division), "case_filing", thing.FilingFrom, null, null, work.Stop);
+        if (thing.FilingExtendedOn is { } extended)
+            await clocks.Extend(id, "case_filing", "机关负责人", thing.FilingExtensionReason ?? "", extended, work.Stop);
+        file.Acted(work.Now, await clocks.Running(id, work.Stop));
+        if (await linked.AtFiling(file, ask.Responsible, work.Because(ask.Reason)) is { } unlinked)
+            return unlinked;
+        var line =
+            file.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"
+            : left.Length > 0 ? $"提请立案（{left.TrimEnd('。')}）"
+            : "提请立案";
+        work.Begins(file, "propose-filing", line, new { clue = thing.Id, file.CauseCode });
+        await heads.AskForNew(work);
+        return id;
+    }
+}

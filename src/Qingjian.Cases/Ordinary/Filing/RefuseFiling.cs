@@ -1,0 +1,22 @@
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Matters.Inquiry.Clues;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>不予立案 (DOC13, 办法30 art 19): the case ends before it began, and the clue with it.</summary>
+[Issues("DOC13")]
+internal sealed class RefuseFiling(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var (file, reason) = (work.Case, request.Reason.Trim());
+        file.Filing = file.Filing with { Opinion = reason, DecidedByName = work.Caller.Name, DecidedAt = work.Now };
+        await work.Issue("DOC13", _ => FilingApproval.Refused(file, reason, work.Today));
+        if (await work.Settle<RefuseClue>(reason, "不予立案") is { } why)
+            return why;
+        await work.Ends($"线索{file.ClueNumber}不予立案：{reason}");
+        return null;
+    }
+}

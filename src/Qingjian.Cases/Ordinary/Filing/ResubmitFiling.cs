@@ -1,0 +1,83 @@
+using Qingjian.Cases.Ordinary.Choosing;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>重新提请立案: an officer mends a proposal that the head of the unit sent back.</summary>
+internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(office)
+{
+    /// <summary>What is left out stays as it is.</summary>
+    [AsksSinceRelease]
+    internal sealed record Request([Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned, IPicksCause
+    {
+        [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。", Optional = true)]
+        public string? Facts { get; init; }
+
+        [Asks("违法地点", Optional = true)]
+        public string? Place { get; init; }
+
+        [Asks("违法行为起始日", Optional = true)]
+        public DateOnly? ActFrom { get; init; }
+
+        [Asks("违法行为终了日", Hint = "法律依据按终了日选取。", Optional = true)]
+        public DateOnly? ActTo { get; init; }
+
+        [Asks("危害后果", Hint = "决定追责期限的长短。", Optional = true)]
+        public HarmDone? Harm { get; init; }
+
+        [Asks("案由（违法行为）", Optional = true)]
+        public string? CauseCode { get; init; }
+        public string? CauseKey { get; init; }
+        public TypedBasis? TypedBasis { get; init; }
+    }
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "unit-opinion",
+                Lawful,
+                "本案被承办机构负责人退回",
+                "",
+                it => it.Case.Filing.Unit?.Standing != UnitStanding.SentBack,
+                "本案没有被退回，不必重新提请。"
+            )
+            {
+                Hides = true,
+            },
+            .. CaseRules.Officers,
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules => [new("required", Lawful, "违法事实和违法地点不能清空", "", it => it.Ask.Facts?.Trim() is ""
+                    ? Refusal.OfField("required", "facts", "请填写违法事实。")
+                : it.Ask.Place?.Trim() is "" ? Refusal.OfField("required", "place", "请填写违法地点。")
+                : null)];
+
+    protected override IEnumerable<RuleHeading> ResultRules => [FilingRules.InTime, .. Finding.Rules];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (file, was) = (work.Case, work.Case.Violations()[0]);
+        var mended = was with
+        {
+            CauseCode = request.CauseCode ?? was.CauseCode,
+            Facts = request.Facts ?? was.Facts,
+            Place = request.Place ?? was.Place,
+            ActFrom = request.ActFrom ?? was.ActFrom,
+            ActTo = request.ActTo ?? was.ActTo,
+            Harm = request.Harm ?? was.Harm,
+        };
+        // The facts of a daily fine are counted, not typed.
+        if (file.Daily is null && (await work.Check([FilingRules.InTime], (law, mended)) ?? await work.Find(picks, mended, request)) is { } why)
+            return why;
+        if (file.Daily is null && !law.Stands(file.Violations()[0], work.Today))
+            file.Law = null;
+        file.Filing = file.Filing with
+        {
+            Reason = request.Reason.Trim(),
+            ProposedBy = work.Caller.PersonId,
+            ProposedByName = work.Caller.Name,
+            ProposedAt = work.Now,
+        };
+        await heads.Ask(file, work.Caller, work.Stop);
+        return null;
+    }
+}

@@ -1,0 +1,19 @@
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>撤销立案 (DOC14, 办法30 art 20): new facts show that the conditions of filing are not met.</summary>
+[Issues("DOC14")]
+internal sealed class RevokeFiling(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var (file, reason) = (work.Case, request.Reason.Trim());
+        await work.Issue("DOC14", _ => FilingApproval.Revoked(file, reason, work.Caller.Name, work.Today));
+        await work.Clocks.EndAll(file.Id, work.Today, "撤销立案", work.Stop);
+        await work.Ends($"案件{file.Number}撤销立案：{reason}");
+        return null;
+    }
+}

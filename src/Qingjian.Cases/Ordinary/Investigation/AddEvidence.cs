@@ -1,0 +1,78 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>登记证据 (办法30 art 26): a file with its kind, its origin and what it proves. New evidence reopens a review.</summary>
+internal sealed class AddEvidence(CaseOffice office, FileStore files) : ActOnCase<AddEvidence.Request>(office)
+{
+    /// <param name="Kind">One of the eight kinds.</param>
+    /// <param name="FileId">Stored file.</param>
+    /// <param name="MonitoringReport">Whether it is a monitoring report, whose result the party must be told.</param>
+    /// <param name="ResultToldOn">Day the party was told.</param>
+    /// <param name="Point">What of the case it proves; null leaves that to its kind.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("证据种类")] EvidenceKind Kind,
+        [Asks("名称")] string Name,
+        [Asks("文件")] string FileId,
+        [Asks("提取日期")] DateOnly TakenOn,
+        [Asks("提供单位或者个人")] string Provider,
+        [Asks("证明内容", Most = AsksAttribute.Paragraphs)] string Proves,
+        [Asks("这是监测报告，结果须告知当事人", Optional = true)] bool MonitoringReport,
+        [Asks("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
+        long Version,
+        [Asks("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选明；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
+    ) : IAsk;
+
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("future-day", Lawful, "提取日期不晚于今天", "", it => it.Ask.TakenOn > it.Today, "提取日期不能晚于今天。") { Field = "takenOn" },
+            new(
+                "told-day",
+                Lawful,
+                "告知监测结果的日期在提取日期和今天之间",
+                "",
+                it => it.Ask.ResultToldOn > it.Today || it.Ask.ResultToldOn < it.Ask.TakenOn,
+                "告知监测结果的日期不能早于取得报告的提取日期，也不能晚于今天；尚未告知的请不填。"
+            )
+            {
+                Field = "resultToldOn",
+            },
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        if (await files.Find([request.FileId], work.Stop) is not [var stored])
+            return Refusal.OfField("no-file", "fileId", "没有找到证据文件，请重新上传。");
+
+        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(e => e.CaseId == file.Id, work.Stop) + 1;
+        work.Db.Add(
+            new CaseEvidence
+            {
+                Id = NewId.Make(),
+                CaseId = file.Id,
+                Division = file.Division,
+                Ordinal = ordinal,
+                Kind = request.Kind,
+                Name = request.Name.Trim(),
+                Origin = "file",
+                OriginId = stored.Id,
+                FileId = stored.Id,
+                Sha256 = stored.Sha256,
+                TakenOn = request.TakenOn,
+                Provider = request.Provider.Trim(),
+                Proves = request.Proves.Trim(),
+                Point = request.Point,
+                MonitoringReport = request.MonitoringReport,
+                ResultToldOn = request.ResultToldOn,
+                AddedAt = work.Now,
+                AddedByName = work.Caller.Name,
+            }
+        );
+        file.EvidenceVersion++;
+        work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);
+        work.Say($"登记证据：{request.Name.Trim()}");
+        return null;
+    }
+}

@@ -1,0 +1,73 @@
+using Qingjian.Cases.Ordinary.Choosing;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>增列违法行为 (办法30 art 55): a further violation of the same party, to be told and decided together with the others.</summary>
+internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks picks) : ActOnCase<AddViolation.Request>(office)
+{
+    private const int Most = 10;
+
+    /// <param name="CauseCode">V-code of the catalogue.</param>
+    /// <param name="ActFrom">First Beijing day of the act.</param>
+    /// <param name="ActTo">Its last; the law is chosen by it.</param>
+    /// <param name="FoundOn">Beijing day on which it was discovered.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("案由（违法行为）")] string CauseCode,
+        [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
+        [Asks("违法地点")] string Place,
+        [Asks("违法行为起始日")] DateOnly ActFrom,
+        [Asks("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
+        [Asks("发现日期", Hint = "调查中才发现的，请改为那一天。")] DateOnly FoundOn,
+        [Asks("危害后果", Hint = "决定追责期限的长短。")] HarmDone Harm,
+        long Version
+    ) : IAsk, IPicksCause
+    {
+        /// <inheritdoc/>
+        public string? CauseKey { get; init; }
+
+        /// <inheritdoc/>
+        public TypedBasis? TypedBasis { get; init; }
+    }
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            CaseRules.NotDaily,
+            .. CaseRules.Officers,
+            new(
+                "too-many",
+                Lawful,
+                $"一个案件最多列{Most}项违法行为",
+                "",
+                it => it.Case.Violations().Count >= Most,
+                $"一个案件最多列{Most}项违法行为，其余的请另行立案。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "found-day",
+                Lawful,
+                "发现日期在违法行为的起始日和今天之间",
+                "",
+                it => it.Ask.FoundOn < it.Ask.ActFrom || it.Ask.FoundOn > it.Today,
+                "发现日期不能早于违法行为的起始日，也不能晚于今天。"
+            )
+            {
+                Field = "foundOn",
+            },
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => [FilingRules.InTime, .. Finding.Rules];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var number = work.Case.Violations().Count + 1;
+        var added = new Violation(number, request.CauseCode, "", request.Facts, request.Place, request.ActFrom, request.ActTo, request.FoundOn, request.Harm);
+        if ((await work.Check([FilingRules.InTime], (law, added)) ?? await work.Find(picks, added, request)) is { } why)
+            return why;
+        work.Say($"增列{work.Case.About(number, work.Case.Further[^1].Marked())}");
+        return null;
+    }
+}

@@ -1,0 +1,97 @@
+using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Judgement;
+using Qingjian.Matters.Handbook;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>选定法律依据 (处罚法 art 37, 从旧兼从轻): every candidate is shown and kept, a person chooses and says why.</summary>
+internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statutes) : ActOnCase<ChooseBasis.Request>(office)
+{
+    /// <param name="Key">Key of the candidate, e.g. V003/code, or V040/code/plan#defied for a further tier.</param>
+    /// <param name="Reason">选择理由.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request(string Key, string Reason, long Version) : IAsk, IReasoned
+    {
+        /// <summary>The base in yuan or the number of units, where the chosen fine or that of the other law counts from one.</summary>
+        public decimal? Counted { get; init; }
+
+        /// <summary>违反的条款, where the catalogue knows none, or with <see cref="DutyReason"/> in place of the catalogue's.</summary>
+        public string? Violated { get; init; }
+
+        /// <inheritdoc cref="LawChoice.DutyReason"/>
+        public string? DutyReason { get; init; }
+
+        /// <inheritdoc cref="LawChoice.Found"/>
+        public IReadOnlyList<Aggravation>? Found { get; init; }
+
+        /// <inheritdoc cref="LawChoice.Condition"/>
+        public string? Condition { get; init; }
+
+        /// <inheritdoc cref="LawChoice.Compared"/>
+        public string? Compared { get; init; }
+
+        /// <inheritdoc cref="LawChoice.OldLawReason"/>
+        public string? OldLawReason { get; init; }
+
+        /// <summary>Number of the violation; null is the first.</summary>
+        public int? Violation { get; init; }
+    }
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, CaseRules.Handler];
+
+    protected override IEnumerable<RuleHeading> ResultRules => [.. BasisRules.Choice, .. BasisRules.Reasons, BasisRules.DutyOfActDay];
+
+    protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Choose(work, request));
+
+    private Refusal? Choose(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        if (!file.Violation(request.Violation).Try(out var one, out var why))
+            return why;
+        var candidates = law.Candidates(file, one, work.Today);
+        if (candidates.FirstOrDefault(c => c.Key == request.Key) is not { } chosen)
+            return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
+        List<Aggravation> found = [.. Enum.GetValues<Aggravation>().Where(each => each != chosen.Terms().If && request.Found?.Contains(each) == true)];
+        var basis = new LawChoice(chosen, candidates, request.Reason.Trim(), work.Caller.Name, work.Now)
+        {
+            Counted = request.Counted,
+            Found = found,
+            Condition = found.Count > 0 || chosen.Terms().If is not null ? Typed.Optional(request.Condition) : null,
+            Compared = Typed.Optional(request.Compared),
+            NamesEarlierDuty = !chosen.InForceOnActDay,
+        };
+        var applied = law.Applied(file, one with { Law = basis }, work.Today);
+        basis = basis with { OldLawReason = applied.Compared is { NeedsReason: true } ? Typed.Optional(request.OldLawReason) : null };
+        var typed = chosen.ViolatedLaw.Length == 0 || Typed.Optional(request.DutyReason) is not null;
+        applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
+        if (work.Unit.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
+            return barred;
+        if (chosen.ViolatedLaw.Length == 0)
+        {
+            if (string.IsNullOrWhiteSpace(request.Violated))
+                return Refusal.OfField("required", "violated", "请填写违反的条款（目录中没有，请查对法律原文）。");
+            basis = basis with { Chosen = chosen with { ViolatedLaw = request.Violated!.Trim() } };
+        }
+        else if (Typed.Optional(request.DutyReason) is { } dutyReason)
+        {
+            var check = new FormCheck();
+            var duty = TypedBasis.Written(TypedBasis.Cited(check, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
+            if (!check.IsGood)
+                return check.ToRefusal() with { Code = "duty-unread" };
+            if (duty != chosen.ViolatedLaw)
+                basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
+        }
+        if (work.Unit.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
+            return later;
+        // An amount that was held against another range says nothing in this one.
+        var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.Most());
+        file.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
+        if (one.Law?.Chosen.Key != chosen.Key && file.Follow(one.Number, law, work.Today) is { } twice)
+            return twice;
+        file.EvidenceVersion++;
+        var tier = chosen.Tier?.When is { } when ? $"（{when}）" : "";
+        var changed = basis.DutyReason is null ? "" : $"；违反的条款改为{basis.Chosen.ViolatedLaw}";
+        work.Say(file.About(one.Number, $"选定法律依据：{chosen.PenaltyLaw}{tier}{changed}{(anew ? "；罚款幅度已变，须重新裁量" : "")}"));
+        return null;
+    }
+}

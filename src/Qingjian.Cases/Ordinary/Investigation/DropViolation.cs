@@ -1,0 +1,48 @@
+using Qingjian.Cases.Ordinary.Proving;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>撤回违法行为: an added one is not proven, or gets a case of its own. Those behind it move up; the time line keeps what it was.</summary>
+internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation.Request>(office)
+{
+    /// <param name="Violation">Its number, from 2.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(int Violation, [Asks("撤回的理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned;
+
+    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
+
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "first-violation",
+                Lawful,
+                "不是立案时的那一项违法行为",
+                "",
+                it => it.Ask.Violation == 1,
+                "第一项是立案时的违法行为，不能撤回。认定有误的，请“认定违法事实”更正。"
+            )
+            {
+                Field = "violation",
+            },
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (file, number) = (work.Case, request.Violation);
+        if (!file.Violation(number).Try(out var dropped, out var why))
+            return why;
+        work.Say($"撤回{file.About(number, dropped.CauseName)}（{dropped.ActFrom:yyyy-MM-dd}至{dropped.ActTo:yyyy-MM-dd}）");
+        file.Further = [.. file.Further.Where(each => each.Number != number).Select((each, at) => each with { Number = at + 2 })];
+        foreach (var ground in await CaseGround.Of(work))
+            if (ground.Violation == number)
+                work.Db.Remove(ground);
+            else if (ground.Violation > number)
+                ground.Violation--;
+        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == file.Id, work.Stop))?.Forget(number);
+        file.Retitle();
+        file.EvidenceVersion++;
+        return null;
+    }
+}

@@ -1,0 +1,26 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>An officer records why a step that the law orders is not taken. The heads read it in the report and in the form of closing.</summary>
+internal abstract class Forgo(CaseOffice office, Mandates mandates, string step) : ActOnCase<Reasoned>(office)
+{
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            .. CaseRules.Officers,
+            new("not-ordered", Lawful, $"本案应当{step}而尚未办理", "", async it =>
+                await Open(it) is null ? $"本案没有应当{step}而尚未办理的情形，无须说明理由。" : null
+            )
+            {
+                Hides = true,
+            },
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var mandate = (await Open(work))!;
+        work.Forgo(step, mandate.Article, request.Reason);
+        work.Say(work.Act.Title, request.Reason);
+        return null;
+    }
+
+    private async Task<Mandate?> Open(CaseWork work) => mandates.Ahead(work.Case, await work.Tracks(), work.Today).FirstOrDefault(each => each.Step == step);
+}

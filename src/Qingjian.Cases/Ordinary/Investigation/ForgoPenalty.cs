@@ -1,0 +1,27 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>An officer records why a penalty that the article orders is neither imposed nor referred. Before the report he says so in the report.</summary>
+internal sealed class ForgoPenalty(CaseOffice office, Mandates mandates) : ActOnCase<ForgoPenalty.Request>(office)
+{
+    /// <param name="Step">As the file of the case names it among what is ordered.</param>
+    /// <param name="Reason">Goes into the form of closing.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request([Asks("不作的处罚")] string Step, [Asks("理由", Most = 2000)] string Reason, long Version) : IAsk, IReasoned;
+
+    protected override async Task<bool> Useful(CaseWork work) => work.Case.State != CaseState.Investigating && (await Open(work)).Count > 0;
+
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        if ((await Open(work)).FindAll(each => each.Step == request.Step) is not [_, ..] open)
+            return Refusal.OfField("not-ordered", "step", "本案没有这一项应当作出而尚未作出的处罚，请刷新后再选。");
+        foreach (var mandate in open)
+            work.Forgo(mandate.Step, mandate.Article, request.Reason);
+        work.Say($"说明不{request.Step}的理由", request.Reason);
+        return null;
+    }
+
+    private async Task<List<Mandate>> Open(CaseWork work) =>
+        [.. mandates.Ahead(work.Case, await work.Tracks(), work.Today).Where(each => each.Kinds.Count > 0)];
+}

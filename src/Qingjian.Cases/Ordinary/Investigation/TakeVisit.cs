@@ -1,0 +1,42 @@
+using Qingjian.Cases.Ordinary.SiteOrders;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>The officers are back from a further visit: record and photos enter the file. Before the decision that reopens every review.</summary>
+internal sealed class TakeVisit(CaseOffice office, CaseOrigin origin) : ActOnCase<TakeVisit.Back>(office)
+{
+    /// <param name="TaskId">The task that the case asked for.</param>
+    /// <param name="Record">The record that is being sealed.</param>
+    internal sealed record Back(string TaskId, Inspection Record);
+
+    protected override async Task<Refusal?> Do(CaseWork work, Back request)
+    {
+        var (file, record) = (work.Case, request.Record);
+        var visit = file.Visits.Single(each => each.TaskId == request.TaskId);
+        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == file.Id, work.Stop);
+        var rows = await origin.Evidence(record, file, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Stop);
+        work.Db.AddRange(rows);
+        file.Visits = [.. file.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
+        if (file.Decision is null)
+            file.EvidenceVersion++;
+        work.Say($"{visit.Purpose.InChinese()}的笔录 {record.Number} 入卷，证据 {rows.Count} 件");
+        return await work.TakeSiteOrders(record.NotebookId);
+    }
+}
+
+/// <summary>Hands the record of a visit to the case that asked for it.</summary>
+internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
+{
+    public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
+    {
+        // Those who went need not be among those who see the case.
+        var file = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Stop) : null;
+        if (file is null || !CaseLife.Underway.Contains(file.State) || !file.Visits.Exists(each => each.TaskId == task.Id))
+            return null;
+        var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Stop) : task;
+        var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Stop);
+        return await work.Along<Case, TakeVisit, TakeVisit.Back>(file, new(task.Id, record!));
+    }
+}

@@ -1,0 +1,13 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>终止调查 (办法30 art 36): there is nothing left to decide; the case is closed next.</summary>
+internal sealed class TerminateInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        await work.Clocks.End(work.Case.Id, "decision", work.Today, "终止调查", work.Stop);
+        return null;
+    }
+}

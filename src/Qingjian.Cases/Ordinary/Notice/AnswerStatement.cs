@@ -1,0 +1,45 @@
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>复核陈述申辩 (DOC19, 办法30 art 45): each argument accepted or not, with the reason.</summary>
+[Issues("DOC19")]
+internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerStatement.Request>(office)
+{
+    /// <param name="Findings">Each argument with the finding on it.</param>
+    [AsksSinceRelease]
+    internal sealed record Request([Asks("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IAsk;
+
+    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-statement",
+                Lawful,
+                "当事人提出了陈述申辩",
+                "生态环境行政处罚办法第四十五条",
+                it => it.Case.Defence?.Statement is null,
+                "当事人没有提出陈述申辩，无须复核。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<Sent<Request>>(it => it.Ask.Findings)];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (file, defence) = (work.Case, work.Case.Defence!);
+        var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(file, request.Findings, work.Caller.Name, work.Today));
+        // A supplement is answered beside what was answered before.
+        IReadOnlyList<ArgumentFinding> earlier = defence.Unanswered ? defence.Findings : [];
+        file.Defence = defence with
+        {
+            Findings = [.. earlier, .. request.Findings],
+            AnsweredAt = work.Now,
+            AnsweredByName = work.Caller.Name,
+            AnswerPaperId = paper.Id,
+        };
+        work.Say($"复核陈述申辩：采纳{request.Findings.Count(f => f.Accepted)}条，不采纳{request.Findings.Count(f => !f.Accepted)}条");
+        return null;
+    }
+}

@@ -1,0 +1,38 @@
+using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>案件审查 (DOC17, 办法30 arts 38-40): six items, by somebody who did not investigate.</summary>
+[Issues("DOC17")]
+internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCase<PassReview.Request>(office)
+{
+    /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
+    /// <param name="Strict">Refuses items that the law does not have, an item that comes twice, and a note of more than 200 characters.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
+        [Asks("审查结论", Most = AsksAttribute.Paragraphs)] string Opinion,
+        long Version,
+        bool Strict = false
+    ) : ITicked;
+
+    protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
+
+    protected override Task<bool> Useful(CaseWork work) => Task.FromResult(!work.Case.Stands(work.Case.Review));
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.PaperFileEntered, CaseRules.BasisCurrent];
+
+    public override bool Stands(Case file) => file.Review is not null;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (file, items) = (work.Case, work.Approval!.Items);
+        var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(file, items, request.Opinion, work.Caller.Name, work.Today));
+        file.Review = Review.Of(work, request.Opinion, paper.Id);
+        var awaited = file.Report!.Proposed.IsNone() ? [] : await trust.Missing(file, work.Stop);
+        file.AwaitedRules = awaited.Count == 0 ? null : NameList.Of(awaited.Select(rule => rule.Digest));
+        work.Say("审查通过", request.Opinion);
+        return null;
+    }
+}

@@ -1,0 +1,53 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>陈述申辩 (办法30 arts 44, 45): by the party in its own account, or by an officer who received it on paper.</summary>
+internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActOnCase<RecordStatement.Request>(office)
+{
+    /// <param name="Text">What the party says.</param>
+    /// <param name="FileIds">What it hands in.</param>
+    /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("陈述申辩的内容", Most = AsksAttribute.Paragraphs), Called("陈述申辩")] string Text,
+        [Asks("当事人提交的材料", Optional = true), Called("附件")] IReadOnlyList<string> FileIds,
+        long Version,
+        [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
+    ) : IAsk;
+
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToState.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [PartyWindow.DayFits.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On))];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
+        var sheets = await files.Find([.. request.FileIds], work.Stop);
+        if (sheets.Count != request.FileIds.Distinct().Count())
+            return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
+        foreach (var sheet in sheets)
+            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+        var before = file.Defence ?? new Defence();
+        file.Defence = before with
+        {
+            Statement = before.Statement is { } said ? $"{said}\n{BeijingTime.InChinese(day)}补充：{request.Text.Trim()}" : request.Text.Trim(),
+            FileIds = [.. before.FileIds.Union(request.FileIds)],
+            StatedAt = work.Now,
+            StatedOn = day == work.Today ? null : day,
+            StatedByName = work.Caller.EnterpriseId is null ? file.Party.Name : work.Caller.Name,
+            WaivedAt = null,
+            WaivedByName = null,
+            AnsweredAt = null,
+            AnsweredByName = null,
+        };
+        // New evidence of the party reopens legal review and discussion (评查细则 items 17, 19).
+        if (request.FileIds.Count > 0)
+            file.EvidenceVersion++;
+        file.HearParty();
+        work.Say(before.Statement is null ? "提出陈述申辩" : "补充陈述申辩", request.Text.Trim());
+        return null;
+    }
+}

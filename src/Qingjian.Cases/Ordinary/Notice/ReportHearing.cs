@@ -1,0 +1,36 @@
+using Qingjian.Cases.Ordinary.Papers;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>听证报告 (DOC22): the chair tells the heads what was disputed and what he proposes. It lies in the 副卷.</summary>
+[Issues("DOC22")]
+internal sealed class ReportHearing(CaseOffice office) : ActOnCase<ReportHearing.Request>(office)
+{
+    internal sealed record Request(long Version, [Asks("争议焦点", Most = 4000)] string Disputes, [Asks("处理意见", Most = 4000)] string Opinion) : IAsk;
+
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-hearing",
+                Lawful,
+                "听证已经形成笔录，还没有报告",
+                "行政处罚法第六十四条",
+                it => it.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null },
+                "没有等待报告的听证，请先登记听证笔录。"
+            ),
+            new("not-chair", WhoActs, "由听证主持人制作", "", it =>
+                it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证报告由主持人 {hearing.ChairName} 制作。" : null
+            ),
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (file, hearing) = (work.Case, work.Case.Hearing!);
+        var paper = await work.Issue("DOC22", head => HearingPapers.Report(file, hearing, request.Disputes.Trim(), request.Opinion.Trim(), head.Day));
+        file.Hearing = hearing with { ReportPaperId = paper.Id };
+        work.Say($"提交听证报告 {paper.Number}");
+        return null;
+    }
+}

@@ -1,0 +1,43 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>申请听证 (办法30 art 46): by the party in its own account, or by an officer who received it on paper.</summary>
+internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOnCase<RequestHearing.Request>(office)
+{
+    /// <param name="Reason">Why; may be empty, the party need not say.</param>
+    /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
+    /// <param name="FileId">Scan of the request.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("申请听证的理由", Most = AsksAttribute.Paragraphs, Optional = true)] string Reason,
+        long Version,
+        [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null,
+        [Asks("听证申请书", Optional = true)] string? FileId = null
+    ) : IAsk;
+
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+
+    protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToAskHearing.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            PartyWindow.DayFits.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On)),
+            PartyWindow.AskedInTime.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On)),
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
+        if (request.FileId is { } id)
+        {
+            if ((await files.Find([id], work.Stop)).SingleOrDefault() is not { } sheet)
+                return Refusal.OfField("no-file", "fileId", "没有找到听证申请书，请重新上传。");
+            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+        }
+        file.Defence = (file.Defence ?? new Defence()) with { HearingAskedAt = day == work.Today ? work.Now : BeijingTime.StartOf(day) };
+        await work.Clocks.End(file.Id, "hearing_request", day, "已申请听证", work.Stop);
+        file.HearParty();
+        work.Say("申请听证", request.Reason);
+        return null;
+    }
+}

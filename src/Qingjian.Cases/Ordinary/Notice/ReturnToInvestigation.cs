@@ -1,0 +1,29 @@
+using Qingjian.Cases.Ordinary.Serving;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>
+/// 退回补充调查 (办法30 art 40): by the reviewer, the legal reviewer or the head, whose stage it is. Later stages begin anew; their papers stay on the
+/// file, and so does what the party said and nobody answered. Notices that were not served are void.
+/// </summary>
+internal sealed class ReturnToInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
+
+    protected override CaseRoleKind? RoleIn(Case file) => ChangedLaw.Returner(file.State).Role;
+
+    protected override Task<Refusal?> Do(CaseWork work, Reasoned request) => SendBack(work);
+
+    /// <summary>All that going back does, but for the state.</summary>
+    public static async Task<Refusal?> SendBack(CaseWork work)
+    {
+        var file = work.Case;
+        file.Defence = file.Defence?.Open(file.Hearing);
+        file.ReturnedReport = file.Report;
+        (file.Report, file.Review, file.Notice, file.Hearing, file.LegalReview, file.Discussion) = (null, null, null, null, null, null);
+        file.SentBack = true;
+        await work.EndWindow("退回补充调查");
+        return await work.VoidUnserved("案件退回补充调查", "DOC18", "DOC18H", "DOC20")
+            ?? await work.Clocks.Resume(file.Id, "decision", work.Today, "hearing", work.Stop);
+    }
+}

@@ -1,0 +1,84 @@
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Serving;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>决定回避 (办法30 art 6): a head answers in writing. An officer who withdraws is replaced at once; a hearing is noticed anew without him.</summary>
+[Issues("RECUSAL")]
+internal sealed class DecideRecusal(CaseOffice office, Successor successor) : ActOnCase<DecideRecusal.Request>(office)
+{
+    /// <param name="Granted">He withdraws.</param>
+    /// <param name="Reason">Why, or why not.</param>
+    /// <param name="SuccessorId">Who takes over from an officer who withdraws.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        long Version,
+        [Asks("决定")] bool Granted,
+        [Asks("决定的理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [Asks("接替的承办人", Optional = true)] string? SuccessorId = null
+    ) : IAsk, IReasoned;
+
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-recusal",
+                Lawful,
+                "有等待决定的回避申请",
+                "生态环境行政处罚办法第六条",
+                it => it.Case.Recusal is not { Granted: null },
+                "没有等待决定的回避申请。"
+            )
+            {
+                Hides = true,
+            },
+            new(
+                "same-person",
+                WhoActs,
+                "不决定本人的回避",
+                "生态环境行政处罚办法第六条",
+                it => it.Caller.Is(it.Case.Recusal!.PersonId),
+                "本人的回避不得由本人决定，请由其他负责人办理。"
+            )
+            {
+                OfCaller = true,
+            },
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => successor.Rules;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        var asked = file.Recusal! with { Granted = request.Granted, AnswerReason = request.Reason.Trim() };
+        var then = "";
+        if (request.Granted && file.IsHandledBy(asked.PersonId))
+        {
+            if (!(await successor.Takes(work, asked.PersonId, request.SuccessorId)).Try(out var comes, out var why))
+                return why;
+            then = $"本案改由{comes.Name}（执法证号：{comes.CertificateNumber}）接替办理。";
+        }
+        else if (request.Granted)
+        {
+            file.Roles = file.Roles.ConvertAll(role =>
+                role.PersonId == asked.PersonId && role.Role is CaseRoleKind.HearingChair or CaseRoleKind.HearingAssessor
+                    ? role with
+                    {
+                        Role = CaseRoleKind.WithdrawnFromHearing,
+                    }
+                    : role
+            );
+            if (file.Hearing is { RecordedAt: null } hearing && hearing.Bench().Any(each => each.PersonId == asked.PersonId))
+            {
+                (file.Hearing, then) = (null, "原定的听证不再举行，我局将另行指定听证人员并通知时间、地点。");
+                if (await work.VoidUnserved($"{asked.Name}回避，原定的听证不再举行", "DOC20") is { } unvoided)
+                    return unvoided;
+            }
+        }
+        file.Recusal = asked;
+        var paper = await work.Issue("RECUSAL", head => RecusalDecision.Blocks(file, asked, then, head));
+        work.Say($"{(request.Granted ? "决定" : "不同意")}{asked.Name}回避 {paper.Number}");
+        return null;
+    }
+}

@@ -1,0 +1,52 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>更换承办人: by a head, when an officer leaves, falls ill or loses his certificate.</summary>
+internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : ActOnCase<ReplaceOfficer.Request>(office)
+{
+    /// <param name="PersonId">Who leaves the case.</param>
+    /// <param name="SuccessorId">Who takes over.</param>
+    /// <param name="Reason">Why.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        long Version,
+        [Asks("不再承办", Code = "not-handler")] string PersonId,
+        [Asks("接替的承办人", Code = "two-officers")] string SuccessorId,
+        [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason
+    ) : IAsk, IReasoned;
+
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "not-handler",
+                Lawful,
+                "被更换的是本案的承办人",
+                "",
+                it => it.Case.Investigators.All(each => each.PersonId != it.Ask.PersonId),
+                "所选人员不是本案的承办人，请重新选择。"
+            )
+            {
+                Field = "personId",
+            },
+            new("recusal-open", Lawful, "对他的回避申请不在等待决定", "生态环境行政处罚办法第六条", it =>
+                it.Case.Recusal is { Granted: null } leaves && leaves.PersonId == it.Ask.PersonId
+                    ? $"对{leaves.Name}的回避申请还没有决定，请在“决定回避”中更换。"
+                    : null
+            )
+            {
+                Field = "personId",
+            },
+        ];
+
+    protected override IEnumerable<RuleHeading> ResultRules => successor.Rules;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var leaves = work.Case.Investigators.First(each => each.PersonId == request.PersonId);
+        if (!(await successor.Takes(work, leaves.PersonId, request.SuccessorId)).Try(out var comes, out var why))
+            return why;
+        work.Say($"更换承办人：{comes.Name}接替{leaves.Name}");
+        return null;
+    }
+}

@@ -1,0 +1,69 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>申请回避 (处罚法 art 43): by the party, or entered by an officer for it or for himself. The investigation goes on; the decision waits.</summary>
+internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecusal.Request>(office)
+{
+    /// <param name="Name">An officer of the case or somebody who is to sit in its hearing, as the papers name him.</param>
+    /// <param name="Reason">Why.</param>
+    /// <param name="Own">The officer asks it for himself.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        long Version,
+        [Asks("申请回避的人员", Code = "no-person")] string Name,
+        [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [Asks("本人自行回避（不勾选为登记当事人的申请）", Optional = true)] bool Own = false
+    ) : IAsk, IReasoned;
+
+    /// <summary>Who can be asked to withdraw.</summary>
+    public static IEnumerable<(string PersonId, string Name)> People(Case file) =>
+        [.. file.Investigators.Select(each => (each.PersonId, each.Name)), .. file.Hearing is { RecordedAt: null } hearing ? hearing.Bench() : []];
+
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "case-state",
+                Lawful,
+                "当事人在网上申请的，已经向它送达过本案文书",
+                "",
+                it => it.Caller.EnterpriseId is not null && !it.Case.ToldParty,
+                "还没有向您送达本案的文书，请向执法人员当面或者书面提出。"
+            ),
+            new(
+                "recusal-open",
+                Lawful,
+                "上一项回避申请已经决定",
+                "",
+                it => it.Case.Recusal is { Granted: null },
+                "上一项回避申请正在等待负责人决定，请决定以后再提出。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new(
+                "recusal-own",
+                WhoActs,
+                "自行回避由本人提出",
+                "生态环境行政处罚办法第六条",
+                it => it.Ask.Own && People(it.Case).FirstOrDefault(each => each.Name == it.Ask.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),
+                "自行回避由本人提出，请选择自己。"
+            )
+            {
+                Field = "own",
+            },
+        ];
+
+    protected override Task<Refusal?> Do(CaseWork work, Request request) => Task.FromResult(Ask(work, request));
+
+    private static Refusal? Ask(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        if (People(file).FirstOrDefault(each => each.Name == request.Name.Trim()) is not ({ } id, var name))
+            return Refusal.OfField("no-person", "name", "所选人员不是本案的承办人、听证主持人或者听证员，请重新选择。");
+        file.Recusal = new(id, name, request.Reason.Trim(), request.Own ? name : file.Party.Name, work.Today);
+        work.Say(request.Own ? $"{name}自行申请回避" : $"当事人申请{name}回避");
+        return null;
+    }
+}

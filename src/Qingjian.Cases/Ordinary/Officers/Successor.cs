@@ -1,0 +1,80 @@
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>Puts another officer in the place of one. Who has investigated stays apart from review and decision, and does not come back.</summary>
+internal sealed class Successor(IOfficers officers)
+{
+    public Rule<(CaseWork Work, string? Id)>[] Rules =>
+        [
+            new(
+                "two-officers",
+                WhoActs,
+                "接替的人员没有承办过本案",
+                "行政处罚法第四十二条",
+                it =>
+                    string.IsNullOrEmpty(it.Id)
+                    || it.Work.Case.Roles.Exists(role => role.PersonId == it.Id && role.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator),
+                "调查须由两名以上执法人员进行，请选择一名没有承办过本案的人员接替。"
+            )
+            {
+                Field = "successorId",
+            },
+            new("same-person", WhoActs, "接替的人员没有审查、审批过本案", "", it =>
+                CaseSeparation.Check(it.Work.Case.Roles, it.Id!, CaseRoleKind.Investigator)?.Message
+            )
+            {
+                Field = "successorId",
+            },
+            new("certificate", WhoActs, "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await Officer(it)).Fault())
+            {
+                Field = "successorId",
+            },
+            new("withdrawal", WhoActs, "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
+                (await it.Work.Db.Recused(it.Work.Case.EnterpriseId, it.Work.Stop)).ContainsKey(it.Id!) && (await Officer(it)).Result() is var comes
+                    ? $"{comes.Name}已申报对当事人回避，不能承办本案，请另选一人。"
+                    : null
+            )
+            {
+                Field = "successorId",
+            },
+            new("same-person", WhoActs, "接替的人员不是本案听证的记录员", "环境行政处罚听证程序规定第八条", async it =>
+                (await Officer(it)).Result() is var comes && it.Work.Case.Hearing?.RecordedBy(comes.Name) == true
+                    ? $"{comes.Name}是本案听证的记录员，不得担任调查人员，请另选一人。"
+                    : null
+            )
+            {
+                Field = "successorId",
+            },
+            new("not-member", WhoActs, "保密的专案，接替的人员是专案组成员", "", async it =>
+                await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Stop) && (await Officer(it)).Result() is var comes
+                    ? $"本案是保密的专案，请先把{comes.Name}加入专案组。"
+                    : null
+            )
+            {
+                Field = "successorId",
+            },
+        ];
+
+    /// <returns>The one who takes over, or why he may not.</returns>
+    public async Task<Outcome<Officer>> Takes(CaseWork work, string leavesId, string? comesId)
+    {
+        var file = work.Case;
+        if (await work.Check(Rules, (work, comesId)) is { } why)
+            return why;
+        var comes = (await Officer((work, comesId))).Result();
+        file.Roles =
+        [
+            .. file.Roles.Select(role =>
+                role.PersonId == leavesId && role.Role == CaseRoleKind.Investigator ? role with { Role = CaseRoleKind.FormerInvestigator } : role
+            ),
+            new(comes.PersonId, comes.Name, CaseRoleKind.Investigator, comes.CertificateNumber, comes.JobTitle, work.Today),
+        ];
+        foreach (var track in await work.Tracks())
+            track.HandledBy(file);
+        return comes;
+    }
+
+    private Task<Outcome<Officer>> Officer((CaseWork Work, string? Id) it) =>
+        it.Work.Once(() => officers.MayEnforceAt(it.Id!, it.Work.Now, it.Work.Case.Division, it.Work.Stop));
+}

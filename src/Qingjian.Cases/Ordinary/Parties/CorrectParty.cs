@@ -1,0 +1,163 @@
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>补正当事人信息: completes or corrects what the papers say of the party. Papers that were served stay as they are. Another kind or identity is
+/// only proposed, for the head who filed the case filed it against the former one.</summary>
+internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnCase<CorrectParty.Request>(office)
+{
+    /// <param name="Kind">Counts only without <see cref="Form"/>.</param>
+    /// <param name="CreditCode">统一社会信用代码 of an organisation, or the number of a person's identity document.</param>
+    /// <param name="Reason">What it rests on; needed where something that stood there is changed.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request(
+        PartyKind Kind,
+        string Name,
+        string? CreditCode,
+        string? LegalRepresentative,
+        string Address,
+        string? Phone,
+        string? Reason,
+        long Version
+    ) : IAsk
+    {
+        /// <summary>Its kind as the officer enters it.</summary>
+        public PartyForm? Form { get; init; }
+
+        /// <summary>Number of the identity document of a 自然人 or of the 经营者.</summary>
+        public string? IdNumber { get; init; }
+
+        /// <summary>Of a responsible person: what he was in the firm; null leaves it.</summary>
+        public string? Position { get; init; }
+    }
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
+
+    protected override IEnumerable<RuleHeading> ResultRules => ChangeRules;
+
+    private Rule<Change>[] ChangeRules =>
+        [
+            new(
+                "nothing-corrected",
+                Lawful,
+                "有需要补正的内容",
+                "",
+                it => PartyChange.Between(it.Case.Party, it.Party).Count == 0,
+                "填写的内容与案卷中的相同，没有需要补正的。"
+            ),
+            new(
+                "reason-missing",
+                Lawful,
+                "改动已有内容的，写明依据",
+                "",
+                it => PartyChange.Between(it.Case.Party, it.Party).Exists(each => each.Replaces) && it.Reason.Length == 0,
+                "改动了已有的内容，请写明依据，例如“与营业执照核对”。"
+            )
+            {
+                Field = "reason",
+            },
+            new(
+                "party-decided",
+                Lawful,
+                "已有处罚决定的，不更换当事人",
+                "",
+                it => (it.Another || it.Renamed) && (it.Case.Decision is not null || it.Case.Daily is not null),
+                "已有处罚决定以现在的当事人作出，不能再更换当事人。名称有笔误的，请对决定书“补正文书”；当事人认定错误的，须先撤销决定。"
+            )
+            {
+                Field = "name",
+            },
+            new(
+                "party-reviewed",
+                WhoActs,
+                "调查报告提交以后更换当事人的，须经局领导批准",
+                "",
+                it => it is { Another: true, NeedsHead: false, Case.Report: not null },
+                "调查报告已经提交，审查和告知都是对现在的当事人作出的。更换当事人的，须先退回补充调查。"
+            )
+            {
+                Field = "name",
+            },
+            new("party-other", Lawful, "当事人仍是档案中的那家单位", "", async it =>
+                (it.Party.Kind != it.Case.Party.Kind || it.Party.CreditCode != it.Case.Party.CreditCode)
+                && it.Case.EnterpriseId is { } id
+                && await sources.Enterprise(id, it.Work.Stop) is { CreditCode: { } registered } source
+                && (it.Party.Kind == PartyKind.Person || it.Party.CreditCode != registered)
+                    ? $"本案记在{source.Name}（{registered}）的档案中。档案里的代码有误的，请先更正企业档案；当事人是另一家单位或者个人的，请撤销立案后另行立案。"
+                    : null
+            )
+            {
+                Field = "creditCode",
+            },
+            new(
+                "reason-missing",
+                WhoActs,
+                "更改类别或者身份的，写明依据，报局领导批准",
+                "",
+                it => it.NeedsHead && it.Reason.Length == 0,
+                "更改当事人的类别或者身份须经局领导批准，请写明依据，例如“与营业执照核对”。"
+            )
+            {
+                Field = "reason",
+            },
+        ];
+
+    private sealed record Change(CaseWork Work, Party Party, string Reason, bool Another, bool Renamed, bool NeedsHead)
+    {
+        public Case Case => Work.Case;
+    }
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (file, was) = (work.Case, work.Case.Party);
+        if (!Read(request, was).Try(out var party, out var unfit))
+            return unfit;
+        var (changes, reason) = (PartyChange.Between(was, party), Typed.Text(request.Reason));
+        if (changes.Count == 0 && file.PartyChange is not null)
+        {
+            file.PartyChange = null;
+            work.Say("撤回更正当事人的申请", reason);
+            return null;
+        }
+        // Under the same code another name is still the same party, until a decision bears the former one.
+        var renamed = Typed.NameKey(party.Name) != Typed.NameKey(was.Name);
+        var another =
+            party.Kind != was.Kind
+            || party.CountsAs() != was.CountsAs()
+            || (was.Form is not null && party.Form != was.Form)
+            || (was.OperatorNumber is not null && party.OperatorNumber != was.OperatorNumber)
+            || (string.IsNullOrEmpty(was.CreditCode) ? renamed : party.CreditCode != was.CreditCode)
+            || (file is { Report: not null, Decision: null } && PartyChange.Unfit(file, party).Count > 0);
+        // Before the filing is approved the head reads the party anyway.
+        var asks = another && PartyChange.Open.Contains(file.State);
+        if (await work.Check(ChangeRules, new(work, party, reason, another, renamed, asks)) is { } why)
+            return why;
+        if (!asks)
+            return await PartyChange.Apply(work, party, "补正当事人信息", reason);
+        file.PartyChange = new(party, reason, work.Caller.Name, work.Now);
+        work.Say($"申请更正当事人：{string.Join('；', changes.Select(each => each.Said))}", reason);
+        return null;
+    }
+
+    private static Outcome<Party> Read(Request request, Party was)
+    {
+        var (entered, person) = (request.Form is not null, request.Form is { } named ? named == PartyForm.NaturalPerson : request.Kind == PartyKind.Person);
+        if (was.Post is not null && !person)
+            return Refusal.OfField("party-responsible", "form", "本案的当事人是责任人员，只能是自然人。");
+        // Whoever names no form leaves the one that was entered, as long as the kind stays.
+        var form = request.Form ?? (request.Kind == was.Kind ? was.Form : null);
+        var input = new PartyInput(form, request.Name)
+        {
+            CreditCode = request.CreditCode,
+            Representative = request.LegalRepresentative,
+            IdNumber = request.IdNumber ?? (person ? request.CreditCode : was.OperatorNumber),
+            Address = request.Address,
+            Phone = request.Phone,
+        };
+        if (!(entered ? input.Read(was, "") : input.ReadAs(request.Kind, was)).Try(out var party, out var why))
+            return why;
+        var check = new FormCheck();
+        var post = was.Post is { } held && request.Position is { } typed ? held with { Position = check.Required("position", "职务", typed, 50) } : was.Post;
+        return check.IsGood ? party with { Post = post } : check.ToRefusal();
+    }
+}

@@ -1,0 +1,47 @@
+using Qingjian.Cases.Ordinary.Serving;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>A head answers the proposal of another party.</summary>
+internal abstract class DecidePartyChange(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new("no-party-change", Lawful, "有等待审批的更正当事人申请", "", it => it.Case.PartyChange is null, "本案没有等待审批的更正当事人申请。")
+            {
+                Hides = true,
+            },
+        ];
+}
+
+/// <summary>批准更正当事人. Report, review and notice were about the former party, so the case goes back to investigation (办法30 art 40), and the new
+/// notice offers the hearing by the new kind.</summary>
+internal sealed class ApprovePartyChange(CaseOffice office) : DecidePartyChange(office)
+{
+    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var file = work.Case;
+        var reported = file.Report is not null;
+        if (reported && await ReturnToInvestigation.SendBack(work) is { } why)
+            return why;
+        if (reported)
+            file.State = CaseState.Investigating;
+        if (file.Rectification is { ServedOn: null })
+            (file.Rectification, file.EarlierOrders) = (file.EarlierOrders.LastOrDefault(), [.. file.EarlierOrders.SkipLast(1)]);
+        file.EvidenceVersion++;
+        var verb = reported ? "批准更正当事人，退回调查，须重新审查和告知" : "批准更正当事人";
+        return await work.VoidUnserved("当事人已更正", "DOC08", "DOC15") ?? await PartyChange.Apply(work, file.PartyChange!.Party, verb, request.Reason);
+    }
+}
+
+/// <summary>不同意更正当事人: the case goes on as it was.</summary>
+internal sealed class RefusePartyChange(CaseOffice office) : DecidePartyChange(office)
+{
+    protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        work.Case.PartyChange = null;
+        return Task.FromResult<Refusal?>(null);
+    }
+}

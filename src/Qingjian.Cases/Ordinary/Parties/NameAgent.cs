@@ -1,0 +1,67 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>委托听证代理人 (处罚法 art 64 item 5): one or two, each with a power of attorney; by the party in its own account, or entered by an officer.</summary>
+internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<NameAgent.Request>(office)
+{
+    private const int Most = 2;
+
+    internal sealed record Request(
+        long Version,
+        [Asks("代理人姓名", Most = 40)] string Name,
+        [Asks("工作单位和职务", Most = 100, Example = "例如：某某律师事务所律师")] string Post,
+        [Asks("代理权限", Example = "例如：陈述、申辩、质证，签收文书")] string Powers,
+        [Asks("授权委托书")] IReadOnlyList<string> FileIds,
+        [Asks("不再委托的代理人", Optional = true, Most = 40, Hint = "更换代理人的，填写原代理人的姓名。")] string? Replaces = null
+    ) : IAsk;
+
+    protected override Task<bool> Useful(CaseWork work) => Allowed(work);
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "hearing-not-asked",
+                Lawful,
+                "已经申请听证，听证尚未结束",
+                "行政处罚法第六十四条",
+                it => it.Case is not { Defence.HearingAskedAt: not null, Hearing: not { RecordedAt: not null } },
+                "申请听证以后、听证结束以前，才能委托听证代理人。"
+            ),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            new("no-agent", Lawful, "不再委托的是本案的代理人", "", it =>
+                Typed.Line(it.Ask.Replaces) is { Length: > 0 } leaves && it.Case.Defence!.Agents.All(agent => agent.Name != leaves)
+                    ? $"{leaves}不是本案的代理人，请核对姓名。"
+                    : null
+            )
+            {
+                Field = "replaces",
+            },
+            new("agents-too-many", Lawful, "最多委托二人", "行政处罚法第六十四条", it =>
+                Staying(it.Case.Defence!, it.Ask) is { Count: >= Most } staying
+                    ? $"最多委托二人代理，已经委托{string.Join("、", staying.Select(agent => agent.Name))}。更换的，请写明不再委托哪一位。"
+                    : null
+            )
+            {
+                Field = "replaces",
+            },
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var (defence, name, leaves) = (work.Case.Defence!, Typed.Line(request.Name), Typed.Line(request.Replaces));
+        var staying = Staying(defence, request);
+        var sheets = await files.Find([.. request.FileIds], work.Stop);
+        if (sheets.Count != request.FileIds.Distinct().Count())
+            return Refusal.OfField("no-file", "fileIds", "没有找到授权委托书，请重新上传。");
+        foreach (var sheet in sheets)
+            work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
+        work.Case.Defence = defence with { Agents = [.. staying, new(name, Typed.Line(request.Post), Typed.Line(request.Powers), request.FileIds)] };
+        work.Say($"委托听证代理人{name}{(leaves.Length > 0 && leaves != name ? $"，不再委托{leaves}" : "")}", request.Powers);
+        return null;
+    }
+
+    private static List<HearingAgent> Staying(Defence defence, Request request) =>
+        [.. defence.Agents.Where(agent => agent.Name != Typed.Line(request.Replaces) && agent.Name != Typed.Line(request.Name))];
+}

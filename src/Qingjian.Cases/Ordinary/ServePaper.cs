@@ -1,0 +1,193 @@
+using Qingjian.Cases.Ordinary.Papers;
+using Qingjian.Cases.Ordinary.Serving;
+using Qingjian.Judgement;
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>送达 (DOC36): records method, receiver and the day of receipt, which starts the clocks of the paper. Notice and decision lead the case on
+/// besides.</summary>
+[Issues("DOC36")]
+internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : ActOnPaper<ServePaper.Request>(office)
+{
+    /// <param name="Receiver">Who took it.</param>
+    /// <param name="ReceiverRelation">Relation of a substitute receiver to the party.</param>
+    /// <param name="ReceivedOn">Day of receipt; for a public notice the day it was published.</param>
+    /// <param name="ProofFileId">Signed proof, picture of the leaving, postal receipt, record of the electronic arrival, or the notice as it appeared.</param>
+    /// <param name="Through">Number of the letter, or the body that was entrusted or passed it on; empty for other ways. Null asks no proof of the way.</param>
+    [AsksSinceRelease]
+    internal sealed record Request(
+        [Asks("送达方式")] ServiceMethod Method,
+        [Asks("收件人")] string Receiver,
+        [Asks("与当事人的关系", Optional = true)] string? ReceiverRelation,
+        [Asks("送达地点")] string Place,
+        [Asks("收到日期", Hint = "陈述申辩、缴款、复议、诉讼等期限自该日的次日起算。")] DateOnly ReceivedOn,
+        [Asks("见证人", Optional = true, Hint = "留置送达须有见证人，或者上传照片、录像。")] string? Witness,
+        [Asks("拒收理由", Optional = true)] string? RefusalReason,
+        [Asks(
+            "送达凭证",
+            Optional = true,
+            Hint = "签名的回证、留置的影像、邮寄回执、电子送达的截屏或者刊登的公告。空白回证在文书旁下载。直接送达的可以事后上传，上传以前显示为“缺送达凭证”。"
+        )]
+            string? ProofFileId,
+        long Version,
+        [Asks("邮件号码、受委托机关或者转交单位", Most = 100, Optional = true, Hint = "邮寄、委托、转交送达时填写。")] string? Through = null
+    ) : IAsk
+    {
+        /// <summary>Those who signed the receipt on a phone. No request can set it.</summary>
+        internal IReadOnlyList<string>? ServedBy { get; init; }
+
+        /// <summary>The program delivers it itself and knows all the rest. No request can set it.</summary>
+        internal bool ByPortal { get; init; }
+    }
+
+    protected override bool Fits(Paper paper) => !paper.IsNotice() && !paper.IsDecision();
+
+    protected override Rule<CaseWork>[] PaperRules =>
+        [
+            new("not-for-service", Lawful, "是应当送达当事人的文书", "", it =>
+                it.Sheet is { ForParty: false } paper ? $"《{paper.Title}》是内部文书，不需要送达。" : null
+            ),
+            new("already-served", Lawful, "文书尚未送达", "", it =>
+                it.Sheet is { Service: { } service } paper
+                    ? $"《{paper.Title}》{paper.Number} 已于{BeijingTime.InChinese(service.ReceivedOn)}送达，送达后的文书不得更改。"
+                    : null
+            ),
+            new("paper-cancelled", Lawful, "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不能送达。"),
+            new(
+                "notice-superseded",
+                Lawful,
+                "听证通知书所定的听证没有改期或者取消",
+                "",
+                it => it.Sheet.Code == "DOC20" && it.Case.Hearing?.NoticePaperId != it.Sheet.Id,
+                "这份通知书所定的听证已经改期或者不再举行，不能送达，请作废。"
+            ),
+            CaseRules.AfterDecision.For<CaseWork>(it => (it.Case, it.Sheet, it.Today)),
+        ];
+
+    protected override Rule<Sent<Request>>[] RequestRules =>
+        [
+            .. EnteredRules.Select(rule => rule.When(it => !it.Ask.ByPortal)),
+            new("hearing-too-soon", Lawful, "听证通知书在法定的通知期以前送达", "行政处罚法第六十四条", it =>
+                it.Case.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == it.Work.Sheet.Id
+                    ? NoticeHearing.TooSoon(hearing.At, Received(it.Ask), book, "请作废这份通知书，另定听证日期后重新通知。")
+                    : null
+            ),
+        ];
+
+    // What a service that happened outside the program has to show.
+    private Rule<Sent<Request>>[] EnteredRules =>
+        [
+            .. WaysOfService.Rules.Select(rule => rule.For<Sent<Request>>(it => (it.Work, it.Work.Sheet, it.Ask))),
+            new("received-day", Lawful, "收到日期在文书日期之后，不晚于今天", "", it =>
+                it.Work.Sheet is var paper && (it.Ask.ReceivedOn < paper.PrintedOn || it.Ask.ReceivedOn > it.Today)
+                    ? $"收到日期应在文书日期（{BeijingTime.InChinese(paper.PrintedOn)}）之后、今天之前。"
+                    : null
+            )
+            {
+                Field = "receivedOn",
+            },
+            new(
+                "public-notice",
+                Lawful,
+                "公告期能够计算",
+                "",
+                it => it.Ask.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Ask) is null,
+                "公告送达的期限无法计算，请系统管理员核对工作日历。"
+            ),
+            new("public-notice-open", Lawful, "公告送达的，公告期已经届满", "", it =>
+                it.Ask.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Ask) is { } notice && notice.OpensOn > it.Today
+                    ? $"公告期{notice.Rule.LimitInChinese}尚未届满，{BeijingTime.InChinese(notice.OpensOn)}起视为送达。"
+                    : null
+            )
+            {
+                Field = "receivedOn",
+            },
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
+    {
+        var file = work.Case;
+        if (!(request.ByPortal ? await PortalService.Deliver(work, paper) : await Entered(work, paper, request)).Try(out var service, out var why))
+            return why;
+        var received = service.ReceivedOn;
+        await work.TellStamping(paper);
+        paper.Service = service with { ProofPaperId = (await work.Issue("DOC36", _ => ServiceProof.Blocks(file, paper, service))).Id };
+        file.ToldParty = true;
+        work.Say($"送达《{paper.Title}》{paper.Number}，{ServiceProof.WordOf(request.Method)}，收到日期 {BeijingTime.InChinese(received)}");
+        var refused = await Announcement.End(work, paper, received, "已送达")
+            ?? (paper.OwnerId == file.Id ? await Follow(work, paper, received) : await work.Served(paper, received));
+        var started = work.Db.ChangeTracker.Entries<DeadlineInstance>().Where(each => each.State == EntityState.Added).Select(each => each.Entity);
+        if (refused is null && PlainWords.Of(file, paper, [.. started]) is { } page)
+            work.Db.Add(
+                new PlainPage
+                {
+                    Id = paper.Id,
+                    Division = file.Division,
+                    Content = page.ToJson(),
+                }
+            );
+        return refused;
+    }
+
+    // A service that happened outside the program.
+    private async Task<Outcome<Service>> Entered(CaseWork work, Paper paper, Request request)
+    {
+        var through = await WaysOfService.Through(work, paper, request);
+        if (request.ProofFileId is { } proof)
+        {
+            if (await files.Find([proof], work.Stop) is not [var stored])
+                return Refusal.OfField("no-file", "proofFileId", "没有找到上传的送达凭证，请重新上传。");
+            work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);
+        }
+        var received = Received(request);
+
+        return new Service(
+            request.Method,
+            request.Receiver.Trim(),
+            request.ReceiverRelation,
+            received,
+            request.ServedBy ?? (work.ByHandler ? [.. work.Case.Investigators.Select(i => i.Name)] : [work.Caller.Name]),
+            request.Witness,
+            request.RefusalReason,
+            request.ProofFileId,
+            "",
+            work.Now,
+            work.Caller.Name
+        )
+        {
+            Place = request.Place.Trim(),
+            Through = through.Length > 0 ? through : null,
+        };
+    }
+
+    // The Beijing day on which the party got it.
+    private DateOnly Received(Request request) => request.Method == ServiceMethod.PublicNotice ? NoticePeriod(request)!.OpensOn : request.ReceivedOn;
+
+    // A public notice takes effect on the day after its 30th day (ruling U4). Null while the calendar does not reach.
+    private Deadline? NoticePeriod(Request request) =>
+        book.Deadlines.Compute(new DeadlineRequest("service_public_notice", request.ReceivedOn)) is DeadlineAnswer.Known(var notice) ? notice : null;
+
+    /// <summary>What the receipt starts.</summary>
+    protected virtual async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
+    {
+        var file = work.Case;
+        switch (paper.Code)
+        {
+            case "DOC08":
+                if (await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == file.Id && e.NoticePaperId == paper.Id, work.Stop) is { } report)
+                    report.ResultToldOn = received;
+                break;
+            case "DOC15" when file.Rectification?.PaperId == paper.Id:
+                file.Rectification = file.Rectification with { ServedOn = received };
+                await work.End("daily_order_after_report", "已送达", received);
+                await work.Start("daily_reinspection", received, paper);
+                break;
+            case "DOC39":
+                file.Execution = file.Execution! with { DemandedOn = received };
+                await work.Start("demand", received, paper);
+                break;
+        }
+        return null;
+    }
+}
