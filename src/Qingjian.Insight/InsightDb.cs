@@ -1,7 +1,7 @@
 using Qingjian.Insight.Announcements;
 using Qingjian.Insight.Boards;
-using Qingjian.Insight.Canvassing;
 using Qingjian.Insight.Credit;
+using Qingjian.Insight.DataRequests;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Insight.Drills;
 using Qingjian.Insight.Evaluation;

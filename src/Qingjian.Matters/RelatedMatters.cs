@@ -1,5 +1,5 @@
 using Qingjian.Matters.Complaints;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Platform.Search;
 
 namespace Qingjian.Matters;

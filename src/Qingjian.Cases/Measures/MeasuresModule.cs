@@ -1,3 +1,4 @@
+using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Measures.Counts;
 using Qingjian.Cases.Measures.Curbs;
 using Qingjian.Cases.Measures.DailyFines;
@@ -5,7 +6,6 @@ using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Slips;
 using Qingjian.Platform.Corrections;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,5 +1,5 @@
+using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Slips;
 using Qingjian.Cases.Summary;
 using Qingjian.Platform.Corrections;
 

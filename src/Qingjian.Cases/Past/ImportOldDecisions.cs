@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
+using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Past;

@@ -1,5 +1,5 @@
+using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Judgement;
 using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;

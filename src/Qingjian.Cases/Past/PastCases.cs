@@ -1,8 +1,8 @@
 using Qingjian.Cases.Collection.Ledger;
+using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;

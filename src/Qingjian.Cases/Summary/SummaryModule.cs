@@ -1,10 +1,10 @@
 using Qingjian.Cases.Collection;
 using Qingjian.Cases.Collection.Ledger;
+using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Redress;
-using Qingjian.Cases.Slips;
 using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Summary.SpotState;
 using static Qingjian.Platform.Lives.Way;

@@ -1,8 +1,8 @@
+using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Measures.Counts;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Slips;
 using Qingjian.Cases.Transfers.Crime;
 using Qingjian.Cases.Transfers.Damage;
 using Qingjian.Cases.Transfers.Demands;

@@ -1,4 +1,4 @@
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Campaigns;
 

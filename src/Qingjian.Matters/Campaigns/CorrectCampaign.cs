@@ -1,4 +1,4 @@
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Campaigns;

@@ -1,5 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Campaigns;
 

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Complaints;
 
@@ -208,7 +208,7 @@ internal sealed class ComplaintProgress(
             task.ArrivedAt is not null,
             task.Target,
             task.Found == true,
-            Mending.AfterVisit.Each(task.Findings ?? ""),
+            Rectification.AfterVisit.Each(task.Findings ?? ""),
             task.Measures ?? "",
             record?.Checklist?.Asked(answers).Count(each => each.Answer is { Answer.Length: > 0 }) ?? 0,
             [.. record?.Checklist?.Findings(answers).Select(each => each.Answer.Note.Length > 0 ? each.Answer.Note : each.Question.Question) ?? []],

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Complaints;
 

@@ -1,8 +1,8 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Emergencies;
-using Qingjian.Matters.Mending;
 using Qingjian.Matters.Plans;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Duties;
 

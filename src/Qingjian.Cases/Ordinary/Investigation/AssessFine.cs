@@ -169,7 +169,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
         if (table is { Model: "expression", Formula: null })
             return Assessed(work, request with { Choices = [] }, table, [$"由办案人员按《{table.Rule.Title}》确定。"], null, known);
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
-        if (!Discretion.Suggest(table, ByFactor(request.Choices), adjustment).Try(out var result, out why))
+        if (!Judgement.Discretion.Suggest(table, ByFactor(request.Choices), adjustment).Try(out var result, out why))
             return why;
         var allowed = result.Allows(request.Confirmed.Yuan, request.Adjustment);
         // An interval gives no single amount for 从重 and 从轻.

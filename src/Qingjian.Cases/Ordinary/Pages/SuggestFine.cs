@@ -63,7 +63,7 @@ internal static class SuggestFine
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
         if (
             !(await weighing.Table(file, one, request.TableId, stop)).Try(out var table, out why)
-            || !Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
+            || !Judgement.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
         )
             return why.ToProblem();
         var sways = Sensitivity.Of(table, choices, adjustment);

@@ -1,4 +1,4 @@
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

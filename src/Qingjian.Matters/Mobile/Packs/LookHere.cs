@@ -1,7 +1,7 @@
 using Qingjian.Judgement;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Matters.Mobile.Packs;

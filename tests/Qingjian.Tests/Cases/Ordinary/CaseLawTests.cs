@@ -1,11 +1,11 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Qingjian.Cases.Discretion.Sheets;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Pages;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Cases.Summary;
-using Qingjian.Cases.Weighing.Sheets;
 using Qingjian.Judgement;
 using Qingjian.Platform.Rules;
 using Qingjian.Tests.Judgement;

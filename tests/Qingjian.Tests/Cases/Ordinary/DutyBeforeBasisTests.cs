@@ -5,7 +5,7 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Judgement;
 using Shouldly;
 using Xunit;
-using static Qingjian.Tests.Cases.Weighing.WeighingStory;
+using static Qingjian.Tests.Cases.Discretion.WeighingStory;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 

@@ -11,7 +11,7 @@ using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
-using Qingjian.Tests.Cases.Weighing;
+using Qingjian.Tests.Cases.Discretion;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

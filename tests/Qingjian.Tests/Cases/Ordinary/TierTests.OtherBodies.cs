@@ -7,7 +7,7 @@ using Qingjian.Matters;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using static Qingjian.Tests.Cases.Weighing.WeighingStory;
+using static Qingjian.Tests.Cases.Discretion.WeighingStory;
 using Case = Qingjian.Cases.Ordinary.Case;
 using Measured = Qingjian.Tests.Cases.Measures.MeasureSteps;
 

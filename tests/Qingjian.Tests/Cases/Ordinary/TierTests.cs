@@ -12,7 +12,7 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using static Qingjian.Tests.Cases.Weighing.WeighingStory;
+using static Qingjian.Tests.Cases.Discretion.WeighingStory;
 using Measured = Qingjian.Tests.Cases.Measures.MeasureSteps;
 using Scored = Qingjian.Tests.Cases.Quality.QualityStory;
 

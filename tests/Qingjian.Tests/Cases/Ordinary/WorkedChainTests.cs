@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;

@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Registry.Risk;
+using Qingjian.Tests.Cases.Discretion;
 using Qingjian.Tests.Cases.Ordinary;
-using Qingjian.Tests.Cases.Weighing;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;

@@ -48,7 +48,7 @@ public sealed class PublishedPastTests(SqliteHost host) : IClassFixture<SqliteHo
                 row["uscc"],
                 row["violation_fact"],
                 row["amount_yuan"],
-                $"{Qingjian.Cases.Weighing.Likeness.DecisionNumber.Read(row["doc_no"])?.Year}-11-01"
+                $"{Qingjian.Cases.Discretion.Likeness.DecisionNumber.Read(row["doc_no"])?.Year}-11-01"
             )
         );
         var batch = await past.Check("old-decisions", string.Join('\n', lines.Prepend("文号,当事人,统一社会信用代码,违法事实,罚款金额（元）,决定日期")));

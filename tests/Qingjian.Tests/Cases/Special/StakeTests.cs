@@ -1,10 +1,10 @@
 using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Discretion;
+using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Special;
-using Qingjian.Cases.Weighing;
-using Qingjian.Cases.Weighing.Likeness;
 using Qingjian.Judgement;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;

@@ -6,7 +6,7 @@ using DocumentFormat.OpenXml.Validation;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Insight.Boards;
-using Qingjian.Insight.Canvassing;
+using Qingjian.Insight.DataRequests;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Schedule;
 using Qingjian.Registry.Contract;

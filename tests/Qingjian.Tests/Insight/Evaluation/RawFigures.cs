@@ -7,7 +7,7 @@ using Qingjian.Insight;
 using Qingjian.Matters;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Registry;

@@ -6,7 +6,7 @@ using Qingjian.Matters;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Matters.Tracks;
 using Qingjian.Monitoring;
 using Qingjian.Platform.Access;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Qingjian.Judgement;
-using Qingjian.Tests.Cases.Weighing;
+using Qingjian.Tests.Cases.Discretion;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Complaints;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;

@@ -3,7 +3,7 @@ using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Deadlines.Calendar;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Mending;
+using Qingjian.Matters.Rectification;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

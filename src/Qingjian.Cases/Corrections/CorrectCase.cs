@@ -1,0 +1,87 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Redress;
+using Qingjian.Cases.Summary;
+using Qingjian.Platform.Corrections;
+
+namespace Qingjian.Cases.Corrections;
+
+/// <summary>Slips in the services and payments of a case, or of a penalty on the spot. Late fee, ledger and the state of execution follow.</summary>
+internal sealed class CorrectCase(CaseOffice office, Debts debts)
+{
+    public async Task<IEnumerable<CorrectedPart>> Parts(Case file, CancellationToken stop) =>
+        [.. await CorrectService.Parts(office.Db, file, stop), .. CorrectPayment.Parts(file)];
+
+    // Cash that was taken on the spot is printed on the decision.
+    public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken stop) =>
+        spot.Cash is null && await office.StandIns.Find(spot.Id, stop) is { } file ? await Parts(file, stop) : [];
+
+    public Task<Refusal?> Correct(Correcting<Case> slip) => Correct(slip, slip.Thing, owed =>
+        {
+            var file = slip.Thing;
+            var moves =
+                file.State == CaseState.Closed
+                    ? owed && slip.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
+                    : file is { State: CaseState.InExecution, Execution: { Payments.Count: 0, Deferral: null } };
+            if (!moves)
+                return Task.FromResult<Refusal?>(null);
+            slip.Follows("案件状态", $"由“{file.State.InChinese()}”改为“{ResumeExecution.StateOf(file).InChinese()}”");
+            return slip.Work.Along<Case, ResumeExecution, Plain>(file, new(file.Version));
+        });
+
+    public async Task<Refusal?> Correct(Correcting<SpotPenalty> slip)
+    {
+        if (await office.StandIns.Find(slip.Thing.Id, slip.Work.Stop) is not { } file)
+            return SpotCases.NoAgency;
+        var why = await Correct(slip, file, owed =>
+        {
+            if (owed && file.State == CaseState.Closed)
+                slip.Unlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
+            return Task.FromResult<Refusal?>(null);
+        });
+        if (why is null)
+            await office.StandIns.Keep(file, slip.Work.Stop);
+        return why;
+    }
+
+    // The state is moved by whoever knows the life; he is told whether money is owed that no court has taken over.
+    private async Task<Refusal?> Correct<T>(Correcting<T> slip, Case file, Func<bool, Task<Refusal?>> move)
+        where T : class, ILiving
+    {
+        var (work, stop) = (new CaseWork(office, file, slip.Work), slip.Work.Stop);
+        var (before, payments) = ((await debts.Book(file, stop)).On(work.Today), file.Execution?.Payments);
+        var received = file.Decision?.ReceivedOn;
+        slip.ReliedOn("送达和缴款决定当事人的期限和应缴的数额");
+        if ((await slip.Get<CorrectService>().Correct(slip, work) ?? await CorrectPayment.Correct(slip, work, debts)) is { } why)
+            return why;
+        var clocks = await debts.ClocksOf(file, stop);
+        if (file.Decision?.ReceivedOn != received || !ReferenceEquals(payments, file.Execution?.Payments))
+        {
+            var after = (await debts.Book(file, stop)).On(work.Today);
+            if (await move(after.Outstanding > Money.Zero && file.Execution?.CourtAcceptedOn is null) is { } unmoved)
+                return unmoved;
+            // What was ended as paid is ended anew, if it still is paid.
+            var plan = (file.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.PayClock(file, clocks)?.Id).ToList();
+            foreach (var clock in clocks.Where(each => plan.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true))
+                (clock.DoneOn, clock.Result) = (null, null);
+            await debts.Settle(work);
+            if (file.State == CaseState.Closed)
+                await office.Clocks.Close(file.Id, file.Closing?.On ?? work.Today, "已结案", stop);
+            (string Name, Money Was, Money Now)[] sums =
+            [
+                ("已缴", before.Paid, after.Paid),
+                ("加处罚款", before.LateFee, after.LateFee),
+                ("待缴", before.Outstanding, after.Outstanding),
+                ("应退当事人", before.ToRefund, after.ToRefund),
+            ];
+            foreach (var (name, was, now) in sums.Where(each => each.Was != each.Now))
+                slip.Follows(name, $"截至今天，由 {was} 元改为 {now} 元");
+            if (before != after && file.Execution?.DemandPaperId is not null)
+                slip.Stays("催告书和强制执行申请书", "写的是更正前的数额，请“补正文书”；已经申请的，书面告知法院");
+            if (before != after && file.Refunds.Count > 0)
+                slip.Stays("已登记的退款", "不变，请核对是否多退");
+            slip.Follows("罚没台账和统计", "按更正后的日期和数额重算");
+        }
+        file.Watch(await office.Clocks.Running(file.Id, stop));
+        return null;
+    }
+}

@@ -1,0 +1,70 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
+using Qingjian.Platform.Corrections;
+
+namespace Qingjian.Cases.Corrections;
+
+/// <summary>The payments under the decision that stands: one is corrected, or withdrawn as entered twice or on the wrong case.</summary>
+internal static class CorrectPayment
+{
+    public static IEnumerable<CorrectedPart> Parts(Case file)
+    {
+        // What a changed decision took over is no payment of its own.
+        foreach (var (at, payment) in (file.Execution?.Payments ?? []).Index().Where(each => each.Item.Channel != "抵缴"))
+        {
+            var (key, of) = (Key(file, at), $"缴款（{BeijingTime.InChinese(payment.On)}，{payment.Sum()} 元，票据{payment.ReceiptNo}）");
+            yield return new($"{key}on", of, "缴款日期", payment.On);
+            yield return new($"{key}principal", of, "罚款（元）", payment.Principal);
+            yield return new($"{key}lateFee", of, "加处罚款（元）", payment.LateFee);
+            if (file.Decision?.Penalty.Confiscated is not null)
+                yield return new($"{key}confiscated", of, "没收款（元）", payment.Confiscated);
+            yield return new($"{key}receiptNo", of, "票据号", payment.ReceiptNo) { Most = 60 };
+            yield return new($"{key}channel", of, "缴款方式", payment.Channel) { Most = 60 };
+            yield return new($"{key}withdrawn", of, "撤回这笔缴款", false);
+        }
+    }
+
+    public static async Task<Refusal?> Correct<T>(Correcting<T> slip, CaseWork work, Debts debts)
+        where T : class, ILiving
+    {
+        var file = work.Case;
+        var all = (file.Execution?.Payments ?? []).Select((was, at) => (Was: was, Now: Entered(slip, Key(file, at), was))).ToList();
+        var changed = all.FindAll(each => each.Now != each.Was);
+        if (changed.Count > 0)
+            file.Execution = file.Execution! with { Payments = [.. all.Select(each => each.Now).OfType<Payment>()] };
+        if (await debts.Account(file, work.Stop) is not { } account)
+            return null;
+        if (account.Payments.FirstOrDefault(each => each.On < account.From) is { } early)
+            return Refusal.Of("payment-day", $"{BeijingTime.InChinese(early.On)}的缴款早于收到决定书的日期。请核对；两个日期都记错的，一并更正。");
+        foreach (var (was, now) in changed)
+        {
+            if (now is null)
+            {
+                slip.Follows($"票据{was.ReceiptNo}", "不再计入本案，也不产生退款；属于别的案件的，请在那个案件登记");
+                continue;
+            }
+            // A late fee that was really paid stays, though the right day bears less: the rest is then to be given back.
+            var asked = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
+            if (PaymentGuard.Fault(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, asked, work.Today) is { } why)
+                return why;
+        }
+        return null;
+    }
+
+    // Payments are only added behind the others, until another decision takes their place.
+    private static string Key(Case file, int at) => $"payment.{file.Decision?.PaperId}.{at}.";
+
+    private static Payment? Entered<T>(Correcting<T> slip, string key, Payment was)
+        where T : class, ILiving =>
+        slip.Part($"{key}withdrawn", false)
+            ? null
+            : was with
+            {
+                On = slip.Part($"{key}on", was.On),
+                Principal = slip.Part($"{key}principal", was.Principal),
+                LateFee = slip.Part($"{key}lateFee", was.LateFee),
+                Confiscated = slip.Part($"{key}confiscated", was.Confiscated),
+                ReceiptNo = slip.Part($"{key}receiptNo", was.ReceiptNo),
+                Channel = slip.Part($"{key}channel", was.Channel),
+            };
+}

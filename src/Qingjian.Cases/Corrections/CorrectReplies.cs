@@ -1,0 +1,123 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Transfers;
+using Qingjian.Cases.Transfers.Demands;
+using Qingjian.Judgement;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Platform.Corrections;
+
+namespace Qingjian.Cases.Corrections;
+
+/// <summary>Receipts and answers that the agency entered from the other authority's paper. What that authority wrote itself is not the agency's to
+/// change.</summary>
+internal sealed class CorrectReplies(MattersDb db, Rulebook book)
+{
+    private static readonly string[] Decisions = ["决定立案", "不予立案", "撤销案件", "决定拘留", "退回"];
+
+    public static IEnumerable<CorrectedPart> Parts(Correspondence track)
+    {
+        foreach (var (at, reply) in track.Replies.Index().Where(each => each.Item.FromPaper))
+        {
+            var of = $"{reply.Word}（{BeijingTime.InChinese(reply.On)}）";
+            yield return new($"reply.{at}.on", of, "作出日期", reply.On);
+            yield return new($"reply.{at}.toldOn", of, "本局收到日期", reply.ToldOn);
+            yield return new($"reply.{at}.number", of, "文号", reply.Number ?? "") { Optional = true, Most = 60 };
+            yield return new($"reply.{at}.text", of, "内容", reply.Text) { Optional = reply.Text.Length == 0, Most = 2000 };
+        }
+    }
+
+    public async Task<Refusal?> Correct<T>(Correcting<T> slip)
+        where T : Correspondence, ILiving
+    {
+        if (!slip.HasPart("reply."))
+            return null;
+        slip.ReliedOn("对方机关的回执和答复是案卷的一部分");
+        var (track, before, days, stop) = (slip.Thing, slip.Thing.Replies, new Redating(db, book, slip.Follows), slip.Work.Stop);
+        var file = await db.Set<Case>().SingleAsync(each => each.Id == track.CaseId, stop);
+        var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id || clock.OwnerId == file.Id).ToListAsync(stop);
+        var own = clocks.FindAll(clock => clock.OwnerId == track.Id);
+        var replies = before.Select((reply, at) => Entered(slip, $"reply.{at}.", reply)).ToList();
+        var delivered = (track as Transfer)?.DeliveredAt;
+        // Which clock hangs on which answer is read before any of them moves.
+        var moves = new List<Func<Refusal?>>();
+        foreach (var (at, (was, now)) in before.Zip(replies).Index().Where(each => Days(each.Item.First) != Days(each.Item.Second)))
+        {
+            var since =
+                at > 0 ? replies[at - 1].On
+                : delivered is { } sent ? BeijingTime.DayOf(sent)
+                : file.FoundOn;
+            if (now.On < since || now.On > now.ToldOn || now.ToldOn > slip.Work.Today || (at + 1 < replies.Count && now.On > replies[at + 1].On))
+                return Refusal.Of("reply-day", $"“{now.Word}”的作出日期应在{BeijingTime.InChinese(since)}以后，不晚于收到日期和下一步；收到日期不能晚于今天。");
+            foreach (var clock in own)
+                moves.AddRange(Moves(clock, was, now, at == 0, delivered, days));
+            if (
+                was.ToldOn != now.ToldOn
+                && at > 0
+                && own.Exists(clock => clock.Key == "crime_filing")
+                && was.Word is not ("决定立案" or "要求补正" or "延长审查期限")
+            )
+                foreach (var clock in clocks.Where(each => each.Key == "decision"))
+                    moves.Add(() => days.Pauses(clock, "crime_transfer", was.ToldOn, now.ToldOn, begins: was.Word == "通知公安立案"));
+        }
+        if (moves.Select(move => move()).FirstOrDefault(why => why is not null) is { } failed)
+            return failed;
+        track.Replies = replies;
+        track.Acted(track.ActedAt, own.Where(clock => clock.DoneOn is null));
+        file.Watch(clocks.FindAll(clock => clock.OwnerId == file.Id && clock.DoneOn is null));
+        return null;
+    }
+
+    private static (DateOnly, DateOnly) Days(TransferReply reply) => (reply.On, reply.ToldOn);
+
+    private static TransferReply Entered<T>(Correcting<T> slip, string key, TransferReply was)
+        where T : class, ILiving =>
+        was with
+        {
+            On = slip.Part($"{key}on", was.On),
+            ToldOn = slip.Part($"{key}toldOn", was.ToldOn),
+            Number = slip.Part($"{key}number", was.Number) is { Length: > 0 } number ? number : null,
+            Text = slip.Part($"{key}text", was.Text),
+        };
+
+    // The first answer is the receipt, or the opinion by which the procuratorate demands a transfer.
+    private static IEnumerable<Func<Refusal?>> Moves(
+        DeadlineInstance clock,
+        TransferReply was,
+        TransferReply now,
+        bool first,
+        DateTimeOffset? sent,
+        Redating days
+    )
+    {
+        var (decides, asks) = (Decisions.Contains(was.Word), was.Word is "要求补正" or "要求补证");
+        var fromDay = first ? clock.Key is "crime_filing" or "detention_supplement" or "detention_return" : decides && IsNotice(clock);
+        var fromTold = (clock.Key, was.Word) is ("crime_handover", "决定立案") or ("crime_reconsider", "不予立案") or ("crime_complete", "要求补正");
+        if (fromDay && clock.StartOn == was.On)
+            yield return () => days.Start(clock, now.On);
+        else if ((fromTold || (first && clock.Key == TransferDemand.Term)) && clock.StartOn == was.ToldOn)
+            yield return () => days.Start(clock, now.ToldOn);
+        // A receipt names no hour: it counts from the first instant it can have been given.
+        else if (first && clock.Key == "crime_supplement" && was.On != now.On)
+            yield return () => days.Start(clock, sent is { } at && at > BeijingTime.StartOf(now.On) ? at : BeijingTime.StartOf(now.On));
+        else if (was.Word == "延长审查期限" && clock.Key == "crime_filing" && clock.Extensions.Exists(each => each.On == was.On))
+            yield return () =>
+            {
+                clock.Extensions = clock.Extensions.ConvertAll(each => each with { On = now.On });
+                return days.Recount(clock);
+            };
+        var result = clock.Result ?? "";
+        var ended = decides
+            ? result.StartsWith(was.Word, StringComparison.Ordinal)
+                || result.StartsWith("未要求补", StringComparison.Ordinal)
+                || clock.Key == "detention_return"
+            : asks && clock.Key is "crime_supplement" or "detention_supplement";
+        if (decides && IsNotice(clock) ? clock.StartOn == was.On : ended && clock.DoneOn == was.On)
+            yield return () =>
+            {
+                days.End(clock, IsNotice(clock) ? now.ToldOn : now.On);
+                return null;
+            };
+    }
+
+    // The time in which the police tell the agency of a decision.
+    private static bool IsNotice(DeadlineInstance clock) => clock.Key is "crime_notify" or "detention_copy";
+}

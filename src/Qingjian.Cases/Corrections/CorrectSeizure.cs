@@ -1,0 +1,118 @@
+using Qingjian.Cases.Measures;
+using Qingjian.Cases.Measures.Seizures;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+using Qingjian.Matters.Deadlines;
+using Qingjian.Platform.Corrections;
+
+namespace Qingjian.Cases.Corrections;
+
+/// <summary>The days and numbers that were entered on a seizure. Its term follows the day on which it was carried out.</summary>
+internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law)
+{
+    public async Task<IEnumerable<CorrectedPart>> Parts(Seizure track, CancellationToken stop)
+    {
+        if (track.InEffectAt is not { } at)
+            return [];
+        List<CorrectedPart> parts = [new("seized.at", "实施", "开始时间", at)];
+        foreach (var clock in await ClocksOf(track).AsNoTracking().ToListAsync(stop))
+            if (clock.Key == Seizure.Check)
+                parts.Add(new($"applied.{clock.Id}", $"{BeijingTime.InChinese(clock.StartOn)}的解除申请", "收到日期", clock.StartOn));
+            else if (clock is { Key: Seizure.Claim, DoneOn: { } fetched } && clock.Result?.StartsWith("已领回", StringComparison.Ordinal) == true)
+                parts.Add(new($"fetched.{clock.Id}", "公告以后", "领回日期", fetched));
+        foreach (var part in track.Releases)
+            if (part.ReturnedOn is { } returned)
+                parts.Add(new($"returned.{part.PaperId}", $"部分解除{part.Number}", "领回日期", returned));
+        // A release of a part has divided the list.
+        foreach (var (line, thing) in track.Things.Index().Where(_ => track.Releases.Count == 0))
+        {
+            parts.Add(new($"thing.{line}.quantity", $"清单第{line + 1}项{thing.Name}", "数量", thing.Quantity));
+            parts.Add(new($"thing.{line}.seal", $"清单第{line + 1}项{thing.Name}", "封条编号", thing.Seal ?? ""));
+        }
+        return parts;
+    }
+
+    public async Task<Refusal?> Correct(Correcting<Seizure> slip)
+    {
+        var (track, today, days) = (slip.Thing, slip.Work.Today, new Redating(db, book, slip.Follows));
+        if (track.InEffectAt is not { } was)
+            return null;
+        slip.ReliedOn("查封扣押已经实施");
+        var (clocks, at) = (await ClocksOf(track).ToListAsync(slip.Work.Stop), slip.Part("seized.at", was).ToUniversalTime());
+        if (at != was && await Begin(slip, was, at, clocks, days) is { } why)
+            return why;
+        foreach (var clock in clocks.Where(each => slip.HasPart($"applied.{each.Id}")))
+        {
+            var on = slip.Part($"applied.{clock.Id}", clock.StartOn);
+            if (on < BeijingTime.DayOf(at) || on > (clock.DoneOn ?? today))
+                return Refusal.Of("measure-time", "收到解除申请的日期应在实施之后，不晚于今天和答复的那天。");
+            if (days.Start(clock, on) is { } failed)
+                return failed;
+        }
+        foreach (var clock in clocks.Where(each => slip.HasPart($"fetched.{each.Id}")))
+        {
+            var on = slip.Part($"fetched.{clock.Id}", today);
+            if (on < track.EndedOn || on > today)
+                return HandBack.WrongDay;
+            days.End(clock, on);
+        }
+        track.Releases = track.Releases.ConvertAll(part => part with { ReturnedOn = slip.Part($"returned.{part.PaperId}", part.ReturnedOn) });
+        if (track.Releases.Exists(part => part.ReturnedOn < part.On || part.ReturnedOn > today))
+            return HandBack.WrongDay;
+        track.Things =
+        [
+            .. track.Things.Select(
+                (thing, line) =>
+                    thing with
+                    {
+                        Quantity = slip.Part($"thing.{line}.quantity", thing.Quantity),
+                        Seal = slip.Part($"thing.{line}.seal", thing.Seal),
+                    }
+            ),
+        ];
+        if (at != was || slip.HasPart("thing."))
+            slip.Stays("决定书、清单和现场笔录", "写的是更正前的内容，请在案件里“补正文书”并送达");
+        track.Acted(track.ActedAt, clocks.Where(clock => clock.DoneOn is null));
+        return null;
+    }
+
+    /// <summary>The seizure takes its last day from its recounted term.</summary>
+    public static Task<Refusal?> Term(Correcting<Seizure> slip, DeadlineInstance term, MeasureLaw law)
+    {
+        var (track, today) = (slip.Thing, slip.Work.Today);
+        (track.EndsOn, track.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
+        if (term.DueOn < (track.EndedOn ?? today))
+            slip.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(track.EndedOn is null ? "，请立即解除" : "")}");
+        else if (track.State == SeizureState.Overdue)
+        {
+            slip.Follows("状态", "期限尚未届满，不再是“超期应解除”");
+            return slip.Work.Along<Seizure, ResumeSeizure, Plain>(track, new(track.Version));
+        }
+        return Task.FromResult<Refusal?>(null);
+    }
+
+    private IQueryable<DeadlineInstance> ClocksOf(Seizure track) =>
+        db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id).OrderBy(clock => clock.OpenedAt);
+
+    private async Task<Refusal?> Begin(Correcting<Seizure> slip, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
+    {
+        var (track, day, term) = (slip.Thing, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
+        var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(slip.Work.Stop);
+        // Its clock was opened when the seizure was entered.
+        if (day < found || at > term.OpenedAt || track.Tests.Exists(test => test.From < day))
+            return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");
+        (track.InEffectAt, track.HaltedOn) = (at, track.HaltedOn is null ? null : day);
+        if (clocks.Find(clock => clock.Key == Seizure.Backfill) is { } backfill)
+        {
+            if (days.Start(backfill, at) is { } why)
+                return why;
+            if (backfill.DoneOn is { } done && track.ApprovedAt is { } approved)
+                Redating.Finish(backfill, done, approved);
+        }
+        if (OnSite.Early(at, track.ApprovedAt) && !OnSite.Early(was, track.ApprovedAt))
+            slip.Unlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
+        if (track.HaltedOn is not null && day != BeijingTime.DayOf(was))
+            slip.Follows("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；有按日连续处罚的，请在该案“重新计罚”");
+        return days.Start(term, day) ?? await Term(slip, term, law);
+    }
+}

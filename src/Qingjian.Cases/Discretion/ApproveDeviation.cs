@@ -1,0 +1,24 @@
+using Qingjian.Cases.Ordinary;
+
+namespace Qingjian.Cases.Discretion;
+
+/// <summary>批准偏离: a head lets the confirmed fine stand although the table gives another. Several are answered in their order.</summary>
+internal sealed class ApproveDeviation(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override Rule<CaseWork>[] Rules => [.. Answerable];
+
+    protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var one = work.Case.Deviating()!;
+        var weighed = one.Assessment!;
+        work.Case.Put(one with { Assessment = weighed with { Approval = new(request.Reason.Trim(), work.Caller.Name, work.Now) } });
+        work.Say(work.Case.About(one.Number, $"批准偏离裁量表：建议 {weighed.Suggested ?? Money.Zero} 元，确认 {weighed.Confirmed} 元"));
+        return Task.FromResult<Refusal?>(null);
+    }
+
+    public static readonly Rule<CaseWork>[] Answerable =
+    [
+        new("no-deviation", Lawful, "有等待批准的偏离", "", it => it.Case.Deviating() is null, "本案没有等待批准的偏离，请刷新后再看。") { Hides = true },
+        CaseSeparation.Rule(CaseRoleKind.Decider, _ => CaseRoleKind.Decider),
+    ];
+}

@@ -1,0 +1,83 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion.Lists;
+
+/// <summary>适用清单事项: the officers show, condition by condition, that an item of a list of leniency is met.</summary>
+internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing weighing) : ActOnCase<ClaimGround.Request>(office)
+{
+    private const int LongestNote = 500;
+
+    /// <param name="ItemId">The item.</param>
+    /// <param name="Kind">One of what may follow from it.</param>
+    /// <param name="Proofs">For each condition that the file does not answer by itself.</param>
+    /// <param name="Version">Version of the case shown.</param>
+    internal sealed record Request(string ItemId, LeniencyKind Kind, IReadOnlyList<Shown> Proofs, long Version) : IAsk
+    {
+        /// <summary>Number of the violation; null is the first.</summary>
+        public int? Violation { get; init; }
+    }
+
+    internal sealed record Shown(string ConditionId, string Note, IReadOnlyList<string> EvidenceIds);
+
+    protected override Rule<CaseWork>[] Rules => [CaseRules.NotDaily, .. CaseRules.Officers];
+
+    protected override IEnumerable<RuleHeading> ResultRules => ConditionRules;
+
+    private sealed record Claimed(string Article, ConditionFit Condition, string Note, int Pieces, bool OnFile);
+
+    private static readonly Rule<Claimed>[] ConditionRules =
+    [
+        new("condition-unmet", Lawful, "案卷的记载不与清单事项的条件相反", "", it =>
+            it.Condition.Met == false ? $"不符合{it.Article}的条件“{it.Condition.Text}”：{it.Condition.By!.Said}。记载有误的，请先更正。" : null
+        ),
+        new("condition-unproven", Lawful, "清单事项的每个条件都有本案证据证明", "", it =>
+            !it.OnFile || (it.Condition.Met is null && it.Pieces == 0)
+                ? $"{it.Article}的条件“{it.Condition.Text}”须有本案证据证明（如{it.Condition.Proof}），请登记并选定证据。"
+                : null
+        ),
+        new("too-long", Lawful, $"每个条件的说明不超过{LongestNote}字", "", it => it.Note.Length > LongestNote, $"说明不能超过{LongestNote}字，请缩短。"),
+    ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        var file = work.Case;
+        if (!file.Violation(request.Violation).Try(out var one, out var why))
+            return why;
+        var items = await ItemFit.Of(work.Db, book, file, one, await weighing.Known(file, one, false, work.Stop), work.Stop);
+        if (items.FirstOrDefault(each => each.Id == request.ItemId && each.Kinds.Contains(request.Kind)) is not { } item)
+            return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有这个清单事项，请刷新后再选。");
+        var (onFile, shown) = ((await work.Evidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());
+        foreach (var condition in item.Conditions)
+        {
+            var given = request.Proofs.FirstOrDefault(each => each.ConditionId == condition.Id);
+            var (note, evidence) = (given?.Note.Trim() ?? "", given?.EvidenceIds ?? []);
+            if (await work.Check(ConditionRules, new(item.Article, condition, note, evidence.Count, evidence.All(onFile.Contains))) is { } unmet)
+                return Refusal.OfField(unmet.Code, condition.Id, unmet.Message);
+            shown.Add(new(condition.Text, note.Length > 0 ? note : condition.By?.Said ?? "", [.. evidence.Union(condition.By?.EvidenceIds ?? [])]));
+        }
+        work.Db.RemoveRange((await CaseGround.Of(work, one)).Where(each => each.ItemId == item.Id));
+        work.Db.Add(
+            new CaseGround
+            {
+                Id = NewId.Make(),
+                CaseId = file.Id,
+                Violation = one.Number,
+                Division = file.Division,
+                ItemId = item.Id,
+                Name = item.Name,
+                Kind = request.Kind,
+                Article = item.Article,
+                Conditions = shown,
+                Cut = request.Kind == LeniencyKind.Lighter ? item.Cut : null,
+                ByName = work.Caller.Name,
+                At = work.Now,
+            }
+        );
+        var anew = request.Kind is not (LeniencyKind.May or LeniencyKind.NoCoercion) && one.Assessment is not null;
+        if (anew)
+            file.Put(one with { Assessment = null });
+        work.Say(file.About(one.Number, $"适用清单事项：{item.Name}（{request.Kind.InChinese()}）{(anew ? "，原裁量不再有效" : "")}"));
+        return null;
+    }
+}

@@ -1,0 +1,86 @@
+using System.Text.Json;
+using Qingjian.Cases.Discretion.Tables;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+using Qingjian.Platform.Overview;
+
+namespace Qingjian.Cases.Discretion.Lists;
+
+/// <summary>The lists of leniency with the decisions that rest on each item.</summary>
+internal static class CountGrounds
+{
+    /// <param name="Id">Of the item.</param>
+    /// <param name="Name">Its name.</param>
+    /// <param name="Kind">What follows; an item with two consequences has two lines.</param>
+    /// <param name="Article">Where it stands.</param>
+    /// <param name="Conditions">Empty for an item that no list holds any more.</param>
+    /// <param name="Decisions">That rest on it.</param>
+    /// <param name="Enterprises">Registered enterprises among their parties, each once.</param>
+    internal sealed record Line(string Id, string Name, LeniencyKind Kind, string Article, IReadOnlyList<string> Conditions, Figure Decisions, int Enterprises);
+
+    public static void Map(RouteGroupBuilder grounds) => grounds.MapGet("/counts", Count).Requires(Duty.ReadCases);
+
+    private static async Task<Ok<List<Line>>> Count(string? division, DateOnly? from, DateOnly? to, MattersDb db, Rulebook book, CancellationToken stop)
+    {
+        var counted = await ListGrounds
+            .Decided(db, new ListQuery(Division: division, From: from, To: to))
+            .Join(
+                db.Set<Case>(),
+                each => each.CaseId,
+                file => file.Id,
+                (each, file) =>
+                    new
+                    {
+                        each.ItemId,
+                        each.Kind,
+                        each.Name,
+                        each.Article,
+                        file.EnterpriseId,
+                    }
+            )
+            .GroupBy(each => new { each.ItemId, each.Kind })
+            .Select(same => new
+            {
+                same.Key.ItemId,
+                same.Key.Kind,
+                Name = same.Max(each => each.Name)!,
+                Article = same.Max(each => each.Article)!,
+                Decisions = same.Count(),
+                Enterprises = same.Where(each => each.EnterpriseId != null).Select(each => each.EnterpriseId).Distinct().Count(),
+            })
+            .ToDictionaryAsync(same => (same.ItemId, same.Kind), stop);
+        var area = string.IsNullOrEmpty(division) ? db.Caller.DivisionCode : division;
+        var own = await OwnTable.Around(db, area).Where(each => each.IsItem).OrderBy(each => each.Id).ToListAsync(stop);
+        var listed =
+            from list in book.LeniencyOn(area, db.Today).Concat(own.Where(each => each.HoldsOn(db.Today)).Select(each => each.ReadItem()))
+            from item in list.Items
+            from kind in item.Kinds
+            select Of(item.Id, item.Name, kind, item.Article, [.. item.Conditions.Select(each => each.Text)]);
+        var lines = listed.Concat(counted.Values.Select(each => Of(each.ItemId, each.Name, each.Kind, each.Article, [])));
+        return TypedResults.Ok(lines.DistinctBy(line => (line.Id, line.Kind)).OrderBy(line => line.Kind).ToList());
+
+        Line Of(string id, string name, LeniencyKind kind, string article, IReadOnlyList<string> conditions)
+        {
+            (string Name, string? Value)[] asked =
+            [
+                ("item", id),
+                ("kind", JsonNamingPolicy.CamelCase.ConvertName(kind.ToString())),
+                ("division", division),
+                ("from", from?.ToString("O", CultureInfo.InvariantCulture)),
+                ("to", to?.ToString("O", CultureInfo.InvariantCulture)),
+            ];
+            var path =
+                $"/case-grounds?{string.Join('&', asked.Where(each => !string.IsNullOrEmpty(each.Value)).Select(each => $"{each.Name}={Uri.EscapeDataString(each.Value!)}"))}";
+            var found = counted.GetValueOrDefault((id, kind));
+            return new(
+                id,
+                name,
+                kind,
+                article,
+                conditions,
+                new(name, found?.Decisions ?? 0, "件", "已经作出并且采用了该事项的决定，按决定日期计", path),
+                found?.Enterprises ?? 0
+            );
+        }
+    }
+}

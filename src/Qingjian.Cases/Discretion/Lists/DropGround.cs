@@ -1,0 +1,30 @@
+using Qingjian.Cases.Ordinary;
+
+namespace Qingjian.Cases.Discretion.Lists;
+
+/// <summary>撤回清单事项: its conditions are not met after all. A fine that was lowered for it is weighed anew.</summary>
+internal sealed class DropGround(CaseOffice office) : ActOnCase<DropGround.Request>(office)
+{
+    internal sealed record Request(string ItemId, string Reason, long Version) : IAsk, IReasoned
+    {
+        /// <summary>Number of the violation; null is the first.</summary>
+        public int? Violation { get; init; }
+    }
+
+    protected override async Task<bool> Useful(CaseWork work) => (await CaseGround.Of(work)).Count > 0;
+
+    protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
+    {
+        if (!work.Case.Violation(request.Violation).Try(out var one, out var why))
+            return why;
+        if ((await CaseGround.Of(work, one)).Find(each => each.ItemId == request.ItemId) is not { } ground)
+            return Refusal.OfField("no-list-item", "itemId", "本案没有适用这个清单事项，请刷新后再选。");
+        work.Db.Remove(ground);
+        if (ground.Lowers())
+            work.Case.Put(one with { Assessment = null });
+        work.Say(work.Case.About(one.Number, $"撤回清单事项：{ground.Name}"));
+        return null;
+    }
+}

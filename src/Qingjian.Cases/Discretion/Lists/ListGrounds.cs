@@ -1,0 +1,79 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion.Lists;
+
+/// <summary>The decisions that rest on an item of a list of leniency, one by one.</summary>
+internal static class ListGrounds
+{
+    internal sealed record Row(
+        string Id,
+        string CaseId,
+        string Title,
+        string? Number,
+        string Name,
+        LeniencyKind Kind,
+        string Article,
+        DateOnly? DecidedOn,
+        string Division
+    );
+
+    /// <param name="Item">Id of an item.</param>
+    /// <param name="Kind">What followed.</param>
+    internal sealed record Filter(string? Item = null, Word<LeniencyKind>? Kind = null);
+
+    private static readonly Register<CaseGround, Row> Register = new("适用清单的决定", Duty.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
+    {
+        County = each => each.Division,
+        FiltersItself = true,
+        Topic = "cases",
+        Show = Rows,
+        Sort = "-decidedOn",
+        ["title"] = new("案由", 41),
+        ["number"] = new("决定书文号", 29),
+        ["name"] = new("清单事项", 24),
+        ["kind"] = new("处理") { As = CellKind.State },
+        ["article"] = new("依据", 29),
+        ["decidedOn"] = new("决定日期"),
+    };
+
+    public static void Map(RouteGroupBuilder grounds) => Register.Map<Filter>(grounds);
+
+    /// <summary>The grounds of decisions that stand, in the area and days asked for.</summary>
+    public static IQueryable<CaseGround> Decided(MattersDb db, ListQuery query) =>
+        db.Set<CaseGround>()
+            .AsNoTracking()
+            .Where(each => each.DecidedOn != null && db.Set<Case>().Any(file => file.Id == each.CaseId && file.Decision != null))
+            .Where(each => (query.From == null || each.DecidedOn >= query.From) && (query.To == null || each.DecidedOn <= query.To))
+            .In(query.Division);
+
+    private static IQueryable<CaseGround> Found(MattersDb db, ListQuery query, Filter filter)
+    {
+        var found = Decided(db, query).Being(each => each.ItemId, filter.Item).Being(each => each.Kind, filter.Kind);
+        if (query.Text is null)
+            return found;
+        var named = db.Set<Case>().Saying(query, file => file.Title, file => file.Number);
+        return found.Where(each => named.Any(file => file.Id == each.CaseId));
+    }
+
+    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseGround> grounds, CancellationToken stop)
+    {
+        var ids = grounds.Select(each => each.CaseId).ToList();
+        var files = await db.Set<Case>()
+            .AsNoTracking()
+            .Where(file => ids.Contains(file.Id))
+            .Select(file => new
+            {
+                file.Id,
+                file.Title,
+                file.Decision,
+            })
+            .ToDictionaryAsync(file => file.Id, stop);
+        return
+        [
+            .. from each in grounds
+            let file = files[each.CaseId]
+            select new Row(each.Id, each.CaseId, file.Title, file.Decision?.Number, each.Name, each.Kind, each.Article, each.DecidedOn, each.Division),
+        ];
+    }
+}

@@ -1,0 +1,75 @@
+using Qingjian.Cases.Discretion.Likeness;
+using Qingjian.Cases.Discretion.Lists;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion;
+
+/// <summary>What helps to weigh one violation of a case: what is known, the grades and items that follow from it, and like cases.</summary>
+internal static class ReadWeighing
+{
+    /// <param name="Known">Counted back from the discovery.</param>
+    /// <param name="Proposals">For every table that the case may use.</param>
+    /// <param name="Items">Of the lists of leniency, the best fitting first.</param>
+    /// <param name="Grounds">Items that were shown to be met.</param>
+    internal sealed record Aid(IReadOnlyList<Known> Known, IReadOnlyList<Proposal> Proposals, IReadOnlyList<ItemFit> Items, IReadOnlyList<Ground> Grounds)
+    {
+        /// <summary>By how much 从轻 has to lower the computed fine; null where the table's bound holds.</summary>
+        public FineCut? Cut { get; init; }
+    }
+
+    internal sealed record Ground(string Id, string ItemId, string Name, LeniencyKind Kind, string Article, IReadOnlyList<ConditionShown> Conditions);
+
+    /// <summary>The grade that the file gives a factor of a table.</summary>
+    internal sealed record Proposal(string TableId, string FactorId, string OptionId, Known By);
+
+    public static void Map(RouteGroupBuilder cases)
+    {
+        cases.MapGet("/{id}/weighing", Handle).Requires(Duty.ReadCases);
+        cases.MapGet("/{id}/like", Like).Requires(Duty.ReadCases);
+    }
+
+    private static async Task<Results<Ok<Aid>, ProblemHttpResult>> Handle(
+        string id,
+        int? violation,
+        MattersDb db,
+        IWeighing weighing,
+        Rulebook book,
+        CancellationToken stop
+    )
+    {
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } file)
+            return Problems.NotFound();
+        if (!file.Violation(violation).Try(out var one, out var why))
+            return why.ToProblem();
+        var (known, tables) = (await weighing.Known(file, one, false, stop), await weighing.Tables(file, one, stop));
+        var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(file, one, true, stop) : known;
+        var proposals =
+            from table in tables
+            from factor in table.Factors
+            let found = Known.Grade(factor, table.LooksBackFromAct ? sinceAct : known)
+            where found is not null
+            select new Proposal(table.Rule.Id, factor.Id, found!.Value.Grade.Id, found.Value.By);
+        var grounds = await db.Set<CaseGround>()
+            .AsNoTracking()
+            .Where(each => each.CaseId == id && each.Violation == one.Number)
+            .OrderBy(each => each.At)
+            .ToListAsync(stop);
+        var shown = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
+        var items = await ItemFit.Of(db, book, file, one, known, stop);
+        return TypedResults.Ok(new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) });
+    }
+
+    private static async Task<Results<Ok<LikeCases.Found>, ProblemHttpResult>> Like(
+        string id,
+        int? violation,
+        MattersDb db,
+        LikeCases like,
+        CancellationToken stop
+    )
+    {
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } file)
+            return Problems.NotFound();
+        return file.Violation(violation).Try(out var one, out var why) ? TypedResults.Ok(await like.Of(file, one, stop)) : why.ToProblem();
+    }
+}

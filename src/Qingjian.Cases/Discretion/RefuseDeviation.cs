@@ -1,0 +1,17 @@
+using Qingjian.Cases.Ordinary;
+
+namespace Qingjian.Cases.Discretion;
+
+/// <summary>不批准偏离: the fine is weighed anew. What was refused stays in the time line.</summary>
+internal sealed class RefuseDeviation(CaseOffice office) : ActOnCase<Reasoned>(office)
+{
+    protected override Rule<CaseWork>[] Rules => [.. ApproveDeviation.Answerable];
+
+    protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var one = work.Case.Deviating()!;
+        work.Say(work.Case.About(one.Number, $"不批准偏离裁量表的 {one.Assessment!.Confirmed} 元，须重新裁量"));
+        work.Case.Put(one with { Assessment = null });
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,86 @@
+using Qingjian.Cases.Discretion.Likeness;
+using Qingjian.Cases.Discretion.Tables;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion;
+
+/// <summary>Answers the ordinary procedure: which table holds for a case, what is known of it, how its fine stands among others.</summary>
+internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKnown known, LikeCases like) : IWeighing
+{
+    public async Task<IReadOnlyList<DiscretionTable>> Tables(Case file, Violation one, CancellationToken stop)
+    {
+        DateOnly[] days = [one.ActTo, db.Today];
+        string[] causes = [one.CauseCode, one.Law?.Chosen.Code ?? one.CauseCode];
+        var tier = one.Law is { } basis ? TierChoice.KeyOf(basis.Chosen) : "";
+        var own = await OwnTable
+            .Around(db, file.Division)
+            .Where(each => !each.IsItem && (each.Tiers == "" || (tier != "" && each.Tiers.Contains(tier))))
+            .ToListAsync(stop);
+        own.RemoveAll(each => each.Tiers.Length > 0 && !each.TierKeys().Contains(tier));
+        // A table for the cause was written for the fine on the firm. A responsible person gets those of his own tier and those for all causes.
+        var person = file.Party.Post is not null;
+        own.RemoveAll(each => person && each.Tiers.Length == 0 && each.Causes.Length > 0);
+        IEnumerable<DiscretionTable> Shipped(DateOnly day) =>
+            causes.SelectMany(cause => book.DiscretionFor(cause, day)).Where(each => !person || each.AllCauses);
+        var element = await ElementOf(file, one, stop);
+        var tables = days.SelectMany(day => Nearest(own, causes, day).Concat(Shipped(day)))
+            .Where(table =>
+                file.Division.StartsWith(table.Province, StringComparison.Ordinal) && (table.Element is null || element is null || table.Element == element)
+            )
+            .DistinctBy(table => table.Rule.Id)
+            .ToList();
+        if (tables.Exists(table => !table.ExampleOnly))
+            tables.RemoveAll(table => table.ExampleOnly);
+        return [.. tables.OrderBy(table => !table.NationalFactors).ThenBy(table => table.AllCauses).Select(table => Fitted(table, one))];
+    }
+
+    public async Task<Outcome<DiscretionTable>> Table(Case file, Violation one, string id, CancellationToken stop)
+    {
+        var tables = await Tables(file, one, stop);
+        if (tables.FirstOrDefault(table => table.Rule.Id == id) is { } found)
+            return found;
+        // An example binds nobody, so any may be tried; but none takes the place of a table that does.
+        return tables.All(table => table.ExampleOnly) && book.Discretion(id, db.Today) is { ExampleOnly: true } example
+            ? Fitted(example, one)
+            : Refusal.OfField("no-table", "tableId", "没有找到适用于本案的这张裁量表，请刷新后再选。");
+    }
+
+    public Task<IReadOnlyList<Known>> Known(Case file, Violation one, bool fromAct, CancellationToken stop) => known.Of(file, one, fromAct, stop);
+
+    public async Task<string?> Outlier(Case file, Violation one, Money yuan, CancellationToken stop) =>
+        (await like.Of(file, one, stop)).Spread?.Outlier(yuan.Yuan);
+
+    private static DiscretionTable Fitted(DiscretionTable table, Violation one) =>
+        one.Law?.Chosen.Tier?.Fine is { } fine && table.Model == "bands" ? table.Under(fine, one.Law.Counted)
+        : one.Law?.Range() is { } range ? table.Within(range)
+        : table;
+
+    // The nearest bureau's table, in its version of the day; one for the tier goes before one for the cause, and that before one for all causes.
+    // A province may have several sheets for one tier, such as for an exceedance of a concentration and of a total: all of that version are offered.
+    private static IEnumerable<DiscretionTable> Nearest(List<OwnTable> own, string[] causes, DateOnly day)
+    {
+        var holding = own.Where(each => each.HoldsOn(day) && (each.Causes.Length == 0 || each.Causes.Split('、').Intersect(causes).Any()))
+            .OrderBy(each => each.ExampleOnly)
+            .ThenByDescending(each => DivisionScope.Prefix(each.Division).Length)
+            .ThenBy(each => each.Tiers.Length == 0)
+            .ThenBy(each => each.Causes.Length == 0)
+            .ThenByDescending(each => each.FirstDay)
+            .ThenByDescending(each => each.ImportedAt)
+            .ToList();
+        var offered = holding is [{ Tiers.Length: > 0 } first, ..]
+            ? holding.Where(each => each.Tiers.Length > 0 && (each.Division, each.FirstDay) == (first.Division, first.FirstDay)).DistinctBy(each => each.Title)
+            : holding.Take(1);
+        return offered.OrderBy(each => each.Title, StringComparer.Ordinal).Select(each => each.Read());
+    }
+
+    private async Task<string?> ElementOf(Case file, Violation one, CancellationToken stop)
+    {
+        string?[] said =
+        [
+            law.Cause(one.CauseCode, one.ActTo)?.Element,
+            one.Number > 1 ? null : await db.Clues.Where(each => each.Id == file.ClueId).Select(each => each.Element).FirstOrDefaultAsync(stop),
+        ];
+        return said.FirstOrDefault(each => each is "water" or "air");
+    }
+}

@@ -1,0 +1,223 @@
+using System.Text.Json.Nodes;
+using Qingjian.Cases.Discretion.Tables;
+using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Judgement;
+using Qingjian.Platform.Sheets;
+
+namespace Qingjian.Cases.Discretion.Sheets;
+
+/// <summary>A province's table or list, laid out as it is printed, becomes a draft for each sheet or item. One that cannot be read stops no other.</summary>
+internal static class ImportSheets
+{
+    private const int MostSheets = 1_000,
+        LongestPaste = 2_000_000;
+
+    /// <param name="Title">Name of the province's table or list, as papers cite it.</param>
+    /// <param name="Issuer">Who issued it.</param>
+    /// <param name="Document">Its 文号.</param>
+    /// <param name="FirstDay">From which it holds.</param>
+    /// <param name="LastDay">Up to which it holds; null while no end is known.</param>
+    /// <param name="FileId">The workbook, as <c>POST /api/files</c> stored it.</param>
+    /// <param name="Pasted">In place of a workbook: cells with tabs between them, or a table in HTML.</param>
+    /// <param name="Preview">Nothing is kept.</param>
+    /// <param name="HeavierMost">Per cent of the statutory maximum that 从重 may add without a collective discussion.</param>
+    /// <param name="LighterMost">The same that 从轻 may take off.</param>
+    /// <param name="MitigatedMost">Per cent of the statutory minimum that 减轻 may take off it.</param>
+    internal sealed record Request(
+        string Title,
+        string Issuer,
+        string Document,
+        DateOnly FirstDay,
+        DateOnly? LastDay = null,
+        string? FileId = null,
+        string? Pasted = null,
+        bool Preview = false,
+        decimal? HeavierMost = null,
+        decimal? LighterMost = null,
+        decimal? MitigatedMost = null
+    );
+
+    /// <summary>What became of a sheet.</summary>
+    internal enum SheetFate
+    {
+        [Says("已对应案由", Tone.Good)]
+        Matched,
+
+        [Says("没有对应案由", Tone.Near)]
+        Unmatched,
+
+        [Says("读不出", Tone.Bad)]
+        Unread,
+
+        [Says("以前已导入", Tone.Paused)]
+        Known,
+    }
+
+    /// <param name="Clause">§2.3, 第5项.</param>
+    /// <param name="Name">The act.</param>
+    /// <param name="Fate">What became of it.</param>
+    /// <param name="Cited">The articles that it cites.</param>
+    /// <param name="Said">Why it cannot be read, each with its row; or what to look at.</param>
+    /// <param name="Id">Of its draft; null in a preview.</param>
+    /// <param name="Sheet">As it was read.</param>
+    internal sealed record Line(string Clause, string Name, SheetFate Fate, string Cited, IReadOnlyList<string> Said, string? Id, ShowTables.Sheet? Sheet);
+
+    public static async Task<Results<Ok<List<Line>>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        FileStore files,
+        Rulebook book,
+        IDivisions divisions,
+        Desk<OwnTable> desk,
+        CancellationToken stop
+    )
+    {
+        if (AmendTable.NotKeeper(db.Caller) is { } other)
+            return other.ToProblem(StatusCodes.Status403Forbidden);
+        if (!Checked(request).Try(out var head, out var why))
+            return why.ToProblem();
+        var file = request.FileId is { Length: > 0 } fileId && await files.Find([fileId], stop) is [var found] ? found : null;
+        if (file is null && request.Pasted is not { Length: > 0 and <= LongestPaste })
+            return Refusal.OfField("table-file", "fileId", "请选择表格文件，或者粘贴表格；粘贴的内容太多的，请存成文件再导入。").ToProblem();
+        await using var content = file is null ? new MemoryStream(Encoding.UTF8.GetBytes(request.Pasted!)) : files.Open(file);
+        var read = Read(content);
+        if (file is null && WithoutCells(request.Pasted!, read) is { } flat)
+            return flat.ToProblem();
+        if (!read.Try(out var sheets, out why))
+            return why.ToProblem();
+
+        var (division, shelf, lines) = (db.Caller.DivisionCode, new ShowTables.Shelf(db, book), new List<Line>());
+        var tiers = TierChoice.All(book, db.Today, division);
+        var known = await db.Set<OwnTable>()
+            .AsNoTracking()
+            .Where(each => each.Division == division && each.Document == head.Document)
+            .Where(each => each.State == OwnTableState.Drafted || each.State == OwnTableState.Confirmed)
+            .ToListAsync(stop);
+        foreach (var sheet in sheets)
+            lines.Add(await Take(sheet));
+        return TypedResults.Ok(lines);
+
+        async Task<Line> Take(ReadSheet sheet)
+        {
+            var cited = TypedBasis.Written([.. sheet.IsItem ? sheet.Duty : sheet.Penalty]);
+            var line = new Line(sheet.Clause, sheet.Name, SheetFate.Unread, cited, sheet.Faults, null, null);
+            if (sheet.Body is null)
+                return line;
+            var id = NewId.Make();
+            var own = new OwnTable
+            {
+                Id = id,
+                Division = division,
+                Area = divisions.NameOf(division),
+                Title = $"{sheet.Clause} {sheet.Name}".Trim() is { Length: > 0 } title ? title : head.Title,
+                Issuer = head.Issuer,
+                Document = head.Document,
+                Causes = "",
+                Cited = line.Cited,
+                IsItem = sheet.IsItem,
+                FirstDay = head.FirstDay,
+                LastDay = head.LastDay,
+                Content = Compose(id, head, sheet),
+                FileId = file?.Id ?? "",
+                ImportedBy = db.Caller.PersonId,
+                ImportedByName = db.Caller.Name,
+                ImportedAt = db.Now,
+            };
+            if (Unsound(own) is { } unsound)
+                return line with { Said = [unsound.Message] };
+            if (known.Find(each => each.Title == own.Title && each.Content == own.Content.Replace(id, each.Id, StringComparison.Ordinal)) is { } same)
+                return line with { Fate = SheetFate.Known, Id = same.Id, Sheet = shelf.SheetOf(same) };
+            own.Bind(sheet.IsItem ? TierChoice.OfDuty(tiers, sheet.Duty) : TierChoice.OfSheet(tiers, own.Read(), sheet.Penalty, sheet.Duty));
+            var lack = tiers.Exists(tier => tier.Punishes(sheet.Penalty))
+                ? "案由库有这一条款，但各档的法定幅度都与表中的数额不合，请核对。"
+                : "案由库里没有这一条款。请先在案由库补充，再点这张表的“更正适用范围”。";
+            string[] several = own.TierKeys().Length > 1 ? ["对应了不止一个档次。有不适用的，请在“更正适用范围”中去掉。"] : [];
+            if (!head.Preview)
+            {
+                var work = desk.Begin(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", stop);
+                await desk.Keep(own, file is null ? work : work.Fixed(file.Sha256));
+                db.ChangeTracker.Clear();
+            }
+            return line with
+            {
+                Fate = own.Unmatched() ? SheetFate.Unmatched : SheetFate.Matched,
+                Said = own.Unmatched() ? [lack, .. sheet.Notes] : [.. several, .. sheet.Notes],
+                Id = head.Preview ? null : id,
+                Sheet = shelf.SheetOf(own),
+            };
+        }
+    }
+
+    /// <summary>Every sheet and item of a workbook, or of what was pasted.</summary>
+    public static Outcome<List<ReadSheet>> Read(Stream content)
+    {
+        if (!SheetReader.ReadAll(content).Try(out var worksheets, out var why))
+            return why;
+        var lists = worksheets.ToLookup(ListReader.IsList);
+        List<ReadSheet> sheets = [.. ProvinceSheet.Split(lists[false]).SelectMany(GridReader.Read), .. ListReader.Read(lists[true])];
+        if (sheets.Count > MostSheets)
+            return Refusal.Of("table-too-many", $"一次最多导入{MostSheets}张表，请分成几个文件。");
+        if (sheets.Count > 0)
+            return sheets;
+        return Refusal.Of(
+            "table-unreadable",
+            "没有找到带“处罚依据”一行的裁量表，也没有带“序号”“违法行为”“情节”表头的目录。直接从PDF复制的文字没有格子，请先用WPS把PDF转成表格或者文档，再从那里复制。"
+        );
+    }
+
+    /// <summary>Why nothing could be read of pasted text that has lines only, as a PDF reader copies a table; null for any other.</summary>
+    public static Refusal? WithoutCells(string pasted, Outcome<List<ReadSheet>> read) =>
+        pasted.Contains('\t', StringComparison.Ordinal)
+        || pasted.Contains("<td", StringComparison.OrdinalIgnoreCase)
+        || (read.Try(out var sheets, out _) && sheets.Exists(sheet => sheet.Body is not null))
+            ? null
+            : Refusal.OfField(
+                "table-unreadable",
+                "pasted",
+                "粘贴的只有一行行文字，没有单元格（直接从PDF复制就是这样），分不清哪个情节对应哪个权重或者金额。"
+                    + "请用WPS的“PDF转Excel”或者“PDF转Word”转换，再上传转成的表格，或者从那里选中整张表复制。"
+            );
+
+    private static Outcome<Request> Checked(Request request)
+    {
+        var check = new FormCheck();
+        var head = request with
+        {
+            Title = check.Required("title", "名称", request.Title, 80).Trim('《', '》'),
+            Issuer = check.Required("issuer", "发布机关", request.Issuer, 80),
+            Document = check.Required("document", "文号", request.Document, 80),
+        };
+        foreach (var (field, percent) in new[] { ("heavierMost", head.HeavierMost), ("lighterMost", head.LighterMost), ("mitigatedMost", head.MitigatedMost) })
+            if (percent is < 0 or > 100)
+                check.Fault(field, "应在0至100之间。");
+        if (!check.IsGood)
+            return check.ToRefusal();
+        return AmendTable.WrongDays(head.FirstDay, head.LastDay) is { } wrong ? wrong : head;
+    }
+
+    private static Refusal? Unsound(OwnTable own)
+    {
+        if (own.IsItem)
+            return LeniencyList.Read(new LawFile("leniency/own.json", Encoding.UTF8.GetBytes(own.Content))).Try(out _, out var fault) ? null : fault;
+        return OwnTable.Read(own.Content).Try(out _, out var why) ? null : why;
+    }
+
+    /// <summary>The law file of a sheet that was read.</summary>
+    public static string Compose(string id, Request head, ReadSheet sheet)
+    {
+        var law = sheet.Body!;
+        (law["kind"], law["id"], law["issuer"], law["document"]) = (sheet.IsItem ? "leniency" : "discretion", id, head.Issuer, head.Document);
+        (law["title"], law["clause"], law["trust"], law["origin"]) = (head.Title, $"{sheet.Clause} {sheet.Name}".Trim(), "text", "本单位导入");
+        (law["in_force_from"], law["examples"]) = (head.FirstDay.ToString("O", CultureInfo.InvariantCulture), new JsonArray());
+        if (sheet.IsItem)
+            (law["items"]![0]!["id"], law["items"]![0]!["article"]) = (id, $"{head.Title}（{head.Document}）{sheet.Clause}");
+        else
+            law["adjustments"] = new JsonObject
+            {
+                ["heavier"] = new JsonObject { ["max_percent_of_statutory_max"] = head.HeavierMost ?? 0 },
+                ["lighter"] = new JsonObject { ["max_percent_of_statutory_max"] = head.LighterMost ?? 0 },
+                ["mitigated"] = new JsonObject { ["max_percent_of_statutory_min"] = head.MitigatedMost ?? 0 },
+            };
+        return law.ToJsonString(HouseJson.Options);
+    }
+}

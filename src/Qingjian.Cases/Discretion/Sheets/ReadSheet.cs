@@ -1,0 +1,25 @@
+using System.Text.Json.Nodes;
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion.Sheets;
+
+/// <summary>What was read of one sheet, of one of its columns, or of one row of a list.</summary>
+/// <param name="Clause">Where it stands in the province's document.</param>
+/// <param name="Name">The act, and the heading of the column where there are several.</param>
+internal sealed record ReadSheet(string Clause, string Name)
+{
+    /// <summary>The body of its law file; null where it could not be read.</summary>
+    public JsonObject? Body { get; init; }
+
+    /// <summary>It is an item of a list of leniency.</summary>
+    public bool IsItem { get; init; }
+
+    public IReadOnlyList<Citation> Duty { get; init; } = [];
+    public IReadOnlyList<Citation> Penalty { get; init; } = [];
+
+    /// <summary>Why it could not be read, each with its row.</summary>
+    public IReadOnlyList<string> Faults { get; init; } = [];
+
+    /// <summary>What whoever confirms it should look at.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+}

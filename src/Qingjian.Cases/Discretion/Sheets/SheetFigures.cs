@@ -1,0 +1,119 @@
+using System.Text.RegularExpressions;
+using Qingjian.Judgement;
+using Qingjian.Matters.Handbook;
+
+namespace Qingjian.Cases.Discretion.Sheets;
+
+/// <summary>Reads articles, weights, amounts and formulas as a province's sheet writes them. What is not plainly one thing is not read.</summary>
+internal static partial class SheetFigures
+{
+    private const string Figure = @"[0-9]{1,9}(?:\.[0-9]{1,4})?",
+        Unit = "万元|千元|万|元|倍|%",
+        Ordinal = @"第\(?[0-9一二三四五六七八九十百千零〇]{1,8}\)?[条款项]";
+
+    [GeneratedRegex($"《(?<law>[^《》]{{2,60}})》(?<places>{Ordinal}(?:[、,和]?{Ordinal})*)")]
+    private static partial Regex Cites { get; }
+
+    [GeneratedRegex(@"第\(?(?<number>[^()条款项]+)\)?(?<part>[条款项])")]
+    private static partial Regex Step { get; }
+
+    [GeneratedRegex($"^(?:(?<percent>-?{Figure})(?<sign>%)?|(?<above>[0-9]{{1,2}})/(?<below>[1-9][0-9]{{0,2}}))$")]
+    private static partial Regex Share { get; }
+
+    [GeneratedRegex(
+        $"^[^0-9]*?(?:(?<a>{Figure})(?<u>{Unit})?(?:以上,?(?<b>{Figure})(?<v>{Unit})以下|[-~—至](?<b>{Figure})(?<v>{Unit})(?:以下)?)"
+            + $"|(?<a>{Figure})(?<u>{Unit})(?<open>以上|以下)?)(?<rest>[^0-9]*)$"
+    )]
+    private static partial Regex Amounts { get; }
+
+    [GeneratedRegex("以$|以[上下]|[至~-]|不超过|不低于|不足|低于|高于|[一二三四五六七八九十][万千百元倍]")]
+    private static partial Regex Bounding { get; }
+
+    [GeneratedRegex("(?<=[0-9]),(?=[0-9]{3}(?![0-9]))")]
+    private static partial Regex Thousands { get; }
+
+    [GeneratedRegex("罚款(?:金额|数额)=(?<sum>[^;。=]*)")]
+    private static partial Regex Formula { get; }
+
+    [GeneratedRegex($"^[^×*+]*(?:总和|之和)[×*](?:(?<law>[^×*+0-9]*最高[^×*+0-9]*$)|(?:[^×*+0-9]+[×*])?(?<a>{Figure})(?<u>{Unit})(?![元×*+÷/-]))")]
+    private static partial Regex Product { get; }
+
+    /// <summary>A cell without blanks and line breaks, in narrow signs.</summary>
+    public static string Plain(string cell) => string.Concat(Typed.Narrow(cell).Where(sign => !char.IsWhiteSpace(sign)));
+
+    /// <summary>The places that stand right behind the name of a law; those in the quoted words of the article are not meant.</summary>
+    public static List<Citation> Cited(string text)
+    {
+        var places = new List<Citation>();
+        foreach (Match cite in Cites.Matches(Plain(text)))
+        {
+            var place = new Citation(StatuteNames.Of(cite.Groups["law"].Value), 0, null, null);
+            foreach (Match step in Step.Matches(cite.Groups["places"].Value))
+            {
+                var (written, part) = (step.Groups["number"].Value, step.Groups["part"].Value);
+                var number = int.TryParse(written, CultureInfo.InvariantCulture, out var digits) ? digits : ChineseNumber.Read(written) ?? 0;
+                if (number is < 1 or > 9999 || (part != "条" && place.Article == 0))
+                    break;
+                var narrows = part == "款" ? place is { Paragraph: null, Item: null } : part == "项" && place.Item is null;
+                if (narrows)
+                    places.RemoveAt(places.Count - 1);
+                place = part switch
+                {
+                    "条" => new(place.Law, (int)number, null, null),
+                    "款" => place with { Paragraph = (int)number, Item = null },
+                    _ => place with { Item = (int)number },
+                };
+                places.Add(place);
+            }
+        }
+        return [.. places.Distinct()];
+    }
+
+    /// <summary>Per cent of 20% or 1/8. A bare number may be either, and counts only under a heading in per cent.</summary>
+    public static decimal? Weight(string cell, bool inPercent)
+    {
+        if (Share.Match(Plain(cell)) is not { Success: true } match)
+            return null;
+        var percent = match.Groups["percent"].Success ? Number(match, "percent") : Math.Round(100 * Number(match, "above") / Number(match, "below"), 12);
+        var bare = match.Groups["percent"].Success && !match.Groups["sign"].Success;
+        return Math.Abs(percent) > 100 || (bare && percent != 0 && !inPercent) ? null : Typed.Trimmed(percent);
+    }
+
+    /// <summary>The fines of 2万元以上4万元以下, 1万元以下, 20万元 or 所收费用3倍以上3.5倍以下, and what their figures count.</summary>
+    public static (FineBand Band, string Figures)? Band(string cell)
+    {
+        var text = Thousands.Replace(Plain(cell), "");
+        if (Amounts.Match(text) is not { Success: true } match)
+            return null;
+        if (Bounding.IsMatch(match.Groups["rest"].Value) || Bounding.IsMatch(text[..match.Groups["a"].Index]))
+            return null;
+        var (one, figures) = Amount(Number(match, "a"), match.Groups[match.Groups["u"].Success ? "u" : "v"].Value);
+        if (!match.Groups["b"].Success)
+            return (new FineBand(match.Groups["open"].Value == "以下" ? 0 : one, match.Groups["open"].Value == "以上" ? null : one, text), figures);
+        var (other, same) = Amount(Number(match, "b"), match.Groups["v"].Value);
+        return same == figures && one <= other ? (new FineBand(one, other, text), figures) : null;
+    }
+
+    /// <summary>For each formula of a remark, by what the sum of the weights is multiplied; null for a formula of another form.</summary>
+    public static List<WrittenFor?> Formulas(string remark) => [.. Formula.Matches(Plain(remark)).Select(formula => Multiplier(formula.Groups["sum"].Value))];
+
+    private static WrittenFor? Multiplier(string formula)
+    {
+        if (Product.Match(formula) is not { Success: true } match)
+            return null;
+        if (match.Groups["law"].Success)
+            return new(null, null, false);
+        var (most, figures) = Amount(Number(match, "a"), match.Groups["u"].Value);
+        return new(figures, most, false);
+    }
+
+    private static decimal Number(Match match, string group) => decimal.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
+
+    private static (decimal Figure, string Counts) Amount(decimal figure, string unit) =>
+        unit switch
+        {
+            "万元" or "万" => (Typed.Trimmed(figure * 10_000), "元"),
+            "千元" => (Typed.Trimmed(figure * 1_000), "元"),
+            _ => (figure, unit),
+        };
+}

@@ -1,0 +1,49 @@
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>更正适用范围: the days of a table and the tiers for which it holds. It holds again once somebody else has confirmed it.</summary>
+internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Request>
+{
+    /// <param name="Version">Version the page was shown.</param>
+    /// <param name="FirstDay">From which it holds.</param>
+    /// <param name="LastDay">Up to which it holds; null while no end is known.</param>
+    /// <param name="Tiers">Keys as <c>GET /{id}/tiers</c> gives them; null leaves them as they are.</param>
+    internal sealed record Request(long Version, DateOnly FirstDay, DateOnly? LastDay = null, IReadOnlyList<string>? Tiers = null) : IAsk;
+
+    /// <summary>Why the caller may not load or correct tables, or null.</summary>
+    public static Refusal? NotKeeper(Caller caller) =>
+        caller.May(Duty.ConfirmRules) || caller.May(Duty.DispatchTasks) ? null : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
+
+    /// <summary>Why these cannot be the days of a table, or null.</summary>
+    public static Refusal? WrongDays(DateOnly first, DateOnly? last) =>
+        first.Year < 1980 ? Refusal.OfField("table-days", "firstDay", "请填写施行日期。")
+        : last < first ? Refusal.OfField("table-days", "lastDay", "有效期的最后一天不能早于施行日期。")
+        : null;
+
+    public override Task<bool> Useful(OwnTable thing, Work work) => Task.FromResult(NotKeeper(work.Caller) is null);
+
+    public override Task<Refusal?> Not(OwnTable thing, Work work) => Task.FromResult(NotKeeper(work.Caller));
+
+    public override Task<Refusal?> Do(OwnTable thing, Request ask, Work work) => Task.FromResult(Amend(thing, ask, work));
+
+    private Refusal? Amend(OwnTable thing, Request ask, Work work)
+    {
+        if (WrongDays(ask.FirstDay, ask.LastDay) is { } wrong)
+            return wrong;
+        if (ask.Tiers is { } keys)
+        {
+            var (all, table) = (TierChoice.All(book, work.Today, thing.Division), thing.IsItem ? null : thing.Read());
+            var tiers = all.FindAll(tier => keys.Contains(tier.Key));
+            if (keys.Count == 0 || tiers.Count != keys.Distinct().Count())
+                return Refusal.OfField("table-tiers", "tiers", "请从案由库中选择至少一个档次。");
+            if (tiers.Find(tier => table is not null && !tier.Takes(table)) is { } unfit)
+                return Refusal.OfField("table-tiers", "tiers", $"表中的罚款数额不是按“{unfit.Said}”的法定幅度定的，不能用于该档。");
+            thing.Bind(tiers);
+        }
+        (thing.FirstDay, thing.LastDay, thing.AmendedBy) = (ask.FirstDay, ask.LastDay, work.Caller.PersonId);
+        var until = ask.LastDay is { } last ? $"至{BeijingTime.InChinese(last)}" : "";
+        work.Say($"更正适用范围：{BeijingTime.InChinese(ask.FirstDay)}起{until}{(ask.Tiers is null ? "" : $"，适用于{thing.Applies}")}");
+        return null;
+    }
+}

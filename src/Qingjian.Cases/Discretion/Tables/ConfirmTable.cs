@@ -1,0 +1,33 @@
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>A second person has held the table against its text; from then on cases are weighed by it.</summary>
+internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, ConfirmTable.Request>
+{
+    internal sealed record Request(long Version, [Asks("核对所用的原文", Hint = "文件名称和出处，如省厅网站公布的文本", Most = 200)] string Source) : IAsk;
+
+    public override Task<bool> Useful(OwnTable thing, Work work) => Task.FromResult(Confirms(work.Caller));
+
+    public override Task<Refusal?> Not(OwnTable thing, Work work) =>
+        Task.FromResult(
+            !Confirms(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
+            : work.Caller.Is(thing.AmendedBy ?? thing.ImportedBy)
+                ? Refusal.Of("table-own", "导入或者最后更正裁量表的人不能自己确认，请由另一名法制人员或者局领导核对。")
+            : thing.Unmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
+            : null
+        );
+
+    private static bool Confirms(Caller caller) => caller.May(Duty.ConfirmRules) || caller.May(Duty.DecideCases);
+
+    public override Task<Refusal?> Do(OwnTable thing, Request ask, Work work)
+    {
+        thing.Guests = NameList.Of(Below(thing.Division));
+        var until = thing.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";
+        work.Say($"确认，自{BeijingTime.InChinese(thing.FirstDay)}起适用{until}")
+            .Because(ask.Source)
+            .Fixed((thing.IsItem ? thing.ReadItem().Rule : thing.Read().Rule).Digest);
+        return Task.FromResult<Refusal?>(null);
+    }
+
+    private IEnumerable<string> Below(string division) =>
+        divisions.Below(division).Where(each => each.Code.Length == 6).SelectMany(each => Below(each.Code).Prepend(each.Code));
+}

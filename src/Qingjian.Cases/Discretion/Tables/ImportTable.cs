@@ -1,0 +1,49 @@
+using Qingjian.Judgement;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>导入: a workbook becomes a draft if every cell can be read and every test vector comes out; else nothing is kept.</summary>
+internal static class ImportTable
+{
+    /// <param name="FileId">The workbook, as <c>POST /api/files</c> stored it.</param>
+    internal sealed record Request(string FileId);
+
+    internal sealed record Imported(string Id);
+
+    public static async Task<Results<Ok<Imported>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        FileStore files,
+        Rulebook book,
+        IDivisions divisions,
+        Desk<OwnTable> desk,
+        CancellationToken stop
+    )
+    {
+        if (await files.Find([request.FileId], stop) is not [var file])
+            return Refusal.Of("table-file", "没有找到上传的文件，请重新选择。").ToProblem();
+        var (id, division) = (NewId.Make(), db.Caller.DivisionCode);
+        await using var content = files.Open(file);
+        if (!TableReader.Read(content, id, book.Causes(db.Today)).Try(out var text, out var why) || !OwnTable.Read(text).Try(out var table, out why))
+            return why.ToProblem();
+        var own = new OwnTable
+        {
+            Id = id,
+            Division = division,
+            Area = divisions.NameOf(division),
+            Title = table.Rule.Title,
+            Issuer = table.Rule.Issuer,
+            Document = table.Rule.Document,
+            Causes = string.Join('、', table.Causes),
+            ExampleOnly = table.ExampleOnly,
+            FirstDay = table.Rule.InForceFrom,
+            Content = text,
+            FileId = file.Id,
+            ImportedBy = db.Caller.PersonId,
+            ImportedByName = db.Caller.Name,
+            ImportedAt = db.Now,
+        };
+        await desk.Keep(own, desk.Begin(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", stop).Fixed(file.Sha256));
+        return TypedResults.Ok(new Imported(id));
+    }
+}

@@ -1,0 +1,14 @@
+using static Qingjian.Cases.Discretion.Tables.OwnTableState;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+internal static class OwnTableLife
+{
+    public static readonly Life<OwnTable, OwnTableState> Table = new Life<OwnTable, OwnTableState>("discretion-table", "裁量表")
+        .Act<ConfirmTable, ConfirmTable.Request>("confirm", "核对原文并确认", Duty.ReadDrafts, From(Drafted).To(Confirmed))
+        .Act<AmendTable, AmendTable.Request>("amend", "更正适用范围", Duty.ReadDrafts, From(Drafted, Confirmed).To(Drafted))
+        .Act<Reasoned>("reject", "不予确认", Duty.ConfirmRules, From(Drafted).To(Dropped))
+        .Act<Reasoned>("withdraw", "撤回", Duty.DispatchTasks, From(Drafted).To(Dropped))
+        .Act<Reasoned>("retire", "停用", Duty.ConfirmRules, From(Confirmed).To(Retired));
+}

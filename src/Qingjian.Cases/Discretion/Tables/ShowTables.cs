@@ -1,0 +1,197 @@
+using Qingjian.Judgement;
+using Qingjian.Platform.Sheets;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>Discretion tables to be read and downloaded: a bureau's own, and those of <c>law/discretion</c>.</summary>
+internal static class ShowTables
+{
+    private const string NoTier = "还没有对应到案由";
+    private const int MostTiers = 60;
+
+    internal sealed record Row(
+        string Id,
+        string Division,
+        string Area,
+        string Title,
+        string Issuer,
+        string Document,
+        string Causes,
+        bool ExampleOnly,
+        DateOnly FirstDay,
+        string ImportedByName,
+        DateTimeOffset ImportedAt,
+        OwnTableState State,
+        DateOnly? LastDay,
+        bool IsItem,
+        string Cited,
+        string Applies,
+        long Version
+    );
+
+    /// <param name="Key">To be sent with <c>amend</c>.</param>
+    /// <param name="Said">Cause, article, condition and range.</param>
+    /// <param name="Chosen">The table holds for it now.</param>
+    internal sealed record Tier(string Key, string Said, bool Chosen);
+
+    /// <summary>A table whole, in words.</summary>
+    /// <param name="Id">Of a shipped table its code, e.g. NR-EIA.</param>
+    /// <param name="Title">Its name.</param>
+    /// <param name="Source">Issuer, document and clause.</param>
+    /// <param name="Note">What of it was read in a text, and what not.</param>
+    /// <param name="FirstDay">In force since.</param>
+    /// <param name="ExampleOnly">No paper rests on it.</param>
+    /// <param name="NationalFactors">Its factors and grades are those of the national reference.</param>
+    /// <param name="Causes">Codes and names.</param>
+    /// <param name="Rule">How it gives a fine, line by line.</param>
+    /// <param name="Factors">With their grades.</param>
+    /// <param name="Vectors">Each worked out now.</param>
+    internal sealed record Sheet(
+        string Id,
+        string Title,
+        string Source,
+        string? Note,
+        DateOnly FirstDay,
+        bool ExampleOnly,
+        bool NationalFactors,
+        string Causes,
+        IReadOnlyList<string> Rule,
+        IReadOnlyList<DiscretionFactor> Factors,
+        IReadOnlyList<Trial> Vectors
+    );
+
+    /// <param name="Expected">Yuan, as the table's issuer has it.</param>
+    /// <param name="Computed">Yuan; null where the table refuses.</param>
+    /// <param name="Said">The calculation, or why there is none.</param>
+    internal sealed record Trial(decimal Expected, decimal? Computed, string Said);
+
+    public static readonly Register<OwnTable, Row> Register = new("裁量表", Duty.ReadCases, t => t.ImportedAt)
+    {
+        ["title"] = new("名称", 37),
+        ["state"] = new("状态"),
+        ["cited"] = new("引用条款", 28),
+        ["applies"] = new("对应的案由和档次", row => row.Applies.Length > 0 || row.Cited.Length == 0 ? row.Applies : NoTier, 48),
+        ["document"] = new("文号", 26),
+        ["causes"] = new("适用案由", row => row.Causes.Length > 0 || row.Cited.Length > 0 ? row.Causes : TableWords.AllCauses, 20),
+        ["area"] = new("适用区域", 19),
+        ["firstDay"] = new("施行日期"),
+        ["lastDay"] = new("有效期至"),
+        ["importedByName"] = new("导入人", 14),
+    };
+
+    public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
+    {
+        own.MapGet("/{id}/sheet", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => shelf.ShowOwn(await shelf.Own(id, stop)))
+            .Requires(Duty.ReadCases);
+        own.MapGet("/{id}/workbook", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => DownloadOwn(await shelf.Own(id, stop)))
+            .Requires(Duty.ReadCases);
+        own.MapGet("/{id}/tiers", Tiers).Requires(Duty.ReadCases);
+        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped().Select(shelf.SheetOf).ToList())).Requires(Duty.ReadCases);
+        shipped.MapGet("/{id}/sheet", (string id, [AsParameters] Shelf shelf) => shelf.Show(shelf.Shipped(id))).Requires(Duty.ReadCases);
+        shipped.MapGet("/{id}/workbook", (string id, [AsParameters] Shelf shelf) => Download(shelf.Shipped(id))).Requires(Duty.ReadCases);
+    }
+
+    private static Results<FileContentHttpResult, ProblemHttpResult> Download(DiscretionTable? table) =>
+        table is null ? Problems.NotFound() : TypedResults.File(TableWriter.Write(table), XlsxBook.MediaType, $"{table.Rule.Title}.xlsx");
+
+    // The template has no place for what a province's sheet says.
+    private static Results<FileContentHttpResult, ProblemHttpResult> DownloadOwn(OwnTable? own) =>
+        own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "这张表不是按模板导入的，请下载导入时的原文件。").ToProblem() : Download(own?.Read());
+
+    // Those for which it holds, then those that it could hold for: by the words asked for, or without any by the articles that it cites.
+    private static async Task<Results<Ok<List<Tier>>, ProblemHttpResult>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken stop)
+    {
+        if (await shelf.Own(id, stop) is not { } own)
+            return Problems.NotFound();
+        var (all, keys, table) = (TierChoice.All(shelf.Book, shelf.Db.Today, own.Division), own.TierKeys(), own.IsItem ? null : own.Read());
+        var (words, cited) = (Typed.Narrow(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Read(own.Cited) ?? []);
+        var found =
+            words.Length > 0 ? all.FindAll(tier => words.All(word => $"{tier.Key}{tier.Said}".Contains(word, StringComparison.OrdinalIgnoreCase)))
+            : own.IsItem ? TierChoice.OfDuty(all, cited)
+            : all.FindAll(tier => tier.Punishes(cited) || own.Causes.Split('、').Contains(tier.Basis.Code));
+        var shown = all.Where(tier => keys.Contains(tier.Key)).Union(found.Where(tier => table is null || tier.Takes(table)).Take(MostTiers));
+        return TypedResults.Ok(shown.Select(tier => new Tier(tier.Key, tier.Said, keys.Contains(tier.Key))).ToList());
+    }
+
+    private static IEnumerable<string> RuleOf(DiscretionTable table)
+    {
+        var start =
+            table.StartPercent is { } percent ? $"{Math.Round(percent, 2)}%"
+            : table.Model == "percent_sum" ? "法定最低额÷最高额"
+            : "0";
+        yield return $"{(table.Model == "bands" ? TableWords.Bands : TableWords.WordOf(TableWords.Models, table.Model))}："
+            + table.Model switch
+            {
+                "bands" => "按情节确定一档，一般情形取该档罚款区间的平均值，从重不低于它，从轻低于它，都不出该档。",
+                "interval" => "一般情形取法定幅度的平均值，从重不低于它，从轻低于它。",
+                "expression" => $"罚款 = {table.Formula}（LOW、HIGH为法定最低额、最高额）。",
+                _ => $"罚款 =（起点 + 各因素的百分值）× 法定最高额；起点为{start}，合计以{table.CapPercent}%为限。",
+            };
+        if (!table.GivesInterval)
+            yield return $"从重至多加法定最高额的{table.HeavierMost}%，从轻至多减{table.LighterMost}%，都不出法定幅度。";
+        yield return $"减轻至多减去法定最低额的{table.MitigatedMost}%。超过这些幅度的须集体讨论。";
+        if (table.WrittenFor is not null)
+            yield return "未查明的因素按最轻档计。";
+        else if (table.Factors.Count > 0)
+            yield return $"未查明的因素按最轻档计。违法次数和投诉自{TableWords.WordOf(TableWords.LookBacks, table.LooksBackFromAct)}起往前数，当日不计。";
+    }
+
+    private static Trial Tried(DiscretionTable table, TestVector vector) =>
+        TableTrial.Run(table, vector).Try(out var result, out var why)
+            ? new(vector.Expected, result.Final.Yuan, result.Paragraph)
+            : new(vector.Expected, null, why.Message);
+
+    internal sealed record Shelf(MattersDb Db, Rulebook Book)
+    {
+        private DateOnly Today => BeijingTime.DayOf(Db.Now);
+
+        internal Task<OwnTable?> Own(string id, CancellationToken stop) => Db.Set<OwnTable>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+
+        internal Results<Ok<Sheet>, ProblemHttpResult> ShowOwn(OwnTable? own) => own is null ? Problems.NotFound() : TypedResults.Ok(SheetOf(own));
+
+        internal Sheet SheetOf(OwnTable own)
+        {
+            var applies = own.Unmatched() ? NoTier : own.Applies;
+            if (!own.IsItem)
+            {
+                var sheet = SheetOf(own.Read());
+                return applies.Length > 0 ? sheet with { Causes = applies } : sheet;
+            }
+            var list = own.ReadItem();
+            var item = list.Items[0];
+            var follows = string.Join("或者", item.Kinds.Select(kind => kind.InChinese())) + (item.Cut is { } cut ? $"，降低{cut.Least}%至{cut.Most}%" : "");
+            var conditions = item.Conditions.Select((each, at) => $"（{at + 1}）{each.Text}。");
+            string[] rule = [$"同时符合下列条件的，{follows}：", .. conditions];
+            return new(own.Id, own.Title, item.Article, list.Rule.Note, own.FirstDay, false, false, applies.Length > 0 ? applies : "全部案由", rule, [], []);
+        }
+
+        internal DiscretionTable? Shipped(string id) => Book.Discretion(id, Today);
+
+        internal IEnumerable<DiscretionTable> AllShipped() =>
+            Book
+                .DiscretionTables.Where(table => ReferenceEquals(table, Shipped(table.Rule.Id)))
+                .OrderBy(table => table.ExampleOnly)
+                .ThenBy(table => !table.NationalFactors);
+
+        internal Results<Ok<Sheet>, ProblemHttpResult> Show(DiscretionTable? table) => table is null ? Problems.NotFound() : TypedResults.Ok(SheetOf(table));
+
+        internal Sheet SheetOf(DiscretionTable table)
+        {
+            var (rule, causes) = (table.Rule, Book.Causes(Today).All);
+            var names = table.Causes.Select(code => $"{code} {causes.LastOrDefault(cause => cause.Code == code)?.Name}");
+            return new(
+                rule.Id,
+                rule.Title,
+                string.Join(' ', new[] { rule.Issuer, rule.Document, rule.Clause }.Distinct()).Trim(),
+                table.NationalFactors || !table.ExampleOnly ? rule.Note : "因素和数值是示例，不属于任何省份。",
+                rule.InForceFrom,
+                table.ExampleOnly,
+                table.NationalFactors,
+                table.AllCauses ? "全部案由" : string.Join('、', names),
+                [.. RuleOf(table)],
+                table.Factors,
+                [.. table.Vectors.Select(vector => Tried(table, vector))]
+            );
+        }
+    }
+}

@@ -1,0 +1,301 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Qingjian.Judgement;
+using Qingjian.Platform.Sheets;
+using static Qingjian.Cases.Discretion.Tables.TableWords;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>
+/// Reads the workbook of a discretion table into the text of a law file. Its three parts are found by their headings, on one sheet or on several.
+/// Every fault is named with its row.
+/// </summary>
+internal sealed partial class TableReader
+{
+    private const int MostFactors = 20,
+        MostGrades = 12,
+        FewestVectors = 2,
+        MostVectors = 200,
+        LongestText = 300,
+        MostFaults = 50;
+
+    private const decimal MostYuan = 10_000_000_000;
+
+    private readonly Dictionary<string, Line> heads = [];
+    private readonly List<Line> grades = [],
+        vectors = [];
+    private readonly List<(string Place, string What)> faults = [];
+
+    /// <summary>One row with its cells by heading.</summary>
+    private sealed record Line(string Place, IReadOnlyDictionary<string, string> Cells);
+
+    [GeneratedRegex("^[A-Z][0-9]{1,2}$")]
+    private static partial Regex IdForm { get; }
+
+    [GeneratedRegex("(?<id>[A-Z][0-9]{1,2})[=:]第?(?<grade>[0-9]{1,2})档?[;,、]?")]
+    private static partial Regex Choice { get; }
+
+    [GeneratedRegex("[VL][0-9]{3}")]
+    private static partial Regex CauseForm { get; }
+
+    /// <param name="content">xlsx, xls or csv.</param>
+    /// <param name="id">Id that the table is to bear.</param>
+    /// <param name="catalogue">Says which causes there are.</param>
+    public static Outcome<string> Read(Stream content, string id, CauseCatalogue catalogue)
+    {
+        if (!SheetReader.ReadAll(content).Try(out var sheets, out var why))
+            return why;
+        var reader = new TableReader();
+        foreach (var sheet in sheets)
+            reader.Sort(sheet);
+        if (reader.heads.Count == 0)
+            return Refusal.Of("table-unreadable", "文件里没有“名称”“发布机关”“模型”等项目，不是裁量表。请下载模板填写后再上传。");
+        var text = reader.Compose(id, catalogue).ToJsonString(HouseJson.Options);
+        if (reader.faults.Count > 0)
+            return reader.Refuse("table-faults", $"裁量表有{reader.faults.Count}处要改正，没有导入。");
+        if (!OwnTable.Read(text).Try(out var table, out why))
+            return why;
+        if (TableTrial.Flaw(table) is { } flaw)
+            return Refusal.Of("table-flaw", flaw);
+        foreach (var (vector, line) in table.Vectors.Zip(reader.vectors))
+            if (!TableTrial.Run(table, vector).Try(out var result, out why))
+                reader.faults.Add((line.Place, why.Message));
+            else if (result.Final.Yuan != vector.Expected)
+                reader.faults.Add((line.Place, $"应得 {new Money(vector.Expected)} 元，按此表算得 {result.Final} 元：{string.Join('；', result.Working)}。"));
+        return reader.faults.Count > 0 ? reader.Refuse("table-vectors", $"{reader.faults.Count}个测试向量没有通过，没有导入。请对照原文核对数值。") : text;
+    }
+
+    private Refusal Refuse(string code, string message) =>
+        new(
+            code,
+            message,
+            faults.Take(MostFaults).GroupBy(each => each.Place).ToDictionary(same => same.Key, same => same.Select(each => each.What).ToArray())
+        );
+
+    // A heading is the same with or without its unit, and in either width.
+    private static string? TitleOf(string cell, string[] titles) =>
+        Typed.NameKey(cell).Trim('*', ':') is var typed ? titles.FirstOrDefault(title => Typed.NameKey(title) == typed || title.Split('（')[0] == typed) : null;
+
+    private void Sort(SheetTable sheet)
+    {
+        var (part, columns) = ((List<Line>?)null, new List<string?>());
+        (int Name, int Value)? pair = null;
+        foreach (var row in sheet.Rows.Where(row => !row.IsEmpty))
+        {
+            var place = sheet.Name.Length > 0 ? $"工作表“{sheet.Name}”第{row.Number}行" : $"第{row.Number}行";
+            var cells = row.Cells.ToList();
+            var first = cells.FindIndex(cell => cell.Length > 0);
+            var (name, value) = pair ?? (first, first + 1);
+            if (part is null && cells.Contains("项目") && cells.Contains("内容"))
+                pair = (cells.IndexOf("项目"), cells.IndexOf("内容"));
+            else if (row.Cells.Count(cell => TitleOf(cell, FactorColumns) is not null) > 2)
+                (part, columns) = (grades, [.. row.Cells.Select(cell => TitleOf(cell, FactorColumns))]);
+            else if (row.Cells.Count(cell => TitleOf(cell, VectorColumns) is not null) > 2)
+                (part, columns) = (vectors, [.. row.Cells.Select(cell => TitleOf(cell, VectorColumns))]);
+            else if (part is not null)
+                part.Add(
+                    new(
+                        place,
+                        columns
+                            .Index()
+                            .Where(each => each.Item is not null)
+                            .DistinctBy(each => each.Item)
+                            .ToDictionary(each => each.Item!, each => row.Cell(each.Index))
+                    )
+                );
+            else if (TitleOf(row.Cell(name), Heads) is { } head && !heads.TryAdd(head, new(place, new Dictionary<string, string> { [head] = row.Cell(value) })))
+                faults.Add((place, $"“{head}”填了两次，请只留一行。"));
+        }
+    }
+
+    private Line Head(string title) => heads.GetValueOrDefault(title) ?? new($"项目“{title}”", new Dictionary<string, string>());
+
+    private JsonObject Compose(string id, CauseCatalogue catalogue)
+    {
+        var (title, issuer, document) = (Text(Head(Title), Title, true), Text(Head(Issuer), Issuer, true), Text(Head(Document), Document, true));
+        var model = Text(Head(Model), Model, true).Length == 0 ? null : OneOf(Head(Model), Model, Models);
+        var (causes, all) = (CausesOf(catalogue), Text(Head(Causes), Causes) == AllCauses);
+        if (!Typed.Day(Text(Head(FirstDay), FirstDay)).Try(out var day, out var noDay))
+            faults.Add((Head(FirstDay).Place, $"{FirstDay}：{noDay.Message}"));
+        var factors = Factors(model == "expression");
+        if (model is not null && (factors.Count == 0) != (model == "interval"))
+            faults.Add(
+                (
+                    "因素",
+                    model == "interval"
+                        ? "幅度模型不用因素，请删除因素表的各行，或者改用其他模型。"
+                        : $"请填写因素表，表头为{string.Join('、', FactorColumns)}。"
+                )
+            );
+        if (vectors.Count is < FewestVectors or > MostVectors)
+            faults.Add(("测试向量", $"请填写{FewestVectors}至{MostVectors}个测试向量，表头为{string.Join('、', VectorColumns)}。"));
+        return new()
+        {
+            ["kind"] = "discretion",
+            ["id"] = id,
+            ["title"] = title,
+            ["issuer"] = issuer,
+            ["document"] = document,
+            ["clause"] = Text(Head(Clause), Clause),
+            ["in_force_from"] = day.ToString("O", CultureInfo.InvariantCulture),
+            ["trust"] = "text",
+            ["origin"] = "本单位导入",
+            ["example_only"] = $"{title}{issuer}{document}".Contains("示例", StringComparison.Ordinal),
+            ["model"] = model,
+            ["all_causes"] = all,
+            ["violation_codes"] = new JsonArray([.. causes.Select(code => JsonValue.Create(code))]),
+            ["start_percent"] = Number(Head(Start), Start, 0, 100),
+            ["cap_percent"] = Number(Head(Cap), Cap, 2, 100),
+            ["formula"] = model == "expression" ? Typed.Narrow(Text(Head(Formula), Formula, true)).Replace('×', '*').Replace('÷', '/').Replace('−', '-') : null,
+            ["looks_back_from_act"] = OneOf(Head(LookBack), LookBack, LookBacks),
+            ["factors"] = factors,
+            ["adjustments"] = new JsonObject
+            {
+                ["heavier"] = new JsonObject { ["max_percent_of_statutory_max"] = Bound(Heavier) },
+                ["lighter"] = new JsonObject { ["max_percent_of_statutory_max"] = Bound(Lighter) },
+                ["mitigated"] = new JsonObject { ["max_percent_of_statutory_min"] = Bound(Mitigated) },
+            },
+            ["examples"] = new JsonArray([.. vectors.Take(MostVectors).Select(Vector)]),
+        };
+    }
+
+    // No vector has to touch a bound, so a share that lost its percent sign would pass unseen.
+    private decimal Bound(string title)
+    {
+        var percent = Number(Head(title), title, 0, 100) ?? 0;
+        if (percent is > 0 and < 1)
+            faults.Add((Head(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请写成{Typed.Trimmed(percent * 100)}。"));
+        return percent;
+    }
+
+    private List<string> CausesOf(CauseCatalogue catalogue)
+    {
+        var (line, typed) = (Head(Causes), Typed.NameKey(Text(Head(Causes), Causes, true)));
+        var codes = CauseForm.Matches(typed).Select(each => each.Value).Distinct().ToList();
+        if (typed is not ("" or AllCauses) && CauseForm.Replace(typed, "").Trim('、', ',', ';', '/') is { Length: > 0 } rest)
+            faults.Add((line.Place, $"适用案由中的“{rest}”不是案由编号。请逐个填写，如V003、V004，或者填“{AllCauses}”。"));
+        foreach (var code in codes.Where(code => catalogue.All.All(each => each.Code != code)))
+            faults.Add((line.Place, $"没有案由{code}，请核对。"));
+        return codes;
+    }
+
+    private JsonArray Factors(bool graded)
+    {
+        var factors = new List<(string Id, List<Line> Lines)>();
+        foreach (var line in grades)
+        {
+            // People write what a factor's rows share into the first alone.
+            var id = Typed.NameKey(Text(line, FactorId, factors.Count == 0));
+            if (factors is [.., var last] && (id.Length == 0 || id == last.Id))
+                last.Lines.Add(line);
+            else if (!IdForm.IsMatch(id) || factors.Exists(each => each.Id == id))
+                faults.Add((line.Place, $"因素编号“{id}”应为一个字母加数字，如F1；同一因素的各行要连在一起。"));
+            else
+                factors.Add((id, [line]));
+        }
+        if (factors.Count > MostFactors || factors.Exists(each => each.Lines.Count > MostGrades))
+        {
+            faults.Add(("因素", $"一张表最多{MostFactors}个因素，每个因素最多{MostGrades}个档次，请分成几张表。"));
+            factors = [(factors[0].Id, [factors[0].Lines[0]])];
+        }
+        return new([.. factors.Select(each => FactorOf(each.Id, each.Lines, graded))]);
+    }
+
+    private JsonObject FactorOf(string id, List<Line> lines, bool graded)
+    {
+        var (first, name) = (lines[0], Text(lines[0], FactorName, true));
+        var facts = Parts(Text(first, Fact)).Select(word => Meant(first, Fact, word, Facts)).ToList();
+        var (options, before) = (new JsonArray(), new List<decimal>());
+        foreach (var line in lines)
+        {
+            if (Text(line, FactorName) is { Length: > 0 } other && other != name)
+                faults.Add((line.Place, $"因素{id}在上面叫“{name}”，这里叫“{other}”。是另一个因素的，请填写它的编号。"));
+            var from = Parts(Text(line, From)).Select(part => Number(line, From, part, 0, MostYuan) ?? 0).ToList();
+            if (from.Count > 0 && (from.Count != facts.Count || from.Zip(before).Any(pair => pair.First <= pair.Second)))
+                faults.Add((line.Place, "每一项自动取值要有一个起点，并且大于上一档的起点。"));
+            before = from.Count > 0 ? from : before;
+            options.Add(
+                new JsonObject
+                {
+                    ["id"] = (options.Count + 1).ToString(CultureInfo.InvariantCulture),
+                    ["text_zh"] = Text(line, Grade, true),
+                    [graded ? "grade" : "percent"] = Number(line, Weight, -100, 100, true),
+                    ["begins_at"] = new JsonArray([.. from.Select(each => JsonValue.Create(each))]),
+                }
+            );
+        }
+        return new()
+        {
+            ["id"] = id,
+            ["name_zh"] = name,
+            ["statutory_circumstance"] = Text(first, Circumstance),
+            ["multi"] = OneOf(first, Several, Severals) ?? "max",
+            ["required"] = true,
+            ["known_facts"] = new JsonArray([.. facts.Select(fact => JsonValue.Create(fact.Word()))]),
+            ["options"] = options,
+        };
+    }
+
+    private JsonObject Vector(Line line)
+    {
+        var (typed, choices) = (Typed.NameKey(Text(line, Chosen)), new JsonObject());
+        foreach (Match choice in Choice.Matches(typed))
+            choices[choice.Groups["id"].Value] = choice.Groups["grade"].Value;
+        if (Choice.Replace(typed, "").Length > 0)
+            faults.Add((line.Place, $"{Chosen}应写成“F1=2；F2=1”的样子。"));
+        var (least, most) = (Number(line, Least, 0, MostYuan, true), Number(line, Most, 1, MostYuan, true));
+        if (least > most)
+            faults.Add((line.Place, "法定最低额不能大于最高额。"));
+        return new()
+        {
+            ["statutory"] = new JsonObject { ["min"] = least, ["max"] = most },
+            ["choices"] = choices,
+            ["adjust"] = OneOf(line, Adjusted, Adjustments) is { } kind
+                ? new JsonObject { ["kind"] = kind, ["percent"] = Number(line, Percent, 0, 100, true) }
+                : null,
+            ["final_fine"] = Number(line, Expected, 0, MostYuan, true),
+        };
+    }
+
+    private static string[] Parts(string text) => text.Split(['、', '；', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
+    private string Text(Line line, string title, bool required = false)
+    {
+        var whole = Typed.Line(line.Cells.GetValueOrDefault(title));
+        // 无 is a grade, and elsewhere a sign for nothing.
+        var text = title == Grade ? whole : Typed.Filled(whole);
+        var fault =
+            SheetText.IsError(text) ? $"{title}是没有结果或者出错的公式，请直接填写内容。"
+            : text.Length > LongestText ? $"{title}不能超过{LongestText}个字。"
+            : required && text.Length == 0 ? $"请填写{title}。"
+            : null;
+        if (fault is not null && !faults.Contains((line.Place, fault)))
+            faults.Add((line.Place, fault));
+        return fault is null ? text : "";
+    }
+
+    private decimal? Number(Line line, string title, decimal least, decimal most, bool required = false) =>
+        Text(line, title, required) is { Length: > 0 } text ? Number(line, title, text, least, most) : null;
+
+    private decimal? Number(Line line, string title, string text, decimal least, decimal most)
+    {
+        if (!Typed.Number(text).Try(out var number, out var why))
+            faults.Add((line.Place, $"{title}：{why.Message}"));
+        else if (number < least || number > most || (title == From && Typed.Narrow(text).EndsWith('%')))
+            faults.Add((line.Place, $"{title}应为{least}至{most}之间的数，现在是“{text}”。"));
+        else
+            return Typed.Trimmed(number);
+        return null;
+    }
+
+    private T? OneOf<T>(Line line, string title, (string Word, T Value)[] words) =>
+        Text(line, title) is { Length: > 0 } text ? Meant(line, title, text, words) : default;
+
+    private T? Meant<T>(Line line, string title, string text, (string Word, T Value)[] words)
+    {
+        if (Typed.Choice(text, [.. words.Select(each => each.Word)]) is >= 0 and var at)
+            return words[at].Value;
+        faults.Add((line.Place, $"{title}“{text}”不在选项中，应为{string.Join('、', words.Select(each => each.Word))}之一。"));
+        return default;
+    }
+}

@@ -1,0 +1,88 @@
+using Qingjian.Judgement;
+using Qingjian.Platform.Sheets;
+using static Qingjian.Cases.Discretion.Tables.TableWords;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>Writes a discretion table as the workbook that <see cref="TableReader"/> reads, so that every table is a template.</summary>
+internal static class TableWriter
+{
+    public static byte[] Write(DiscretionTable table)
+    {
+        using var target = new MemoryStream();
+        using (var book = new XlsxBook(target))
+        {
+            book.Add(new SheetPlan("裁量表", [18, 56, 90]) { FrozenRows = 1 }, Sheet(["项目", "内容", "说明"], Head(table)));
+            CellRule[] ofFactors =
+            [
+                new(0, 2, null, "一个字母加数字，如F1。同一因素的各档次各占一行，由轻到重。"),
+                new(3, 2, null, "取最高，或者累加。"),
+                new(5, 2, null, "百分值写12，不写0.12；公式模型写等级。"),
+                new(6, 2, null, $"可以不填。{string.Join('、', Facts.Select(each => each.Word))}。"),
+                new(7, 2, null, "自动取值达到此数（含）即属本档。改正情况：0当场改正，1责令后改正，2没有改正；管理类别：1登记，2简化，3重点。"),
+            ];
+            book.Add(new SheetPlan("因素", [10, 30, 36, 10, 50, 14, 22, 12]) { FrozenRows = 1, Rules = ofFactors }, Sheet(FactorColumns, Factors(table)));
+            CellRule[] ofVectors =
+            [
+                new(2, 2, null, "如F1=2；F2=1：F1取第2档，F2取第1档。"),
+                new(3, 2, null, "从重、从轻、减轻，或者不填。"),
+                new(5, 2, null, "按原文手算或者取自官方算例；至少两行，全部算对才能导入。"),
+            ];
+            book.Add(new SheetPlan("测试向量", [18, 18, 56, 10, 16, 18]) { FrozenRows = 1, Rules = ofVectors }, Sheet(VectorColumns, Vectors(table)));
+        }
+        return target.ToArray();
+    }
+
+    private static IEnumerable<IReadOnlyList<SheetCell>> Sheet(string[] titles, IEnumerable<object?[]> rows) =>
+        rows.Select(IReadOnlyList<SheetCell> (row) => [.. row.Select(value => new SheetCell(value))])
+            .Prepend([.. titles.Select(title => new SheetCell(title, CellLook.Head))]);
+
+    private static object?[][] Head(DiscretionTable table) =>
+        [
+            [Title, table.Rule.Title, "文书引用这个名称。名称、发布机关或者文号中有“示例”的只作参考，文书不引用。"],
+            [Issuer, table.Rule.Issuer, "制定裁量基准的机关。"],
+            [Document, table.Rule.Document, "发布它的文件的文号。"],
+            [Clause, table.Rule.Clause, "条款或者附表的编号。"],
+            [FirstDay, table.Rule.InForceFrom, "文件规定的第一天。修订后另导入一份，填新的日期。"],
+            [Causes, table.AllCauses ? AllCauses : string.Join('、', table.Causes), $"案由编号，如V003、V004；通用的表填“{AllCauses}”。"],
+            [Model, WordOf(Models, table.Model), "多因素百分比、权重累加：（起点＋各因素）×法定最高额；幅度：一般情形取平均值；公式：如二维叠加函数。"],
+            [Start, table.StartPercent, "不填的，多因素百分比按法定最低额÷最高额，权重累加按0。"],
+            [Cap, table.CapPercent, "起点和各因素之和的上限。"],
+            [Formula, table.Formula, "算出罚款（元）。可用数字、因素编号、LOW（法定最低额）、HIGH（法定最高额）、加减乘除、括号、min、max。前面不加等号。"],
+            [Heavier, table.HeavierMost, "占法定最高额；超过的须集体讨论。"],
+            [Lighter, table.LighterMost, "占法定最高额；不低于法定最低额。"],
+            [Mitigated, table.MitigatedMost, "占法定最低额。"],
+            [LookBack, WordOf(LookBacks, table.LooksBackFromAct), "违法次数和投诉从哪一天往前数：发现之日，或者违法行为之日。"],
+        ];
+
+    private static IEnumerable<object?[]> Factors(DiscretionTable table) =>
+        from factor in table.Factors
+        from option in factor.Options
+        select new object?[]
+        {
+            factor.Id,
+            factor.Name,
+            factor.Circumstance,
+            WordOf(Severals, factor.Sums ? "sum" : "max"),
+            option.Text,
+            option.Grade ?? option.Percent,
+            string.Join('、', factor.Facts.Select(fact => fact.InChinese())),
+            option.From is [var one] ? one : string.Join('、', option.From.Select(each => each.ToString(CultureInfo.InvariantCulture))),
+        };
+
+    private static IEnumerable<object?[]> Vectors(DiscretionTable table) =>
+        from vector in table.Vectors
+        let grades = from factor in table.Factors
+        where vector.Choices.ContainsKey(factor.Id)
+        select $"{factor.Id}={factor.Options.Select(option => option.Id).ToList().IndexOf(vector.Choices[factor.Id]) + 1}"
+        let adjusted = vector.Adjustment != AdjustmentKind.None
+        select new object?[]
+        {
+            vector.Range?.Min ?? table.Min,
+            vector.Range?.Max ?? table.Max,
+            string.Join('；', grades),
+            adjusted ? WordOf(Adjustments, vector.Adjustment.ToString().ToLowerInvariant()) : null,
+            adjusted ? vector.Percent : null,
+            vector.Expected,
+        };
+}

@@ -1,0 +1,86 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Responsible;
+using Qingjian.Judgement;
+using Qingjian.Matters.Handbook;
+
+namespace Qingjian.Cases.Discretion.Tables;
+
+/// <summary>One tier of one law in the catalogue, as something that a table can be tied to.</summary>
+internal sealed class TierChoice(LawCandidate basis)
+{
+    private readonly Lazy<List<Citation>> penalty = new(() => Places(basis.PenaltyLaw)),
+        duty = new(() => Places(basis.ViolatedLaw));
+
+    public LawCandidate Basis => basis;
+
+    public string Key { get; } = KeyOf(basis);
+
+    /// <summary>Cause, item, article, condition and range.</summary>
+    public string Said =>
+        $"{basis.Name}{(basis.ItemName is { } item ? $"（{item}）" : "")}：{basis.PenaltyLaw}"
+        + $"{(basis.Responsible is null ? "" : "，对责任人员")}{(basis.Condition() is { } condition ? $"，{condition}" : "")}，{Fine?.InWords() ?? "不罚款"}";
+
+    private StatutoryFine? Fine => basis.Terms().Fine;
+
+    /// <summary>The key of a basis, marked where it is the fine on responsible persons.</summary>
+    public static string KeyOf(LawCandidate basis) => basis.Responsible is null ? basis.Key : $"{basis.Key}@persons";
+
+    /// <summary>Every tier of every law that the catalogue has for a division.</summary>
+    public static List<TierChoice> All(Rulebook book, DateOnly today, string division)
+    {
+        var firms = book.Causes(today).In(division).All.SelectMany(row => row.Basis.Tiers.Select(tier => LawCandidate.Of(row, tier, today))).ToList();
+        return [.. firms.Concat(PersonsLaw.Of(firms)).Select(each => new TierChoice(each))];
+    }
+
+    /// <summary>The tiers whose penalty article a sheet cites and whose range it was written for. Where one article punishes several acts, the duty tells
+    /// which.</summary>
+    public static List<TierChoice> OfSheet(List<TierChoice> all, DiscretionTable table, IReadOnlyList<Citation> penalty, IReadOnlyList<Citation> duty)
+    {
+        var persons = table.WrittenFor?.OfPersons == true;
+        var found = all.FindAll(tier => (persons ? tier.OfPersons() : tier.Basis.Responsible is null) && tier.Punishes(penalty) && tier.Takes(table));
+        var named = found.Where(tier => Meet(tier.duty.Value, duty)).Select(tier => tier.Basis.Row()).ToHashSet();
+        return named.Count == 0 ? found : found.FindAll(tier => named.Contains(tier.Basis.Row()));
+    }
+
+    /// <summary>The tiers of the acts that break a duty, but for the aggravated ones beside an ordinary one.</summary>
+    public static List<TierChoice> OfDuty(List<TierChoice> all, IReadOnlyList<Citation> duty) =>
+        all.FindAll(tier => tier.Basis.Responsible is null && (tier.Basis.Tier?.Id is null || tier.Basis.Tier.If is null) && Meet(tier.duty.Value, duty));
+
+    /// <summary>Whether its penalty article is among these.</summary>
+    public bool Punishes(IReadOnlyList<Citation> cited) => Meet(penalty.Value, cited);
+
+    /// <summary>Whether the amounts of a table are those of this tier. A fixed amount at the lower end belongs to the tier below.</summary>
+    public bool Takes(DiscretionTable table)
+    {
+        if (Fine is not { } fine)
+            return false;
+        var figures =
+            fine.BaseName() is null ? "元"
+            : fine.Basis.StartsWith("percent", StringComparison.Ordinal) ? "%"
+            : "倍";
+        if (table.WrittenFor is not { Figures: not null } aim)
+            return true;
+        var bands = table.Factors.SelectMany(factor => factor.Options).Select(option => option.Band).OfType<FineBand>();
+        return aim.Figures == figures
+            && (aim.Most is { } most ? most == fine.Max : bands.Any(band => band.Inside(fine) && (band.Most != fine.Min || fine.Min == fine.Max)));
+    }
+
+    private bool OfPersons() => basis.Responsible is not null || (basis.Terms().Parties.Count > 0 && basis.Terms().Fits(PartyForm.NaturalPerson));
+
+    private static List<Citation> Places(string text) => [.. (Citation.Read(text) ?? []).Select(place => place with { Law = StatuteNames.Of(place.Law) })];
+
+    // Both may name the paragraph of the amount beside their item, so items decide where both have some.
+    private static bool Meet(List<Citation> ours, IReadOnlyList<Citation> theirs) =>
+        ours.GroupBy(place => (place.Law, place.Article))
+            .Any(mine =>
+            {
+                var others = theirs.Where(place => (place.Law, place.Article) == mine.Key).ToList();
+                var items = mine.Any(place => place.Item is not null) && others.Exists(place => place.Item is not null);
+                return mine.Any(one =>
+                    others.Exists(other =>
+                        (one.Paragraph is null || other.Paragraph is null || one.Paragraph == other.Paragraph)
+                        && (!items || (one.Item is not null && one.Item == other.Item))
+                    )
+                );
+            });
+}

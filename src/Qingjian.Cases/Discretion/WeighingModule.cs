@@ -1,0 +1,52 @@
+using Qingjian.Cases.Discretion.Likeness;
+using Qingjian.Cases.Discretion.Lists;
+using Qingjian.Cases.Discretion.Sheets;
+using Qingjian.Cases.Discretion.Tables;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Platform.Corrections;
+using Qingjian.Platform.Guide;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Cases.Discretion;
+
+/// <summary>裁量: tables, lists of leniency and like cases.</summary>
+internal static class WeighingModule
+{
+    public static IServiceCollection AddWeighing(this IServiceCollection services) =>
+        services
+            .AddRows(Map)
+            .AddScoped<IWeighing, Scales>()
+            .AddScoped<GatherKnown>()
+            .AddScoped<LikeCases>()
+            .AddScoped<IOpeningSource, TableOpening>()
+            .AddLife<MattersDb, OwnTable>(OwnTableLife.Table)
+            .Corrects<OwnTable>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw", "retire"))
+            .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
+
+    /// <summary>Adds its acts to the life of a case.</summary>
+    public static void Weigh(this Life<Case, CaseState> life) =>
+        life.Act<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Duty.InvestigateCases, From(CaseState.Investigating))
+            .Act<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Duty.InvestigateCases, From(CaseState.Investigating))
+            .Act<ApproveDeviation, Reasoned>("approve-deviation", "批准偏离", Duty.DecideCases, From(CaseState.Investigating))
+            .Act<RefuseDeviation, Reasoned>("refuse-deviation", "不批准偏离", Duty.DecideCases, From(CaseState.Investigating));
+
+    public static void MapWeighing(this IEndpointRouteBuilder app)
+    {
+        ReadWeighing.Map(app.MapGroup("/api/cases").WithTags("cases"));
+        var own = app.MapGroup("/api/discretion-tables").WithTags("discretion");
+        own.MapPost("/", ImportTable.Handle).Requires(Duty.DispatchTasks);
+        own.MapPost("/sheets", ImportSheets.Handle).Requires(Duty.ReadDrafts);
+        own.MapLife(OwnTableLife.Table, ShowTables.Register);
+        ShowTables.Map(own, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
+        var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");
+        ListGrounds.Map(grounds);
+        CountGrounds.Map(grounds);
+    }
+
+    private static void Map(ModelBuilder model)
+    {
+        model.Entity<CaseGround>().Property(each => each.Conditions).AsJson();
+        model.Entity<CaseGround>().Property(each => each.Cut).AsJson();
+        model.Entity<OwnTable>();
+    }
+}

@@ -1,0 +1,72 @@
+using Qingjian.Insight.Analysis;
+
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>填报: the area confirms what the house counted or says why it is otherwise, and fills in the free columns. Until the canvass is closed it may
+/// answer again.</summary>
+internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<CanvassReply, AnswerCanvass.Request>
+{
+    private const int Longest = 500;
+    private const decimal Greatest = 1_000_000_000_000;
+
+    /// <param name="Cells">One for each column.</param>
+    internal sealed record Request(long Version, IReadOnlyList<Cell> Cells) : IAsk;
+
+    /// <param name="Text">As typed; empty for no answer.</param>
+    internal sealed record Cell(string Text, string Reason = "");
+
+    public override Task<Refusal?> Not(CanvassReply thing, Work work) =>
+        Task.FromResult(
+            work.Caller.DivisionCode == thing.Division || (thing.Offices.Count == 0 && work.Caller.Is(thing.AskerId))
+                ? null
+                : Refusal.OfCaller("canvass-own", $"这一行由{thing.Area}自己填报。")
+        );
+
+    public override async Task<Refusal?> Do(CanvassReply thing, Request ask, Work work)
+    {
+        var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == thing.CanvassId, work.Stop);
+        if (ask.Cells.Count != canvass.Columns.Count || ask.Cells.Any(cell => cell is null))
+            return Refusal.Of("canvass-cells", "填报的内容与调度表的列对不上，请刷新后重填。");
+        var counts = await prefill.Of(canvass, thing.Division, work.Stop);
+        var (cells, faults, said) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
+        foreach (var (at, column) in canvass.Columns.Index())
+            if (Read(column, ask.Cells[at], counts[at]).Try(out var cell, out var why))
+            {
+                cells.Add(cell);
+                if (cell.Reason.Length > 0)
+                    said.Add($"{column.Title}由{Said(cell.Counted?.Value)}改为{Said(cell.Value)}：{cell.Reason}");
+            }
+            else
+                faults[$"cells.{at}"] = [why.Message];
+        if (faults.Count > 0)
+            return new Refusal("canvass-cell", $"有{faults.Count}列需要更正，请按各列的提示修改。", faults);
+        thing.FirstAnsweredAt ??= work.Now;
+        (thing.Cells, thing.AnsweredBy, thing.AnsweredAt, thing.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
+        var step = work.Caller.DivisionCode == thing.Division ? "填报" : "代为填报";
+        work.Say(said.Count > 0 ? $"{step}，更正{said.Count}项" : step).Because(string.Join('；', said)).Keep(cells);
+        return null;
+    }
+
+    private static Outcome<CanvassCell> Read(CanvassColumn column, Cell typed, CanvassCount? counted)
+    {
+        var (text, reason) = (Typed.Text(typed.Text), Typed.Line(typed.Reason));
+        if (text.Length > Longest || reason.Length > Longest)
+            return Refusal.Of("canvass-long", $"不超过{Longest}个字，请缩短。");
+        if (column.Kind is CanvassKind.Text)
+            return new CanvassCell(null, text, "", null);
+        decimal? value = null;
+        if (text.Length > 0)
+        {
+            if (!Typed.Number(text).Try(out var number, out _) || Math.Abs(number) >= Greatest)
+                return Refusal.Of("canvass-number", "请只填一个数字，不带单位；没有就填0，不掌握就留空。");
+            value = number;
+        }
+        if (counted is null || value == counted.Value)
+            return new CanvassCell(value, "", "", counted);
+        return reason.Length > 0
+            ? new CanvassCell(value, "", reason, counted)
+            : Refusal.Of("canvass-reason", $"系统现在统计为{Said(counted.Value)}。请照此确认，或者写明更正的理由。");
+    }
+
+    private static string Said(decimal? value) => value is { } known ? AnalysisWords.Number(known) : "空";
+}

@@ -1,0 +1,124 @@
+using Qingjian.Insight.Analysis;
+using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
+
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>下发调度表.</summary>
+internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divisions, IOfficers officers, IPostHolders holders, Desk<Canvass> desk)
+{
+    private const int MostColumns = 20,
+        LongestHead = 40;
+
+    /// <param name="Areas">Division codes; empty for all below the caller's.</param>
+    internal sealed record Request(
+        [Asks("名称", Most = 60)] string Title,
+        [Asks<Canvass>(Optional = true)] string Note,
+        DateOnly From,
+        DateOnly To,
+        DateOnly DueOn,
+        IReadOnlyList<Column> Columns,
+        IReadOnlyList<string> Areas
+    );
+
+    /// <param name="Title">With <paramref name="Unit"/> of a free column; a counted one has those of its measure.</param>
+    internal sealed record Column(CanvassKind Kind, string Title = "", string Unit = "", string Dataset = "", string Measure = "");
+
+    internal sealed record Asked(string Id);
+
+    /// <summary>Whom the caller can ask.</summary>
+    public static Ok<IReadOnlyList<Division>> Areas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
+
+    public static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCounties ask, CancellationToken stop) =>
+        (await ask.Ask(request, stop)).ToAnswer();
+
+    private async Task<Outcome<Asked>> Ask(Request request, CancellationToken stop)
+    {
+        var (own, today) = (db.Caller.DivisionCode, db.Today);
+        var below = divisions.PartsOf(own);
+        if (below.Count == 0 || request.Areas.Except(below.Select(area => area.Code)).Any())
+            return Refusal.OfField("canvass-areas", "areas", "调度表由省、市发给本辖区的下一级，请从列表中选择。");
+        if (AskedFields.Fault(request) is { } fault)
+            return fault;
+        if (!AnalysisDays.Of(AnalysisPeriod.Days, request.From, request.To, today, today).Try(out _, out var why))
+            return why;
+        if (request.DueOn < today || request.DueOn > today.AddYears(1))
+            return Refusal.OfField("canvass-due", "dueOn", "填报期限请选今天起一年以内的日期。");
+        var columns = request.Columns.Select(Described).OfType<CanvassColumn>().DistinctBy(column => column.Title).ToList();
+        if (columns.Count is 0 or > MostColumns || columns.Count < request.Columns.Count)
+            return Refusal.OfField(
+                "canvass-columns",
+                "columns",
+                $"请设1至{MostColumns}列，列名不能重复：系统预填的列要选指标，其他列要写列名（连单位不超过{LongestHead}个字）。"
+            );
+
+        var areas = below.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();
+        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.Staffed(Duty.HandleTasks, stop));
+        foreach (var area in areas)
+            offices[area.Code] = (await OfficesOf(area.Code, stop)).FindAll(staffed.Contains);
+        var canvass = new Canvass
+        {
+            Id = NewId.Make(),
+            Division = own,
+            Guests = NameList.Of(areas.Select(area => area.Code)),
+            Number = $"调度〔{today.Year}〕{await db.NextNumber("canvass", own, today.Year, stop)}号",
+            Title = Typed.Line(request.Title),
+            Note = Typed.Text(request.Note),
+            FromDay = request.From,
+            ToDay = request.To,
+            Columns = columns,
+            AskerId = db.Caller.PersonId,
+            AskerName = db.Caller.Name,
+            AskedAt = db.Now,
+            DueAt = BeijingTime.EndOf(request.DueOn),
+        };
+        var work = desk.Begin(canvass, "ask", $"下发给{areas.Count}个地区", stop);
+        foreach (var reply in areas.Select(area => ReplyOf(canvass, area, offices[area.Code])))
+            work.Begins(reply, "ask", "收到调度表").Tell(reply.Notice(CanvassLife.Asked));
+        await desk.Keep(canvass, work);
+        return new Asked(canvass.Id);
+    }
+
+    private CanvassColumn? Described(Column? asked)
+    {
+        if (asked?.Kind is CanvassKind.Counted)
+            return
+                counter
+                    .Models.FirstOrDefault(model => model.Key == asked.Dataset && Duties.Of(Role.SuperiorReader).Contains(model.Needs))
+                    ?.Measures.FirstOrDefault(each => each.Key == asked.Measure)
+                    is { } measure
+                ? new(measure.Title, asked.Kind, measure.Unit, asked.Dataset, measure.Key, measure.Definition, measure.How)
+                : null;
+        return
+            asked?.Kind is CanvassKind.Number or CanvassKind.Text
+            && Typed.Line(asked.Title) is { Length: > 0 } title
+            && title.Length + asked.Unit.Length <= LongestHead
+            ? new(title, asked.Kind, asked.Kind is CanvassKind.Number ? Typed.Line(asked.Unit) : "", "", "", "", Aggregate.Sum)
+            : null;
+    }
+
+    private async Task<List<string>> OfficesOf(string area, CancellationToken stop)
+    {
+        var found = new List<string>();
+        foreach (var kind in (OrganisationKind[])[OrganisationKind.Bureau, OrganisationKind.Branch, OrganisationKind.Team])
+            if (await officers.OrganisationFor(area, kind, stop) is { } office && office.Division == area)
+                found.Add(office.Id);
+        return found;
+    }
+
+    private static CanvassReply ReplyOf(Canvass canvass, Division area, List<string> offices) =>
+        new()
+        {
+            Id = NewId.Make(),
+            CanvassId = canvass.Id,
+            Division = area.Code,
+            Area = area.Name,
+            Offices = offices,
+            Number = canvass.Number,
+            Title = canvass.Title,
+            AskerId = canvass.AskerId,
+            AskerName = canvass.AskerName,
+            StandsSince = canvass.AskedAt,
+            DueAt = canvass.DueAt,
+        };
+}

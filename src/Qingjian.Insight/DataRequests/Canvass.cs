@@ -1,0 +1,54 @@
+using Qingjian.Platform.Datasets;
+
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>调度表: a question of a bureau to the areas below it. Each has its <see cref="CanvassReply"/>, and sees no other.</summary>
+internal sealed class Canvass : ILiving<CanvassState>, IShared
+{
+    public required string Id { get; init; }
+    public long Version { get; set; }
+    public CanvassState State { get; set; }
+    public required string Division { get; init; }
+    public required string Guests { get; init; }
+    public required string Number { get; init; }
+    public required string Title { get; init; }
+
+    [Asks("填报说明", Most = 1000, Optional = true)]
+    public required string Note { get; init; }
+    public DateOnly FromDay { get; init; }
+    public DateOnly ToDay { get; init; }
+    public required IReadOnlyList<CanvassColumn> Columns { get; init; }
+    public required string AskerId { get; init; }
+    public required string AskerName { get; init; }
+    public DateTimeOffset AskedAt { get; init; }
+    public DateTimeOffset DueAt { get; init; }
+
+    public Standing Standing()
+    {
+        var close = new Turn("截止并汇总", DueAt)
+        {
+            Of = Duty.DispatchTasks,
+            People = [AskerId],
+            ShowsFrom = DueAt,
+        };
+        return new("canvass", "调度表", $"{Number} {Title}", AskerName, State.InChinese(), $"/canvasses/{Id}", State is CanvassState.Open ? [close] : []);
+    }
+}
+
+/// <summary>What stands in a column.</summary>
+internal enum CanvassKind
+{
+    /// <summary>A measure of the data model, filled in beforehand.</summary>
+    [Says("系统预填")]
+    Counted,
+
+    [Says("填数字")]
+    Number,
+
+    [Says("填文字")]
+    Text,
+}
+
+/// <param name="Dataset">With <paramref name="Measure"/> the keys of what is counted; empty in a free column.</param>
+/// <param name="How">How the answers become one number.</param>
+internal sealed record CanvassColumn(string Title, CanvassKind Kind, string Unit, string Dataset, string Measure, string Definition, Aggregate How);

@@ -1,0 +1,46 @@
+using static Qingjian.Insight.DataRequests.CanvassReplyState;
+using static Qingjian.Platform.Lives.Way;
+
+namespace Qingjian.Insight.DataRequests;
+
+internal enum CanvassState
+{
+    [Says("填报中", Tone.Accent)]
+    Open,
+
+    [Says("已汇总", Tone.Good)]
+    Closed,
+}
+
+internal enum CanvassReplyState
+{
+    [Says("待填报", Tone.Near)]
+    Waiting,
+
+    [Says("已填报", Tone.Blue)]
+    Answered,
+
+    [Says("已汇总", Tone.Good)]
+    Merged,
+
+    [Says("未填报", Tone.Bad)]
+    Missed,
+}
+
+/// <summary>The lives of a canvass and of its replies.</summary>
+internal static class CanvassLife
+{
+    public const string Asked = "canvass.asked",
+        Urged = "canvass.urged";
+
+    public static readonly Life<Canvass, CanvassState> Table = new Life<Canvass, CanvassState>("canvass", "调度表")
+        .Act<UrgeCanvass, Plain>("urge", "催报", Duty.DispatchTasks, From(CanvassState.Open))
+        .Act<CloseCanvass, Plain>("close", "截止并汇总", Duty.DispatchTasks, From(CanvassState.Open).To(CanvassState.Closed));
+
+    public static readonly Life<CanvassReply, CanvassReplyState> Replies = new Life<CanvassReply, CanvassReplyState>("canvass-reply", "调度表填报")
+        .Act<AnswerCanvass, AnswerCanvass.Request>("answer", "填报", Duty.HandleTasks, From(Waiting, Answered).To(Answered))
+        .Act<SendBackReply, Reasoned>("send-back", "退回重填", Duty.DispatchTasks, From(Answered).To(Waiting))
+        .House<UrgeReply, Plain>("urge", "催报", From(Waiting))
+        .House<Moves<CanvassReply, Plain>, Plain>("merge", "计入汇总", From(Answered).To(Merged))
+        .House<Moves<CanvassReply, Plain>, Plain>("miss", "截止时未填报", From(Waiting).To(Missed));
+}

@@ -1,0 +1,45 @@
+using Qingjian.Platform.Corrections;
+using Qingjian.Platform.Messages;
+
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>调度表: questions to the counties.</summary>
+internal static class CanvassingModule
+{
+    public static IServiceCollection AddCanvassing(this IServiceCollection services) =>
+        services
+            .AddLife<InsightDb, Canvass>(CanvassLife.Table)
+            .Corrects<Canvass>(it =>
+                it.By(Duty.DispatchTasks)
+                    .Field(x => x.Note)
+                    .NotCorrected("名称、列和期限已经发到各单位的填报表上。设错的请截止后重新发出。")
+                    .WithdrawnBy("close")
+            )
+            .AddLife<InsightDb, CanvassReply>(CanvassLife.Replies)
+            .Corrects<CanvassReply>(it => it.CorrectedBy("answer", "send-back").NotWithdrawn("填报表随调度表发出，每个单位一份；填错的请重新填报。"))
+            .AddMessageKind(CanvassLife.Asked, "调度表待填报")
+            .AddMessageKind(CanvassLife.Urged, "调度表催报")
+            .AddScoped<AskCounties>()
+            .AddScoped<Prefill>()
+            .AddRecurring<UrgeLateReplies>(UrgeLateReplies.Every);
+
+    public static void Map(ModelBuilder model)
+    {
+        model.Entity<Canvass>().Property(canvass => canvass.Columns).AsJson();
+        model.Entity<CanvassReply>().Property(reply => reply.Offices).AsJson();
+        model.Entity<CanvassReply>().Property(reply => reply.Cells).AsJson();
+    }
+
+    public static void MapCanvassing(this IEndpointRouteBuilder app)
+    {
+        var canvasses = app.MapGroup("/api/canvasses").WithTags("canvasses");
+        canvasses.MapPost("/", AskCounties.Handle).Requires(Duty.DispatchTasks);
+        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Duty.DispatchTasks);
+        canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Duty.ReadReports);
+        canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Duty.ReadReports);
+        canvasses.MapLife(CanvassLife.Table, ListCanvasses.Register);
+        var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");
+        replies.MapFile<CanvassReply, ListCanvasses.Reply>(Duty.ReadReports, ListCanvasses.Show);
+        replies.MapLife<CanvassReply>(CanvassLife.Replies);
+    }
+}

@@ -1,0 +1,15 @@
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>截止并汇总: the answers stand as they are; who gave none stays empty.</summary>
+internal sealed class CloseCanvass(InsightDb db) : ActOn<Canvass, Plain>
+{
+    public override async Task<Refusal?> Do(Canvass thing, Plain ask, Work work)
+    {
+        var replies = await db.Set<CanvassReply>().Where(reply => reply.CanvassId == thing.Id).ToListAsync(work.Stop);
+        foreach (var reply in replies)
+            if (await work.Along<CanvassReply, Moves<CanvassReply, Plain>, Plain>(reply, ask) is { } why)
+                return why;
+        work.Say($"截止并汇总，{replies.Count}个地区中{replies.Count(reply => reply.Counts)}个已填报");
+        return null;
+    }
+}

@@ -1,0 +1,33 @@
+using Qingjian.Insight.Counting;
+
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>What the living data say of an area now, whoever asks: without sealed cases, and for all sources.</summary>
+internal sealed class Prefill(IServiceScopeFactory scopes) : IDisposable
+{
+    private AsyncServiceScope? reader;
+
+    public void Dispose() => reader?.Dispose();
+
+    /// <returns>One for each column; null for a free one, and for one that cannot be counted.</returns>
+    public async Task<IReadOnlyList<CanvassCount?>> Of(Canvass canvass, string area, CancellationToken stop)
+    {
+        reader ??= scopes.AsReaderOf(canvass.Division);
+        var counter = reader.Value.ServiceProvider.GetRequiredService<Counter>();
+        var (counts, prefix) = (new List<CanvassCount?>(), DivisionScope.Prefix(area));
+        foreach (var column in canvass.Columns)
+        {
+            // Asked of the whole area, so that the rows of a dataset are read once for all its parts.
+            var question = new CountQuestion(column.Measure, Division: canvass.Division, From: canvass.FromDay, To: canvass.ToDay);
+            if (column.Kind is not CanvassKind.Counted || !(await counter.Select(column.Dataset, question, stop)).Try(out var all, out _))
+            {
+                counts.Add(null);
+                continue;
+            }
+            var rows = all.Rows.Where(row => row.Division.StartsWith(prefix, StringComparison.Ordinal));
+            var cell = CountedCell.Of(all.Measures[0], rows, (question with { Division = area }).PathTo(column.Dataset, column.Measure));
+            counts.Add(new(cell.Value, cell.Part, cell.Whole, cell.Path));
+        }
+        return counts;
+    }
+}

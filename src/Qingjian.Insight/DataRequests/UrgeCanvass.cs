@@ -1,0 +1,49 @@
+namespace Qingjian.Insight.DataRequests;
+
+/// <summary>催报 of all that have not answered.</summary>
+internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, Plain>
+{
+    public override async Task<Refusal?> Not(Canvass thing, Work work) =>
+        await Waiting(thing).AnyAsync(work.Stop) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
+
+    public override async Task<Refusal?> Do(Canvass thing, Plain ask, Work work)
+    {
+        var late = await Waiting(thing).OrderBy(reply => reply.Division).ToListAsync(work.Stop);
+        foreach (var reply in late)
+            if (await work.Along<CanvassReply, UrgeReply, Plain>(reply, ask) is { } why)
+                return why;
+        work.Say($"催报{string.Join('、', late.Select(reply => reply.Area))}");
+        return null;
+    }
+
+    private IQueryable<CanvassReply> Waiting(Canvass canvass) =>
+        db.Set<CanvassReply>().Where(reply => reply.CanvassId == canvass.Id && reply.State == CanvassReplyState.Waiting);
+}
+
+/// <summary>The reply lies in 督办 of its area from now on, and who subscribed there is told.</summary>
+internal sealed class UrgeReply : ActOn<CanvassReply, Plain>
+{
+    public override Task<Refusal?> Do(CanvassReply thing, Plain ask, Work work)
+    {
+        thing.UrgedAt = work.Now;
+        work.Tell(thing.Notice(CanvassLife.Urged));
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>Urges each reply once when it has become late.</summary>
+[Job("催报逾期的调度表")]
+internal sealed class UrgeLateReplies(InsightDb db, Desk<CanvassReply> desk) : IRecurring
+{
+    public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
+
+    public async Task Run(CancellationToken stop)
+    {
+        var now = db.Now;
+        var late = await db.Set<CanvassReply>()
+            .Where(reply => reply.State == CanvassReplyState.Waiting && reply.DueAt < now && (reply.UrgedAt == null || reply.UrgedAt <= reply.DueAt))
+            .Select(reply => reply.Id)
+            .ToListAsync(stop);
+        await desk.Each<UrgeReply, Plain>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), stop);
+    }
+}

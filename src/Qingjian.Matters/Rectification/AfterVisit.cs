@@ -1,0 +1,56 @@
+using System.Text.RegularExpressions;
+using Qingjian.Matters.Inquiry.Inspections;
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>Whatever a visit finds wrong stands on the one list until it is in order; a 回头看 tells the closed problem how it is.</summary>
+internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfterVisit
+{
+    // The subject that the phone gives the photo of the two officers at the door. It shows no problem.
+    private const string ShowingLicences = "两名检查人出示执法证件";
+
+    public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
+    {
+        var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Stop) : null;
+        // A problem that is rechecked while it is open stands on the list already.
+        if (visit.Found && task.MergedInto is null && before?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
+            await List(task, visit, work);
+        return before is { State: ProblemState.Closed } ? await work.Along<Problem, EndLookBack, EndLookBack.Result>(before, new(visit.Found)) : null;
+    }
+
+    private async Task List(FieldTask task, Visit visit, Work work)
+    {
+        var photos = (await db.Photos(task.InspectionId ?? "", work.Stop))
+            .Where(photo => photo.Subject != ShowingLicences)
+            .OrderBy(photo => photo.TakenAt)
+            .Select(photo => photo.ShownFileId ?? photo.FileId)
+            .Take(4)
+            .ToList();
+        var source = task.CampaignId is null ? ProblemSource.Inspection : ProblemSource.Campaign;
+        foreach (var matter in Each(visit.Findings))
+        {
+            var problem = await list.Make(
+                new(source, task.Division, task.EnterpriseId, task.Target, task.Place, matter, BeijingTime.DayOf(task.ArrivedAt ?? work.Now))
+                {
+                    BeforeIds = photos,
+                    TaskId = task.Id,
+                    CampaignId = task.CampaignId,
+                    RecurrenceOf = task.ProblemId,
+                },
+                work.Stop
+            );
+            work.Begins(problem, "list", $"检查查实，列入问题清单，来自任务 {task.Number}");
+        }
+    }
+
+    /// <summary>Findings that are numbered stand on the list one by one, since each is mended by itself.</summary>
+    internal static IReadOnlyList<string> Each(string findings)
+    {
+        var parts = Numbered().Split(findings).Select(part => part.Trim()).Where(part => part.Length > 0).ToList();
+        return Numbered().Count(findings) > 1 ? parts : [findings];
+    }
+
+    [GeneratedRegex(@"(?:^|\n)\s*(?:\d{1,2}[\.．、](?!\d)|[（(]\d{1,2}[)）])", RegexOptions.ExplicitCapture)]
+    private static partial Regex Numbered();
+}

@@ -1,0 +1,85 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>申请延期. The old last day holds until another person grants the new one; no step is proposed meanwhile.</summary>
+internal class AskDelay : ActOn<Problem, AskDelay.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("延期至", DaysAhead = 1825, Code = "problem-due")] DateOnly Until,
+        [Asks("延期的理由", Most = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
+    ) : IAsk, IReasoned;
+
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.DelayUntil is null);
+
+    private static readonly Rule<Problem>[] Rules =
+    [
+        new("problem-delay-open", Lawful, "没有等待审批的延期申请", "", it => it.DelayUntil is not null, "已经有一份延期申请在等待审批。"),
+    ];
+
+    private static readonly Rule<(DateOnly? Now, DateOnly Until)>[] RequestRules =
+    [
+        new("problem-due", Lawful, "延期后的期限晚于现在的期限", "", it =>
+            it.Until <= it.Now ? $"请选择现在的期限（{PaperWords.Of(it.Now.Value)}）以后的日期。" : null
+        )
+        {
+            Field = "until",
+        },
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, thing);
+
+    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        if (work.CheckNow(RequestRules, (thing.MendBy, ask.Until)) is { } why)
+            return Task.FromResult<Refusal?>(why);
+        (thing.DelayUntil, thing.DelayReason, thing.DelayAskedBy, thing.DelayAskedAt) = (ask.Until, ask.Reason.Trim(), work.Caller.PersonId, work.Now);
+        work.Say($"申请延期至{PaperWords.Of(ask.Until)}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>The same by the enterprise.</summary>
+internal sealed class PleadDelay : AskDelay;
+
+/// <summary>The decision on a request for more time, by whoever handed the problem out.</summary>
+internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
+{
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.DelayUntil is not null);
+
+    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    [
+        new("problem-no-delay", Lawful, "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "这个问题没有等待审批的延期申请。"),
+        new("problem-own", WhoActs, "不由申请延期的人审批", "", it =>
+            it.Work.Caller.Is(it.Problem.DelayAskedBy) ? "申请延期的人不能自己审批，请由另一位负责人审批。" : null
+        ),
+        ProblemRules.ByAssigner,
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
+}
+
+/// <summary>同意延期, with a notice to whoever mends it.</summary>
+[Issues("PROBDELAY")]
+internal sealed class GrantDelay : DecideDelay<Plain>
+{
+    public override Task<Refusal?> Do(Problem thing, Plain ask, Work work)
+    {
+        var (was, until) = (PaperWords.Of(thing.MendBy!.Value), PaperWords.Of(thing.DelayUntil!.Value));
+        (thing.MendBy, thing.DelayUntil) = (thing.DelayUntil, null);
+        return work.Say($"同意延期：整改期限由{was}改为{until}")
+            .Issue(
+                "PROBDELAY",
+                ProblemPapers.Facts(thing, ("原定期限", was), ("延期理由", thing.DelayReason!), ("延期至", until), ("签发人", work.Caller.Name))
+            );
+    }
+}
+
+/// <summary>不同意延期.</summary>
+internal sealed class RefuseDelay : DecideDelay<Reasoned>
+{
+    public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work)
+    {
+        thing.DelayUntil = null;
+        return Task.FromResult<Refusal?>(null);
+    }
+}

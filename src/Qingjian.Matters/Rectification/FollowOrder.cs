@@ -1,0 +1,52 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>An order to rectify that was served takes the place of 交办, and its re-inspection that of 提交整改.
+/// 销号 is left to a person, because the problem may state more faults than the order covers.</summary>
+internal sealed class FollowOrder : ActOn<Problem, FollowOrder.Ordered>
+{
+    /// <param name="CorrectedOn">Day of the re-inspection that found it corrected.</param>
+    internal sealed record Ordered(string Number, string Demand, DateOnly MendBy, bool Revoked, DateOnly? CorrectedOn, string? ReinspectedBy)
+    {
+        /// <summary>The problem still bears the terms of a revoked order, whose place this one has taken.</summary>
+        public bool Replaces { get; init; }
+    }
+
+    /// <summary>The state to which the order brings the problem; null where it stays. What a person has handed out, returned or closed stays so.</summary>
+    public static ProblemState? Next(Problem problem, Ordered order)
+    {
+        var follows = problem is { AssignedIn: null, MendedAt: null, Demand: not null };
+        if (order.Revoked)
+            return follows && problem.State == ProblemState.Assigned ? ProblemState.Listed : null;
+        if (order.CorrectedOn is not null)
+        {
+            var open = problem.State is ProblemState.Listed or ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned;
+            return open && problem is { AssignedIn: null, MendedAt: null } ? ProblemState.Mended : null;
+        }
+        var reopened = problem is { State: ProblemState.Mended, AssignedIn: null, MendedBy: null };
+        var replaced = follows && order.Replaces && problem.State == ProblemState.Assigned;
+        return problem.State == ProblemState.Listed || reopened || replaced ? ProblemState.Assigned : null;
+    }
+
+    public override Task<Refusal?> Do(Problem thing, Ordered ask, Work work)
+    {
+        thing.State = Next(thing, ask) ?? thing.State;
+        if (ask.Replaces)
+            (thing.Demand, thing.MendBy) = (ask.Demand, ask.MendBy);
+        (thing.Owner, thing.Demand, thing.MendBy) = (thing.Owner ?? thing.Target, thing.Demand ?? ask.Demand, thing.MendBy ?? ask.MendBy);
+        (thing.Mending, thing.MendedAt) = (null, null);
+        if (ask.Revoked)
+        {
+            (thing.Owner, thing.Demand, thing.MendBy) = (null, null, null);
+            work.Say($"{ask.Number}已撤销，恢复为待交办");
+        }
+        else if (ask.CorrectedOn is { } day)
+        {
+            thing.Mending = $"经{ask.ReinspectedBy}于{BeijingTime.InChinese(day)}复查，{ask.Number}责令改正的下列事项已经改正：{ask.Demand}";
+            thing.MendedAt = work.Now;
+            work.Say($"{ask.Number}于{BeijingTime.InChinese(day)}复查，已经改正；请核对问题是否全部改正，再销号");
+        }
+        else
+            work.Say($"已送达{ask.Number}，责令{BeijingTime.InChinese(ask.MendBy)}前改正，不必另行交办");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,85 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>列入清单, by hand or by what finds problems: inspections, campaigns, imports.</summary>
+internal sealed class ListProblem(MattersDb db, IOfficers officers)
+{
+    internal sealed record Request(
+        [Asks<Problem>] ProblemSource Source,
+        [Asks<Problem>] string Matter,
+        [Asks<Problem>(Optional = true, Hint = "不涉及企业的留空，填写下面三项")] string? EnterpriseId = null,
+        [Asks<Problem>(Optional = true, Example = "例如：某施工工地")] string? Target = null,
+        [Asks<Problem>(Optional = true)] string? Division = null,
+        [Asks<Problem>(Optional = true)] string? Place = null,
+        [Asks<Problem>(Optional = true, Code = "problem-found")] DateOnly? FoundOn = null,
+        [Asks("整改前照片", Optional = true)] IReadOnlyList<string>? BeforeIds = null
+    );
+
+    internal sealed record Listed(string Id, string Number);
+
+    /// <summary>What is known of a problem when it is listed.</summary>
+    internal sealed record What(ProblemSource Source, string Division, string? EnterpriseId, string Target, string Place, string Matter, DateOnly FoundOn)
+    {
+        public IReadOnlyList<string> BeforeIds { get; init; } = [];
+        public string? TaskId { get; init; }
+        public string? CampaignId { get; init; }
+        public string? RecurrenceOf { get; init; }
+    }
+
+    public static void Map(RouteGroupBuilder problems) => problems.MapPost("/", Handle).Requires(Duty.CheckOrders);
+
+    /// <summary>The problem with its number; whoever asks lets it begin.</summary>
+    public async Task<Problem> Make(What what, CancellationToken stop)
+    {
+        var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, stop);
+        var (series, year) = (bureau?.Division ?? what.Division, db.Today.Year);
+        return new Problem
+        {
+            Id = NewId.Make(),
+            Number = await db.NextWrittenNumber<Problem>($"{bureau?.DocumentPrefix ?? series}问题", "problem", series, year, stop),
+            Division = what.Division,
+            Source = what.Source,
+            EnterpriseId = what.EnterpriseId,
+            Target = what.Target,
+            Place = what.Place,
+            Matter = what.Matter,
+            BeforeIds = what.BeforeIds,
+            FoundOn = what.FoundOn,
+            ListedAt = db.Now,
+            ListedBy = db.Caller.Name,
+            TaskId = what.TaskId,
+            CampaignId = what.CampaignId,
+            RecurrenceOf = what.RecurrenceOf,
+        };
+    }
+
+    private static async Task<Results<Ok<Listed>, ProblemHttpResult>> Handle(
+        Request request,
+        MattersDb db,
+        ISources sources,
+        IDivisions divisions,
+        ListProblem list,
+        ProblemRules rules,
+        Desk<Problem> desk,
+        CancellationToken stop
+    )
+    {
+        if (AskedFields.Fault(request, db.Today) is { } fault)
+            return fault.ToProblem();
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
+        if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
+            return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
+        var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? Typed.Text(request.Target) : null);
+        if (db.CheckNow(rules.All, new(target, division, request.Matter, request.Place, request.FoundOn)) is { } broken)
+            return broken.ToProblem();
+        var place = Typed.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
+        var problem = await list.Make(
+            new(request.Source, division, firm?.Id, firm?.Name ?? target!, place, request.Matter.Trim(), request.FoundOn ?? db.Today)
+            {
+                BeforeIds = request.BeforeIds ?? [],
+            },
+            stop
+        );
+        await desk.Keep(problem, desk.Begin(problem, "list", "列入问题清单", stop));
+        return TypedResults.Ok(new Listed(problem.Id, problem.Number));
+    }
+}

@@ -1,0 +1,43 @@
+using Qingjian.Matters.Inquiry.Tasks;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>回头看: a task that looks whether a closed problem has come back.</summary>
+internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem, LookBack.Due>
+{
+    internal sealed record Due;
+
+    public override async Task<Refusal?> Do(Problem thing, Due ask, Work work)
+    {
+        if (await sources.Enterprise(thing.EnterpriseId!, work.Stop) is not { State: EnterpriseState.Operating } source)
+        {
+            thing.RecheckOn = null;
+            work.Say("企业已不在生产，不再回头看");
+            return null;
+        }
+        var task = await maker.For(source, new("回头看", $"{thing.Number}已销号，核实是否反弹：{thing.Matter}") { ProblemId = thing.Id }, work.Stop);
+        work.Begins(task, "plan", $"发起回头看，来自问题 {thing.Number}");
+        work.At($"/tasks/{task.Id}");
+        thing.RecheckTaskId = task.Id;
+        return null;
+    }
+}
+
+/// <summary>The result that brought it was entered by mistake.</summary>
+internal sealed class DropProblem : ActOn<Problem, Reasoned>
+{
+    public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
+}
+
+/// <summary>What the 回头看 found.</summary>
+internal sealed class EndLookBack : ActOn<Problem, EndLookBack.Result>
+{
+    internal sealed record Result(bool Recurred);
+
+    public override Task<Refusal?> Do(Problem thing, Result ask, Work work)
+    {
+        thing.Recurred = ask.Recurred;
+        work.Say(ask.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");
+        return Task.FromResult<Refusal?>(null);
+    }
+}

@@ -1,0 +1,46 @@
+using Qingjian.Matters.Corrections;
+using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Corrections;
+using Qingjian.Platform.Datasets;
+using Qingjian.Registry.Contract.Imports;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>问题清单: whatever was found wrong, until it is in order.</summary>
+internal static class MendingModule
+{
+    public static IServiceCollection AddMending(this IServiceCollection services) =>
+        services
+            .AddRows(Map)
+            .AddSingleton<ProblemLaw>()
+            .AddScoped<ListProblem>()
+            .AddScoped<ProblemRules>()
+            .AddScoped<IConduct, ProblemConduct>()
+            .AddScoped<IDataset, ProblemSet>()
+            .AddScoped<IImportKind, ImportProblems>()
+            .AddScoped<IAfterVisit, AfterVisit>()
+            .AddLife<MattersDb, Problem>(ProblemLife.Table)
+            .Corrects<Problem>(CorrectProblem.Declare)
+            .AddAttachments<MattersDb, Problem>(nameof(Problem.BeforeIds), Duty.ReadOrders)
+            .AddAttachments<MattersDb, Problem>(nameof(Problem.AfterIds), Duty.ReadOrders)
+            .AddRecurring<WatchProblems>(TimeSpan.FromHours(1));
+
+    public static void MapMending(this IEndpointRouteBuilder app)
+    {
+        var problems = app.MapGroup("/api/problems").WithTags("problems");
+        ListProblem.Map(problems);
+        ListProblems.Map(problems);
+        ProblemPhotos.Map(problems);
+        OwnPapers.Map(problems);
+        problems.MapRegister(ProblemLife.Table, ListProblems.Register);
+        problems.MapFile<Problem, ListProblems.Row>(Duty.ReadOrders, ListProblems.Shown, problem => ProblemLife.Open.Contains(problem.State));
+        problems.MapLife(ProblemLife.Table);
+    }
+
+    private static void Map(ModelBuilder model) =>
+        model.Entity<Problem>(problem =>
+        {
+            problem.Property(p => p.BeforeIds).AsJson();
+            problem.Property(p => p.AfterIds).AsJson();
+        });
+}

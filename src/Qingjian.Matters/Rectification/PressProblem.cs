@@ -1,0 +1,167 @@
+using static Qingjian.Platform.Papers.Passages;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>督办 of a problem that is late. The program only proposes it; whoever takes the act signs.</summary>
+[Issues("PROBURGE")]
+internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
+{
+    internal sealed record Request(long Version, [Asks("督办要求", Most = 1000)] string Demand) : IAsk;
+
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(ProblemRules.Pressing, (thing, work));
+
+    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        thing.PressedOn = work.Today;
+        return work.Say($"督办{thing.Owner}")
+            .Because(thing.Lateness(work))
+            .Issue(
+                "PROBURGE",
+                ProblemPapers.Facts(thing, ("原定期限", PaperWords.Of(thing.MendBy!.Value)), ("督办要求", ask.Demand.Trim()), ("签发人", work.Caller.Name))
+            );
+    }
+}
+
+/// <summary>通知约谈: when, where and about what.</summary>
+[Issues("PROBTALK")]
+internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("约谈时间")] DateTimeOffset At,
+        [Asks("约谈地点", Most = 100)] string Place,
+        [Asks("约谈事项", Most = 1000)] string Topic
+    ) : IAsk;
+
+    private static readonly Rule<(DateTimeOffset At, DateTimeOffset Now)>[] RequestRules =
+    [
+        new("problem-talk", Lawful, "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
+    ];
+
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(ProblemRules.Pressing, (thing, work));
+
+    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        if (work.CheckNow(RequestRules, (ask.At, work.Now)) is { } why)
+            return why;
+        thing.PressedOn = BeijingTime.DayOf(ask.At);
+        return await work.Say($"通知约谈{thing.Owner}")
+            .Because(thing.Lateness(work))
+            .Issue(
+                "PROBTALK",
+                ProblemPapers.Facts(
+                    thing,
+                    ("原定期限", PaperWords.Of(thing.MendBy!.Value)),
+                    ("约谈时间", PaperWords.Of(ask.At)),
+                    ("约谈地点", ask.Place.Trim()),
+                    ("约谈事项", ask.Topic.Trim()),
+                    ("签发人", work.Caller.Name)
+                )
+            );
+    }
+}
+
+/// <summary>发函移交 to the department that can have it mended, or that holds the unit to account. The letter tells only the steps that have a paper.</summary>
+[Issues("PROBMOVE")]
+internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Problem, HandOverProblem.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("移交给", Most = 60, Picks = Picker.Unit)] string To,
+        [Asks("请对方办理的事项", Most = 1000)] string Demand,
+        [Asks("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
+    ) : IAsk;
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check([ProblemRules.ByAssigner], (thing, work));
+
+    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        var book = await units.Book(work.Stop);
+        if (book.Unknown("to", ask.To, thing.Division, work) is { } unknown)
+            return unknown;
+        var unit = book.Find(ask.To, thing.Division);
+        var to = unit?.Name ?? Typed.Line(ask.To);
+        var before = await db.Papers(thing.Id, work.Stop);
+        string[] told = [.. ProblemPapers.Recorded(thing, before, work.Today)];
+        await work.Say($"发函移交{to}")
+            .Issue(
+                "PROBMOVE",
+                head =>
+                    [
+                        Flush($"{to}："),
+                        Body(
+                            $"{PaperWords.Of(thing.FoundOn)}发现，{thing.Target}（地点：{thing.Place}）存在以下问题：{Ended(thing.Matter)}问题编号为{thing.Number}。"
+                        ),
+                        .. told.Select(Body),
+                        Body($"现将该问题移交你单位。{Ended(ask.Demand)}请于{PaperWords.Of(ask.ReplyBy)}前将办理情况函告我单位。"),
+                        Ending($"签发人：{work.Caller.Name}"),
+                        head.Sign,
+                    ],
+                correctsId: thing.State == ProblemState.HandedOver ? before.LastOrDefault(paper => paper.Code == "PROBMOVE")?.Id : null
+            );
+        // One that was never handed out is the addressee's to mend.
+        if (thing.Owner is null || thing.Owner == thing.HandedTo)
+        {
+            thing.HandTo(to, unit);
+            (thing.MendBy, thing.AssignedIn) = (ask.ReplyBy, work.Caller.DivisionCode);
+            thing.FollowedIn ??= thing.Division;
+        }
+        thing.HandedTo = to;
+        return null;
+    }
+}
+
+/// <summary>The next step is due: it comes into the inbox of whoever may sign it.</summary>
+internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
+{
+    internal sealed record Due;
+
+    public override Task<Refusal?> Do(Problem thing, Due ask, Work work)
+    {
+        (thing.ProposedIn, thing.ProposedFor, thing.ProposedAt) = (thing.State, thing.MendBy, work.Now);
+        work.Say($"建议{Problem.StepAfter(thing.State)}").Because(thing.Lateness(work));
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>The proposed step is not taken for now. It is not proposed again for this last day, and can still be taken.</summary>
+internal sealed class DeclineStep : ActOn<Problem, Reasoned>
+{
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.Proposal() is not null);
+
+    private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
+    [
+        new("problem-no-proposal", Lawful, "有等待签发的建议", "", it => it.Problem.Proposal() is null, "这个问题没有等待签发的建议。"),
+        ProblemRules.ByAssigner,
+    ];
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
+
+    public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work)
+    {
+        work.Say($"暂不{thing.Proposal()}");
+        thing.ProposedAt = null;
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>Its unit came into the register after it was handed out: it goes to that unit's inbox.</summary>
+internal sealed class RouteProblem : ActOn<Problem, NamedUnit>
+{
+    public override Task<Refusal?> Do(Problem thing, NamedUnit ask, Work work)
+    {
+        thing.HandTo(thing.Owner!, ask);
+        work.Say($"责任单位对应到名录中的{ask.Name}");
+        return Task.FromResult<Refusal?>(null);
+    }
+}
+
+/// <summary>What the steps against a late problem have in common.</summary>
+internal static class Pressing
+{
+    public static string Lateness(this Problem problem, Work work) => $"超过整改期限{work.Today.DayNumber - problem.MendBy!.Value.DayNumber}天";
+}

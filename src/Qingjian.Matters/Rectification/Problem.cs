@@ -1,0 +1,239 @@
+namespace Qingjian.Matters.Rectification;
+
+internal enum ProblemState
+{
+    [Says("待交办", Tone.Near)]
+    Listed,
+
+    /// <summary>Somebody mends it.</summary>
+    [Says("整改中", Tone.Blue)]
+    Assigned,
+
+    [Says("督办", Tone.Orange)]
+    Urged,
+
+    [Says("约谈", Tone.Orange)]
+    Summoned,
+
+    [Says("已移交", Tone.Bad)]
+    HandedOver,
+
+    [Says("待验收", Tone.Near)]
+    Mended,
+
+    [Says("已销号", Tone.Good)]
+    Closed,
+
+    [Says("已撤销", Tone.Paused)]
+    Withdrawn,
+}
+
+/// <summary>Who found it (五位一体, and what the bureau's own work finds).</summary>
+internal enum ProblemSource
+{
+    [Says("驻点监督")]
+    Stationed,
+
+    [Says("入户排查")]
+    DoorToDoor,
+
+    [Says("机构暗访")]
+    Covert,
+
+    [Says("公众举报")]
+    Public,
+
+    [Says("媒体监督")]
+    Media,
+
+    [Says("执法检查")]
+    Inspection,
+
+    [Says("专项行动")]
+    Campaign,
+
+    [Says("上级督察")]
+    Superior,
+}
+
+/// <summary>问题清单: one thing that is wrong, until another person than the one who mended it has seen it in order.</summary>
+internal sealed class Problem : ILiving<ProblemState>, IOfEnterprise, IShared, IWithdrawable
+{
+    public required string Id { get; init; }
+
+    /// <summary>E.g. 演环问题〔2026〕12号.</summary>
+    public required string Number { get; init; }
+
+    [Asks("所在区县")]
+    public required string Division { get; init; }
+
+    [Asks("来源")]
+    public ProblemSource Source { get; init; }
+
+    [Asks("企业", Optional = true)]
+    public string? EnterpriseId { get; init; }
+
+    /// <summary>The enterprise, or whatever else it is about.</summary>
+    [Asks("对象")]
+    public required string Target { get; init; }
+
+    [Asks("地点")]
+    public required string Place { get; init; }
+
+    [Asks("问题", Most = 2000)]
+    public required string Matter { get; init; }
+    public IReadOnlyList<string> BeforeIds { get; init; } = [];
+
+    [Asks("发现日期", Past = true)]
+    public DateOnly FoundOn { get; init; }
+    public DateTimeOffset ListedAt { get; init; }
+    public required string ListedBy { get; init; }
+
+    /// <summary>Beijing day on which it was imported from the time before this program; null for one that began here.</summary>
+    public DateOnly? ImportedOn { get; init; }
+
+    /// <summary>The task or campaign that brought it.</summary>
+    public string? TaskId { get; init; }
+    public string? CampaignId { get; init; }
+
+    /// <summary>The closed problem that came back.</summary>
+    public string? RecurrenceOf { get; init; }
+
+    /// <summary>The unit that answers for the mending, and what it is to do.</summary>
+    [Asks("责任单位", Picks = Picker.Unit)]
+    public string? Owner { get; set; }
+
+    [Asks("整改要求", Most = 2000)]
+    public string? Demand { get; set; }
+
+    /// <summary>Last Beijing day.</summary>
+    [Asks("整改期限")]
+    public DateOnly? MendBy { get; set; }
+
+    [Asks("整改情况", Most = 2000)]
+    public string? Mending { get; set; }
+    public IReadOnlyList<string> AfterIds { get; set; } = [];
+    public string? MendedBy { get; set; }
+    public DateTimeOffset? MendedAt { get; set; }
+    public string? ClosedBy { get; set; }
+    public DateTimeOffset? ClosedAt { get; set; }
+
+    /// <summary>Beijing day of the 回头看; null when it was not chosen for one.</summary>
+    public DateOnly? RecheckOn { get; set; }
+    public string? RecheckTaskId { get; set; }
+
+    /// <summary>What the 回头看 found: true when it came back.</summary>
+    public bool? Recurred { get; set; }
+
+    /// <summary>Division whose office reports the mending: that of the branch that got it, or the problem's own where an outside department did.</summary>
+    public string? FollowedIn { get; set; }
+
+    /// <summary>Division of whoever handed it out: he presses it, and grants more time.</summary>
+    public string? AssignedIn { get; set; }
+
+    /// <summary>The branch of another county that it was handed to.</summary>
+    public string Guests { get; set; } = "";
+
+    /// <summary>State and last day for which the next step was proposed; with any other the proposal has lapsed.</summary>
+    public ProblemState? ProposedIn { get; set; }
+    public DateOnly? ProposedFor { get; set; }
+
+    /// <summary>Null once somebody has decided not to take that step.</summary>
+    public DateTimeOffset? ProposedAt { get; set; }
+
+    /// <summary>Beijing day of the latest 督办 or 约谈.</summary>
+    public DateOnly? PressedOn { get; set; }
+
+    /// <summary>The addressee of its 移交函.</summary>
+    public string? HandedTo { get; set; }
+
+    /// <summary>The last day that was asked for, while nobody has decided on it.</summary>
+    public DateOnly? DelayUntil { get; set; }
+    public string? DelayReason { get; set; }
+    public string? DelayAskedBy { get; set; }
+    public DateTimeOffset? DelayAskedAt { get; set; }
+    public ProblemState State { get; set; }
+    public long Version { get; set; }
+
+    /// <summary>Names who answers for it, which decides in whose inbox it lies.</summary>
+    /// <param name="owner">As it was given.</param>
+    /// <param name="unit">The unit of the register that this means; null for an enterprise, and for a name that is in no register.</param>
+    public void HandTo(string owner, NamedUnit? unit)
+    {
+        (Owner, FollowedIn) = (owner, FollowerOf(unit));
+        Guests =
+            unit is { Own: true } && !Division.StartsWith(DivisionScope.Prefix(unit.Division), StringComparison.Ordinal) ? NameList.Of([unit.Division]) : "";
+    }
+
+    public string? FollowerOf(NamedUnit? unit) =>
+        unit is { Own: true } ? unit.Division
+        : unit is null ? null
+        : Division;
+
+    /// <summary>The step that waits for a signature: 督办, 约谈 or 移交; null for none.</summary>
+    public string? Proposal() => ProposedAt is not null && ProposedIn == State && ProposedFor == MendBy && DelayUntil is null ? StepAfter(State) : null;
+
+    public static string? StepAfter(ProblemState state) =>
+        state switch
+        {
+            ProblemState.Assigned => "督办",
+            ProblemState.Urged => "约谈",
+            ProblemState.Summoned => "移交",
+            _ => null,
+        };
+
+    private DateTimeOffset? LastInstant() => MendBy is { } day ? BeijingTime.EndOf(day) : null;
+
+    // They come before the mending: a head fits that turn too, and an inbox shows the first that fits.
+    private IEnumerable<Turn> Decisions()
+    {
+        if (DelayUntil is not null)
+            yield return new Turn("审批延期", DelayAskedAt ?? ListedAt)
+            {
+                Of = Duty.TriageClues,
+                In = AssignedIn,
+                Due = LastInstant(),
+                Except = [DelayAskedBy ?? ""],
+            };
+        if (Proposal() is { } step)
+            yield return new Turn($"签发{step}", ProposedAt!.Value)
+            {
+                Of = Duty.TriageClues,
+                In = AssignedIn,
+                Due = LastInstant(),
+            };
+    }
+
+    public Standing Standing() =>
+        new(
+            "problem",
+            "问题清单",
+            $"{Number} {Target}",
+            Source.InChinese(),
+            State.InChinese(),
+            $"/problems/{Id}",
+            State switch
+            {
+                ProblemState.Listed => [new Turn("交办", ListedAt) { Of = Duty.TriageClues }],
+                ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver =>
+                [
+                    .. Decisions(),
+                    new Turn("提交整改", ListedAt)
+                    {
+                        Of = EnterpriseId is null || FollowedIn is not null ? Duty.CheckOrders : Duty.AnswerOrders,
+                        In = FollowedIn,
+                        Due = LastInstant(),
+                        Urges = true,
+                    },
+                ],
+                ProblemState.Mended => [new Turn("销号", MendedAt ?? ListedAt) { Of = Duty.TriageClues, Except = [MendedBy ?? ""] }],
+                _ => [],
+            }
+        )
+        {
+            Group = WorkGroup.Problems,
+            Matter = Headline.Of(Matter, Target),
+            Tag = Source.InChinese(),
+            Alike = State == ProblemState.Listed ? $"{Source}" : null,
+        };
+}

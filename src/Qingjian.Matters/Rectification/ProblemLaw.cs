@@ -1,0 +1,23 @@
+using System.Security.Cryptography;
+using Qingjian.Platform.Law;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>When an overdue problem moves on, as <c>law/problem-steps</c> says.</summary>
+internal sealed class ProblemLaw(IOptions<HouseOptions> house)
+{
+    private readonly LawTable<ProblemSteps> steps = new(house.Value, "problem-steps");
+
+    public ProblemSteps On(DateOnly day) => steps.On(day).Body;
+}
+
+/// <param name="UrgeAfter">Days overdue after which it is 督办.</param>
+/// <param name="SummonAfter">The same for 约谈.</param>
+/// <param name="HandOverAfter">The same for 移交.</param>
+/// <param name="LookBackAfter">Days from the closing to 回头看.</param>
+/// <param name="LookBackPercent">Share of closed problems that are looked at again.</param>
+internal sealed record ProblemSteps(int UrgeAfter, int SummonAfter, int HandOverAfter, int LookBackAfter, int LookBackPercent)
+{
+    /// <summary>Whether a problem is in the sample; the same for whoever asks.</summary>
+    public bool IsSampled(string id) => BitConverter.ToUInt32(SHA256.HashData(Encoding.UTF8.GetBytes(id))) % 100 < LookBackPercent;
+}

@@ -1,0 +1,22 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>Pictures before and after, for office and enterprise alike, whoever of them took them: whoever mends has to see what was wrong.</summary>
+internal static class ProblemPhotos
+{
+    public static void Map(RouteGroupBuilder problems) => problems.MapGet("/{id}/photos/{file}", Open).Requires(Duty.ReadOrders);
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+        string id,
+        string file,
+        MattersDb db,
+        FileStore files,
+        HttpContext http,
+        CancellationToken stop
+    )
+    {
+        var problem = await db.Set<Problem>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+        if (problem is null || !problem.BeforeIds.Concat(problem.AfterIds).Contains(file))
+            return Problems.NotFound();
+        return await files.ShowNamed(file, http, stop);
+    }
+}

@@ -1,0 +1,58 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>What a problem has to meet, whether it is typed in, imported or corrected; and the rules that several of its acts share.</summary>
+internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
+{
+    /// <param name="Target">Null for a registered enterprise, whose file gives name and division.</param>
+    /// <param name="FoundOn">Null where a table does not say it.</param>
+    internal sealed record Entry(string? Target, string Division, string Matter, string? Place, DateOnly? FoundOn)
+    {
+        public (string? Owner, string? Demand, DateOnly? MendBy) Order { get; init; }
+    }
+
+    public static readonly Rule<(DateOnly? FoundOn, DateOnly? MendBy)> DueAfterFinding = new("problem-due", Lawful, "整改期限不早于发现日期", "", it =>
+        it.MendBy < it.FoundOn ? "整改期限早于发现日期，请核对年份和月份。" : null
+    )
+    {
+        Field = "mendBy",
+    };
+
+    /// <summary>A county does not decide on what the city handed to it.</summary>
+    public static readonly Rule<(Problem Problem, Work Work)> ByAssigner = new("problem-above", WhoActs, "由交办的单位决定", "", it =>
+        it.Problem.AssignedIn?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false ? "这个问题是上级交办的，由交办的单位决定。" : null
+    )
+    {
+        OfCaller = true,
+    };
+
+    public static readonly Rule<(Problem Problem, Work Work)>[] Pressing =
+    [
+        new("problem-not-late", Lawful, "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "还没有超过整改期限。"),
+        ByAssigner,
+    ];
+
+    /// <summary>The released import had no limits but that of the matter.</summary>
+    public Rule<Entry>[] All =>
+        [
+            new("field-unfit", Lawful, "写明问题", "", it => it.Matter.Length == 0, "请填写问题。") { Field = "matter" },
+            new("problem-target", Lawful, "有企业或者对象", "", it => it.Target is "", "请填写企业，或者写明对象。") { Field = "target" },
+            new("problem-division", WhoActs, "所在区县在管辖范围内", "", it => it.Target is not null && !IsOwn(it.Division), "请填写管辖范围内的县（市、区）。")
+            {
+                Field = "division",
+            },
+            new("problem-found", Lawful, "发现日期不晚于今天", "", it => it.FoundOn > db.Today, "发现日期不能晚于今天，请改正。") { Field = "foundOn" },
+            DueAfterFinding.For<Entry>(it => (it.FoundOn, it.Order.MendBy)),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Matter), Lawful, it => it.Matter),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Target), AddedLater, it => it.Target),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Place), AddedLater, it => it.Place),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Owner), AddedLater, it => it.Order.Owner),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Demand), AddedLater, it => it.Order.Demand),
+        ];
+
+    public IEnumerable<Rule<Problem>> Stored => All.Select(rule => rule.For<Problem>(EntryOf));
+
+    private static Entry EntryOf(Problem one) =>
+        new(one.EnterpriseId is null ? one.Target : null, one.Division, one.Matter, one.Place, one.FoundOn) { Order = (one.Owner, one.Demand, one.MendBy) };
+
+    private bool IsOwn(string division) => divisions.Find(division) is not null && division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+}

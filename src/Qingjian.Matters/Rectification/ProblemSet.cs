@@ -1,0 +1,69 @@
+using Qingjian.Platform.Datasets;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>Problems by the day on which they were listed; withdrawn ones are left out.</summary>
+internal sealed class ProblemSet(MattersDb db) : IDataset
+{
+    private sealed record Row(string Title, string Path, string Division, DateOnly? Day, ProblemSource Source, ProblemState State, bool Due, bool? Recurred)
+        : CountedRow(Title, Path, Division, Day);
+
+    private static readonly DatasetModel Described = new("problems", "问题整改", "列入日期", Duty.ReadClues)
+    {
+        OfEnterprises = true,
+        Dimensions =
+        [
+            Dimension.One<Row>("source", "来源", row => Member.Word<ProblemSource>(row.Source)),
+            Dimension.One<Row>("state", "状态", row => Member.Word<ProblemState>(row.State)),
+        ],
+        Measures =
+        [
+            Measure.Count<Row>("count", "问题数", "个", "列入问题清单的问题，撤销的不计", _ => true),
+            Measure.Rate<Row>("closed-rate", "整改销号率", "已验收销号的问题 ÷ 已销号或者整改期限已过的问题", row => row.State is ProblemState.Closed ? true
+                : row.Due ? false
+                : null),
+            Measure.Rate<Row>("recurred-rate", "回头看反弹率", "回头看发现反弹的问题 ÷ 已回头看的问题", row => row.Recurred),
+        ],
+    };
+
+    public DatasetModel Model => Described;
+
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    {
+        var today = db.Today;
+        return db.Set<Problem>()
+            .AsNoTracking()
+            .Where(one => one.State != ProblemState.Withdrawn)
+            .In(slice.Division)
+            .Between(slice, one => one.ListedAt)
+            .Select(one => new
+            {
+                one.Id,
+                one.Number,
+                one.Target,
+                one.Division,
+                one.EnterpriseId,
+                one.ListedAt,
+                one.Source,
+                one.State,
+                one.MendBy,
+                one.Recurred,
+            })
+            .ToCounted(
+                one => new Row(
+                    $"{one.Number} {one.Target}",
+                    $"/problems/{one.Id}",
+                    one.Division,
+                    BeijingTime.DayOf(one.ListedAt),
+                    one.Source,
+                    one.State,
+                    one.MendBy < today,
+                    one.Recurred
+                )
+                {
+                    EnterpriseId = one.EnterpriseId,
+                },
+                stop
+            );
+    }
+}

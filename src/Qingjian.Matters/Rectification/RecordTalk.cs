@@ -1,0 +1,46 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>记录约谈: who came, what was agreed on. A new day may be set.</summary>
+[Issues("PROBMINUTE")]
+internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("约谈日期", Past = true, Code = "problem-talk")] DateOnly On,
+        [Asks("参加人员", Most = 500, Picks = Picker.People, Hint = "对方的人员，输入姓名和职务")] string People,
+        [Asks("约谈情况", Most = 2000, Hint = "未按期整改的原因、承诺的措施")] string Agreed,
+        [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
+    ) : IAsk;
+
+    // The clock used to summon by itself, so a released program records its talk without having sent a notice.
+    private static readonly Rule<(Problem Thing, DateOnly Today)>[] Rules =
+    [
+        new("act-not-allowed", Lawful, "已经通知约谈，或者整改已经逾期", "", it => !Summoned(it.Thing) && !(it.Thing.MendBy < it.Today), NoNotice),
+        new("act-not-allowed", AddedLater, "已经通知约谈", "", it => !Summoned(it.Thing), NoNotice),
+    ];
+
+    private const string NoNotice = "还没有通知约谈，不能记录约谈。";
+
+    private static bool Summoned(Problem thing) => thing.State is ProblemState.Summoned or ProblemState.HandedOver;
+
+    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(Summoned(thing));
+
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work.Today));
+
+    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        thing.MendBy = ask.MendBy ?? thing.MendBy;
+        if (thing.State != ProblemState.HandedOver)
+            thing.State = ProblemState.Summoned;
+        return await work.Issue(
+            "PROBMINUTE",
+            ProblemPapers.Facts(
+                thing,
+                ("约谈日期", PaperWords.Of(ask.On)),
+                ("参加人员", ask.People.Trim()),
+                ("约谈情况", ask.Agreed.Trim()),
+                ("整改期限", PaperWords.Of(thing.MendBy!.Value))
+            )
+        );
+    }
+}

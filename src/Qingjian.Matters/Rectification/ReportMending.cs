@@ -1,0 +1,24 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>提交整改 with pictures of how it looks now.</summary>
+internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks<Problem>] string Mending,
+        [Asks("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
+    ) : IAsk;
+
+    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        var photos = await files.Find([.. ask.AfterIds], work.Stop);
+        if (photos.Count < ask.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))
+            return Refusal.OfField("problem-photos", "afterIds", "整改后照片只能是照片或者录像，请重新选择。");
+        (thing.Mending, thing.AfterIds, thing.MendedBy, thing.MendedAt) = (ask.Mending.Trim(), ask.AfterIds, work.Caller.PersonId, work.Now);
+        thing.DelayUntil = null;
+        return null;
+    }
+}
+
+/// <summary>The same by the enterprise.</summary>
+internal sealed class AnswerProblem(FileStore files) : ReportMending(files);

@@ -1,0 +1,37 @@
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>退回整改. What is left may get its own demand and last day. Without them the old ones hold, so that a poor report gains no time.</summary>
+internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
+{
+    internal sealed record Request(
+        long Version,
+        [Asks("理由", Most = 10_000)] string Reason,
+        [Asks<Problem>("新的整改要求", Optional = true, Hint = "还要整改什么；不填的，原要求不变")] string? Demand = null,
+        [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due", Hint = "不填的，原期限不变；原期限已过的，退回后即为逾期")]
+            DateOnly? MendBy = null
+    ) : IAsk, IReasoned;
+
+    private static readonly Rule<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>[] Rules =
+    [
+        ProblemRules
+            .ByAssigner.For<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>(it => (it.Problem, it.Work))
+            .When(it => it.Demand != it.Problem.Demand || it.Last != it.Problem.MendBy),
+        new("problem-own", WhoActs, "不由提交整改的人延长期限", "", it =>
+            it.Last > it.Problem.MendBy && it.Work.Caller.Is(it.Problem.MendedBy) ? "提交整改的人不能自己延长期限，请由另一位负责人退回。" : null
+        )
+        {
+            Field = "mendBy",
+        },
+    ];
+
+    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    {
+        var (demand, last) = (string.IsNullOrWhiteSpace(ask.Demand) ? thing.Demand : ask.Demand.Trim(), ask.MendBy ?? thing.MendBy);
+        if (work.CheckNow(Rules, (thing, work, demand, last)) is { } why)
+            return Task.FromResult<Refusal?>(why);
+        var until = last is { } day && day != thing.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";
+        work.Say($"退回整改{until}{(demand == thing.Demand ? "" : $"，整改要求改为：{demand}")}");
+        (thing.Demand, thing.MendBy) = (demand, last);
+        return Task.FromResult<Refusal?>(null);
+    }
+}

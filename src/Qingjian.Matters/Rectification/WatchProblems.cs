@@ -1,0 +1,49 @@
+using Qingjian.Judgement;
+
+namespace Qingjian.Matters.Rectification;
+
+/// <summary>Proposes the next step for overdue problems, and begins the 回头看 that are due. It issues no paper.</summary>
+[Job("问题清单逾期督促")]
+internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw law, IUnits units, Rulebook rules) : IRecurring
+{
+    public async Task Run(CancellationToken stop)
+    {
+        var (today, book) = (db.Today, await units.Book(stop));
+        var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemLife.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(stop);
+        await desk.Each<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, stop);
+        var steps = law.On(today);
+        await desk.Each<ProposeStep, ProposeStep.Due>(
+            open.Where(each => IsDue(each, steps, today)).Select(each => each.Id),
+            each => IsDue(each, steps, today) ? new() : null,
+            stop
+        );
+        // The task has hours to be dispatched: begun on a day of rest, it would be overdue before anybody saw it.
+        if (rules.Calendar.WorkdaysAfter(today.AddDays(-1), 1).Day != today)
+            return;
+        var due = await db.Set<Problem>()
+            .Where(each => each.State == ProblemState.Closed && each.RecheckOn <= today && each.RecheckTaskId == null)
+            .Select(each => each.Id)
+            .ToListAsync(stop);
+        await desk.Each<LookBack, LookBack.Due>(due, _ => new(), stop);
+
+        NamedUnit? Unrouted(Problem problem) =>
+            book.Find(problem.Owner, problem.Division) is { } unit && problem.FollowerOf(unit) != problem.FollowedIn ? unit : null;
+    }
+
+    // A step that was signed late still gets its days to work. What was late before its import may have been pressed elsewhere.
+    private static bool IsDue(Problem problem, ProblemSteps steps, DateOnly today)
+    {
+        var (after, pause) = problem.State switch
+        {
+            ProblemState.Assigned => (steps.UrgeAfter, 0),
+            ProblemState.Urged => (steps.SummonAfter, steps.SummonAfter - steps.UrgeAfter),
+            _ => (steps.HandOverAfter, steps.HandOverAfter - steps.SummonAfter),
+        };
+        return Problem.StepAfter(problem.State) is not null
+            && problem.MendBy <= today.AddDays(-after)
+            && !(problem.PressedOn > today.AddDays(-pause))
+            && !(problem.MendBy < problem.ImportedOn)
+            && problem.DelayUntil is null
+            && (problem.ProposedIn != problem.State || problem.ProposedFor != problem.MendBy);
+    }
+}
