@@ -67,7 +67,7 @@ internal static class DeskBench
         var desk = scope.ServiceProvider.GetRequiredService<Desk<Mark>>();
         foreach (var outlet in house.OutletIds)
             for (var day = today.AddDays(-Days); day <= today; day = day.AddDays(2))
-                desk.Bear(
+                desk.AddNew(
                     new Mark
                     {
                         Id = NewId.Make(),

@@ -77,7 +77,7 @@ internal static class ProposeEpisode
             await db.Forget();
             return unfit.ToProblem();
         }
-        await desk.Keep(episode, desk.Begin(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", stop));
+        await desk.Commit(episode, desk.Begin(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", stop));
         return TypedResults.Ok(new Proposed(episode.Id));
     }
 

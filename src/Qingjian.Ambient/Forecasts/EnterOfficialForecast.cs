@@ -44,7 +44,7 @@ internal static class EnterOfficialForecast
             work.Begins(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);
         try
         {
-            await desk.Keep(first, work);
+            await desk.Commit(first, work);
         }
         catch (DbUpdateException)
         {

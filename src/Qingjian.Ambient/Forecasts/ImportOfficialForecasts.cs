@@ -114,9 +114,9 @@ internal sealed partial class ImportOfficialForecasts(
     {
         var said = forecast.Wordings[0];
         if (known is null)
-            desk.Bear(forecast, "enter", $"导入：{said.InWords()}", said);
+            desk.AddNew(forecast, "enter", $"导入：{said.InWords()}", said);
         else
-            desk.Bear(db.Attach(known).Entity, "revise", known.Revise(said), said, "按导入的表格");
+            desk.AddNew(db.Attach(known).Entity, "revise", known.Revise(said), said, "按导入的表格");
         return Task.FromResult<Act?>(null);
     }
 

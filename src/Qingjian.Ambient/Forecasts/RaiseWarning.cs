@@ -34,7 +34,7 @@ internal sealed class RaiseWarning(AmbientDb db, Grading grading, OfficialOutloo
             RaisedAt = now,
             UntilAt = BeijingTime.StartOf(forecast.Days[^1].Day.AddDays(1)),
         };
-        desk.Bear(warning, "raise", "发出提醒");
+        desk.AddNew(warning, "raise", "发出提醒");
     }
 
     /// <summary>E.g. 11月18日中度污染，AQI 168（PM2.5）.</summary>

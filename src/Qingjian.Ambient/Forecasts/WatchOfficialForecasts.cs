@@ -47,7 +47,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
                 RaisedAt = now,
                 UntilAt = BeijingTime.StartOf(last.Day.AddDays(1)),
             };
-            await desk.Keep(warning, desk.Begin(warning, "raise", "发出提醒", stop));
+            await desk.Commit(warning, desk.Begin(warning, "raise", "发出提醒", stop));
         }
     }
 

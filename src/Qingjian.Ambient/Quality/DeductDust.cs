@@ -61,7 +61,7 @@ internal static class DeductDust
             Basis = Typed.Line(request.Basis),
             EnteredAt = db.Now,
         };
-        await desk.Keep(period, desk.Begin(period, "deduct", "登记并扣除", stop));
+        await desk.Commit(period, desk.Begin(period, "deduct", "登记并扣除", stop));
         return TypedResults.Ok(new Entered(period.Id));
     }
 }

@@ -45,7 +45,7 @@ internal static class DraftBulletin
             StandsSince = db.Now,
         };
         bulletin.WorkedOnBy(db.Caller);
-        await desk.Keep(bulletin, desk.Begin(bulletin, "draft", "起草通报", stop));
+        await desk.Commit(bulletin, desk.Begin(bulletin, "draft", "起草通报", stop));
         return TypedResults.Ok(new Drafted(bulletin.Id));
     }
 }

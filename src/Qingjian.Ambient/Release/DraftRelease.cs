@@ -37,7 +37,7 @@ internal static class DraftRelease
             DraftedBy = db.Caller.Name,
             DraftedAt = db.Now,
         };
-        await desk.Keep(release, desk.Begin(release, "draft", "开始核对", stop));
+        await desk.Commit(release, desk.Begin(release, "draft", "开始核对", stop));
         return TypedResults.Ok(new Drafted(release.Id));
     }
 }

@@ -40,7 +40,7 @@ internal static class EnterOffsiteFinding
         var work = desk.Begin(finding, "enter", "登记", stop).Because(finding.Text);
         foreach (var picture in pictures)
             work.Act.Enter("evidence.add", picture.Sha256, picture.Size);
-        await desk.Keep(finding, work);
+        await desk.Commit(finding, work);
         return TypedResults.Ok(new Entered(finding.Id));
     }
 }

@@ -71,7 +71,7 @@ internal static class EnterSurvey
         );
         if (file is not null)
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
-        await desk.Keep(survey, work);
+        await desk.Commit(survey, work);
         return TypedResults.Ok(new Entered(survey.Id));
     }
 

@@ -41,7 +41,7 @@ internal static class FindAtSpot
             db
         );
         (finding.SurveyId, finding.Spot) = (id, spot.Number);
-        await desk.Keep(finding, desk.Begin(finding, "enter", "由高值区登记", stop).Because(finding.Text));
+        await desk.Commit(finding, desk.Begin(finding, "enter", "由高值区登记", stop).Because(finding.Text));
         return TypedResults.Ok(new EnterOffsiteFinding.Entered(finding.Id));
     }
 }

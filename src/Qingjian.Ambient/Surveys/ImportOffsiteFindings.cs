@@ -58,7 +58,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
             cells.Fills(Element, element.InChinese(), "没有填写，按手段。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {
-                    desk.Bear(OffsiteFinding.At(source!, kind, element, at, text, db), "enter", "导入", reason: text);
+                    desk.AddNew(OffsiteFinding.At(source!, kind, element, at, text, db), "enter", "导入", reason: text);
                     return Task.FromResult<Act?>(null);
                 }));
         };

@@ -67,7 +67,7 @@ internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceS
             Report = report,
         };
         trace.Take(report, db.Now);
-        await desk.Keep(trace, desk.Begin(trace, "begin", $"{line}：{report.Rise.Extent.InChinese()}", stop));
+        await desk.Commit(trace, desk.Begin(trace, "begin", $"{line}：{report.Rise.Extent.InChinese()}", stop));
         return trace;
     }
 

@@ -57,7 +57,7 @@ internal static class BeginArchiveTransfer
             if (await work.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why.ToProblem();
         }
-        await desk.Keep(transfer, work);
+        await desk.Commit(transfer, work);
         return TypedResults.Ok(new Begun(transfer.Id));
     }
 }

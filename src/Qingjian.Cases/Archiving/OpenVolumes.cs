@@ -50,6 +50,6 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         }
         else
             volume.Obstacle = (await volumes.Held(file, stop) ?? await archive.Awaits(file, stop))?.Message;
-        await desk.Keep(volume, desk.Begin(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", stop));
+        await desk.Commit(volume, desk.Begin(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", stop));
     }
 }

@@ -73,7 +73,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> d
             request.Code is null || request.From is null ? ""
             : request.From == 0 ? "，恢复随附版本"
             : $"，恢复第{request.From}版";
-        await desk.Keep(draft, desk.Begin(draft, "begin", $"起草本局第{draft.Number}版{back}", stop));
+        await desk.Commit(draft, desk.Begin(draft, "begin", $"起草本局第{draft.Number}版{back}", stop));
         return draft;
     }
 

@@ -40,7 +40,7 @@ internal static class BeginRehearsal
             BegunAt = db.Now,
             ActedAt = db.Now,
         };
-        await desk.Keep(rehearsal, desk.Begin(rehearsal, "begin", "开始演练", stop));
+        await desk.Commit(rehearsal, desk.Begin(rehearsal, "begin", "开始演练", stop));
         return TypedResults.Ok(new Begun(rehearsal.Id));
     }
 }

@@ -56,7 +56,7 @@ internal sealed class ReceiveReceipt(MattersDb db, Desk<PhoneService> desk, Pape
             _ = await filing.Keep(service, $"{line}，有待核对：{why.Message}", work);
         }
         work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        await desk.Keep(service, work);
+        await desk.Commit(service, work);
         return TypedResults.Ok(new Taken(id, service.Obstacle));
     }
 }

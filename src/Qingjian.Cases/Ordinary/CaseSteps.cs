@@ -130,7 +130,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     /// <summary>The lasting rules of the steps in a history that the case breaks now, and the other rules that were skipped when a step was last taken.</summary>
     public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken stop)
     {
-        var work = new CaseWork(office, file, desk.Happens(file, "check", "案卷核查", stop));
+        var work = new CaseWork(office, file, desk.BeginChange(file, "check", "案卷核查", stop));
         var taken = history.Where(step => step.ObjectId == file.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind);
         var acts = life
             .Declared.Select(act => (act.Kind, act.Word, act.Class))

@@ -79,7 +79,7 @@ internal static class PlanOversight
             work.Say($"{work.Act.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
                 .Fixed(draw.PoolDigest)
                 .Keep(new { draw.SecretDigest });
-        await desk.Keep(round, work);
+        await desk.Commit(round, work);
         return TypedResults.Ok(new Planned(round.Id));
     }
 

@@ -123,8 +123,8 @@ internal sealed partial class ImportOpenCases(
             };
             file.Name(law, Db.Today);
             file.Retitle();
-            clues.Bear(ClueOf(file), "bring-in", $"随在办案件{number}导入");
-            await Resume(new CaseWork(caseOffice, file, desk.Happens(file, "bring-in", "", stop)), course);
+            clues.AddNew(ClueOf(file), "bring-in", $"随在办案件{number}导入");
+            await Resume(new CaseWork(caseOffice, file, desk.BeginChange(file, "bring-in", "", stop)), course);
             return (file, number);
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }

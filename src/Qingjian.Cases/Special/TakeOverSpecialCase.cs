@@ -52,7 +52,7 @@ internal static class TakeOverSpecialCase
         // Whoever adds to the case at the same moment is told to look again, as when the seal is laid.
         var file = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, stop);
         db.Entry(file).Property(each => each.ActedAt).IsModified = true;
-        await desk.Keep(team, desk.Happens(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", stop).Because(request.Reason));
+        await desk.Commit(team, desk.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", stop).Because(request.Reason));
         return TypedResults.NoContent();
     }
 }

@@ -133,7 +133,7 @@ internal sealed class DecideOnSpot(
             await db.Forget();
             return refused.ToProblem();
         }
-        await desk.Keep(spot, work);
+        await desk.Commit(spot, work);
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 

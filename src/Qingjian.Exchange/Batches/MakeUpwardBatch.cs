@@ -44,7 +44,7 @@ internal static class MakeUpwardBatch
         // Only now: others wait for a number until the commit.
         var year = db.Today.Year;
         batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchLife.Type, "", year, stop)}号";
-        await desk.Keep(batch, desk.Begin(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", stop));
+        await desk.Commit(batch, desk.Begin(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", stop));
         return TypedResults.Ok(new Made(batch.Id));
     }
 }

@@ -28,7 +28,7 @@ internal static class ReceiveParcel
             await trail.Refused(new Act("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, stop);
             return why.ToProblem();
         }
-        await desk.Keep(parcel, desk.Begin(parcel, "receive", $"核验通过，收到{parcel.Count}条", stop).Fixed(file.Sha256));
+        await desk.Commit(parcel, desk.Begin(parcel, "receive", $"核验通过，收到{parcel.Count}条", stop).Fixed(file.Sha256));
         return TypedResults.Ok(new Received(parcel.Id));
     }
 

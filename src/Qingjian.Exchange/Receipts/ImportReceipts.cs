@@ -153,7 +153,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (known is not null)
             known.Reasons = [.. known.Reasons.Union([reason])];
         else
-            desk.Bear(
+            desk.AddNew(
                 new ReturnedRow
                 {
                     Id = NewId.Make(),

@@ -87,7 +87,7 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
         };
         var work = desk.Begin(notice, "post", "发布", stop).Because(reason).Fixed(notice.Sha256);
         work.Act.Enter("publish", notice.Sha256, bytes.Length);
-        await desk.Keep(notice, work);
+        await desk.Commit(notice, work);
         return TypedResults.Ok(new Posted(notice.Id));
     }
 }

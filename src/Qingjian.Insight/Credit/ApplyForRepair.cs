@@ -52,7 +52,7 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
         SetDue(repair);
         // Of two applications at once, one finds the publication changed.
         publication.RepairId = repair.Id;
-        await desk.Keep(repair, desk.Begin(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", stop));
+        await desk.Commit(repair, desk.Begin(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", stop));
         return TypedResults.Ok(new Applied(repair.Id));
     }
 }

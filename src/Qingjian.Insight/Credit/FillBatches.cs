@@ -129,8 +129,8 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
         db.Add(entry);
         (batch.Count, batch.DueOn) = (batch.Count + 1, batch.DueOn < due ? batch.DueOn : due);
         var line = $"列入{facts.Number}";
-        var work = batch.Count == 1 ? desk.Begin(batch, "open", line, stop) : desk.Happens(batch, "enter", line, stop);
-        await desk.Keep(batch, work.Tell(new PublicationMoved(publication.Id)));
+        var work = batch.Count == 1 ? desk.Begin(batch, "open", line, stop) : desk.BeginChange(batch, "enter", line, stop);
+        await desk.Commit(batch, work.Tell(new PublicationMoved(publication.Id)));
         return entry;
     }
 

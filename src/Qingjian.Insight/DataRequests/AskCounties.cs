@@ -75,7 +75,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         var work = desk.Begin(canvass, "ask", $"下发给{areas.Count}个地区", stop);
         foreach (var reply in areas.Select(area => ReplyOf(canvass, area, offices[area.Code])))
             work.Begins(reply, "ask", "收到调度表").Tell(reply.Notice(CanvassLife.Asked));
-        await desk.Keep(canvass, work);
+        await desk.Commit(canvass, work);
         return new Asked(canvass.Id);
     }
 

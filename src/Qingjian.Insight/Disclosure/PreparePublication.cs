@@ -36,7 +36,7 @@ internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rul
         Clock(publication, book);
         terms.Set(publication, text);
         db.Add(publication);
-        await desk.Keep(
+        await desk.Commit(
             publication,
             desk.Begin(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", stop).Tell(new PublicationMoved(publication.Id))
         );

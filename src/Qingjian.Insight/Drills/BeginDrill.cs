@@ -22,7 +22,7 @@ internal static class BeginDrill
         };
         if (await form.Fill(drill, plan, stop) is { } why)
             return why.ToProblem();
-        await desk.Keep(drill, desk.Begin(drill, "begin", $"发起，{drill.Participants.Count}人参加", stop).Keep(drill.Items));
+        await desk.Commit(drill, desk.Begin(drill, "begin", $"发起，{drill.Participants.Count}人参加", stop).Keep(drill.Items));
         return TypedResults.Ok(new Begun(drill.Id));
     }
 }

@@ -51,7 +51,7 @@ internal static class DraftLetter
             DraftedBy = db.Caller.PersonId,
             DraftedAt = db.Now,
         };
-        await desk.Keep(letter, desk.Begin(letter, "draft", "起草", stop));
+        await desk.Commit(letter, desk.Begin(letter, "draft", "起草", stop));
         return TypedResults.Ok(new Drafted(letter.Id));
     }
 }

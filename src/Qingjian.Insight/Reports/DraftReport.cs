@@ -76,7 +76,7 @@ internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<
             }
             var report = await draft.Of(kind, division, last, stop);
             db.Reports.Add(report);
-            await desk.Keep(report, desk.Begin(report, "make", "到期自动编制草稿", stop));
+            await desk.Commit(report, desk.Begin(report, "make", "到期自动编制草稿", stop));
         }
     }
 

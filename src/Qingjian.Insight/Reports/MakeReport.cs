@@ -31,7 +31,7 @@ internal static class MakeReport
             return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。").ToProblem();
         var report = await draft.Of(request.Kind, division, from, stop);
         db.Reports.Add(report);
-        await desk.Keep(report, desk.Begin(report, "make", "编制草稿", stop));
+        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", stop));
         return TypedResults.Ok(new Changed(report.Id, report.Version));
     }
 }

@@ -78,7 +78,7 @@ internal static class RaiseDoubt
         };
         SetDue(doubt, ask.GetRequiredService<Rulebook>());
         var desk = ask.GetRequiredService<Desk<FigureDoubt>>();
-        await desk.Keep(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", stop));
+        await desk.Commit(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", stop));
         return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));
     }
 

@@ -83,7 +83,7 @@ internal static class AskForAssist
         )
             return why.ToProblem();
         db.Note(new Act("clue.assist", "clue", clue.Id, $"请{assist.Helper}协助调查：{assist.Number}"), path: $"/assist-requests/{assist.Id}");
-        await desk.Keep(assist, work);
+        await desk.Commit(assist, work);
         return TypedResults.Ok(new Sent(assist.Id, assist.Number));
     }
 }

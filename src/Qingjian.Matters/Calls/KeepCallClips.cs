@@ -69,7 +69,7 @@ internal sealed class KeepCallClips(MattersDb db, Desk<FieldTask> desk, VideoCal
     private async Task Keep(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken stop)
     {
         (mark.CutAt, mark.Fault) = (db.Now, fault);
-        var work = desk.Happens(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", stop).Because(fault);
+        var work = desk.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", stop).Because(fault);
         foreach (var (file, span, _) in pieces)
         {
             var clip = new CallClip

@@ -14,11 +14,11 @@ internal sealed class VideoCalls(MattersDb db, Outing outing, Desk<FieldTask> de
         return (task, call!, call is null ? problem ?? Problems.NotFound() : null);
     }
 
-    public Task Keep(FieldTask task, string name, string line, CancellationToken stop) => Keep(task, desk.Happens(task, name, line, stop));
+    public Task Keep(FieldTask task, string name, string line, CancellationToken stop) => Keep(task, desk.BeginChange(task, name, line, stop));
 
     public async Task Keep(FieldTask task, Work work)
     {
-        await desk.Keep(task, work);
+        await desk.Commit(task, work);
         live.Raise(CallsModule.Topic);
     }
 

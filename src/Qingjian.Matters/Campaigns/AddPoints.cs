@@ -96,9 +96,9 @@ internal static partial class AddPoints
         if (there.Count + fresh.Count > Most)
             return Refusal.Of("campaign-many", $"一次行动最多{Most}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。").ToProblem();
         foreach (var point in fresh)
-            points.Bear(point, "add", $"列入{campaign.Title}");
+            points.AddNew(point, "add", $"列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
-        await desk.Keep(campaign, desk.Happens(campaign, "add-points", $"添加{fresh.Count}个点位", stop));
+        await desk.Commit(campaign, desk.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", stop));
         return TypedResults.Ok(new Answer(fresh.Count, found.Count - fresh.Count));
 
         CampaignPoint Of(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);

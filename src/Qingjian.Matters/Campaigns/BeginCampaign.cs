@@ -75,7 +75,7 @@ internal static class BeginCampaign
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };
-        await desk.Keep(campaign, desk.Begin(campaign, "begin", $"新建{request.Kind.InChinese()}", stop));
+        await desk.Commit(campaign, desk.Begin(campaign, "begin", $"新建{request.Kind.InChinese()}", stop));
         return TypedResults.Ok(new Begun(campaign.Id));
     }
 }

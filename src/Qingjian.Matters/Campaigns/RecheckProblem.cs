@@ -37,7 +37,7 @@ internal static class RecheckProblem
             problem.EnterpriseId is { } firm && await sources.Enterprise(firm, stop) is { } source
                 ? await maker.For(source, purpose, stop)
                 : await maker.For(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, stop);
-        await desk.Keep(task, desk.Begin(task, "plan", $"发起复查，来自问题 {problem.Number}", stop));
+        await desk.Commit(task, desk.Begin(task, "plan", $"发起复查，来自问题 {problem.Number}", stop));
         return TypedResults.Ok(new Begun(task.Id));
     }
 

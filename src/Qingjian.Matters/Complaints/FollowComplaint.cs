@@ -111,7 +111,7 @@ internal static class FollowComplaint
             return Refusal.Of("complaint-files", $"一件投诉最多附{MostFiles}个文件。").ToProblem();
         // All that can refuse is asked before.
         var desk = house.GetRequiredService<Desk<Complaint>>();
-        if ((Unwanted(file.ContentType) ?? await desk.Shut<AddToComplaint>(found, stop)) is { } said)
+        if ((Unwanted(file.ContentType) ?? await desk.StateRefusal<AddToComplaint>(found, stop)) is { } said)
             return said.ToProblem();
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);

@@ -125,7 +125,7 @@ internal sealed class ImportComplaints(
             };
             return cells.Close(new Dictionary<string, string>(), async () =>
             {
-                desk.Bear(await receive.Make(what, stop), "receive", $"收到举报：{what.Kind.InChinese()}");
+                desk.AddNew(await receive.Make(what, stop), "receive", $"收到举报：{what.Kind.InChinese()}");
                 return null;
             });
         };

@@ -52,7 +52,7 @@ internal sealed class ReceiveComplaint(
     public async Task<Complaint> Enter(What what, CancellationToken stop)
     {
         var complaint = await Make(what, stop);
-        await desk.Keep(complaint, desk.Begin(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", stop));
+        await desk.Commit(complaint, desk.Begin(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", stop));
         return complaint;
     }
 

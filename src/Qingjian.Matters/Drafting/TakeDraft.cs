@@ -57,9 +57,9 @@ internal static class TakeDraft
             return Problems.NotFound();
         if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        var work = desk.Happens(thing, "take-draft", settled.Title, stop).Because(settled.Decisions);
+        var work = desk.BeginChange(thing, "take-draft", settled.Title, stop).Because(settled.Decisions);
         work.Keep(new { settled.CallId });
-        await desk.Keep(thing, work);
+        await desk.Commit(thing, work);
         return TypedResults.Ok(new Taken(settled.Text));
     }
 

@@ -255,7 +255,7 @@ internal static class PrepareDraw
         );
         // The log of evidence bears the digests from this moment on.
         var work = desk.Begin(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", stop);
-        await desk.Keep(draw, work.Keep(new { draw.PoolDigest, draw.SecretDigest }));
+        await desk.Commit(draw, work.Keep(new { draw.PoolDigest, draw.SecretDigest }));
         return TypedResults.Ok(new Prepared(id));
     }
 

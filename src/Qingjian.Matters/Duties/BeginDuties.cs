@@ -73,7 +73,7 @@ internal static class BeginDuties
             .ToLookup(unit => unit.Item1, unit => unit.Id);
         var before = await db.Set<DutyItem>().MaxAsync(item => (int?)item.Place, stop) ?? 0;
         foreach (var (line, at) in lines.Select((line, at) => (line, at)))
-            desk.Bear(
+            desk.AddNew(
                 new DutyItem
                 {
                     Id = NewId.Make(),

@@ -57,7 +57,7 @@ internal static class BeginEmergency
             ReportedBy = db.Caller.Name,
             Steps = law.For(request.Level, db.Now, db.Today),
         };
-        await desk.Keep(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", stop));
+        await desk.Commit(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", stop));
         return TypedResults.Ok(new Begun(emergency.Id));
     }
 }

@@ -24,7 +24,7 @@ internal static class BeginChecklist
             return Problems.NotFound();
         var checklist = drafts.New(source with { Id = request.Revises ? source.Id : "", Version = "" }, "", []);
         var line = request.CopyOf is null ? "新建清单" : $"{(request.Revises ? "修订" : "复制")}{checklist.Title}";
-        await desk.Keep(checklist, desk.Begin(checklist, "begin", line, stop));
+        await desk.Commit(checklist, desk.Begin(checklist, "begin", line, stop));
         return TypedResults.Ok(new Begun(checklist.Id));
     }
 }

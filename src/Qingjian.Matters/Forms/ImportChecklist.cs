@@ -29,7 +29,7 @@ internal static class ImportChecklist
             return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。").ToProblem();
         if (request.Edit != true && await drafts.Flaws(checklist, stop) is [])
             checklist.State = ChecklistState.Drafted;
-        await desk.Keep(checklist, desk.Begin(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", stop).Fixed(file.Sha256));
+        await desk.Commit(checklist, desk.Begin(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", stop).Fixed(file.Sha256));
         return TypedResults.Ok(new Imported(checklist.Id));
     }
 }

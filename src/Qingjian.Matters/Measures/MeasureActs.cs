@@ -53,7 +53,7 @@ internal static class AskForMeasure
             AskedAt = db.Now,
             FileIds = request.FileIds,
         };
-        await desk.Keep(measure, desk.Begin(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", stop));
+        await desk.Commit(measure, desk.Begin(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", stop));
         return TypedResults.Ok(new Asked(measure.Id));
     }
 }

@@ -286,7 +286,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
                 Db.Entry(was).CurrentValues.SetValues(thing);
             }
             var line = $"{(was is null ? "导入" : change)}{BeijingTime.InChinese(past.Day)}的{Kind.InChinese()}";
-            desk.Bear(was ?? thing, Brings, line, reason: reason);
+            desk.AddNew(was ?? thing, Brings, line, reason: reason);
             return number;
         });
         (kept.RowKey, kept.Division, kept.EnterpriseId, kept.Day) = (past.Key!, past.Party.Division, past.Party.Source?.Id, past.Day);

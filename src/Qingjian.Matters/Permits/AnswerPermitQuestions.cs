@@ -79,7 +79,7 @@ internal sealed class AnswerPermitQuestions(
                     Path = $"/material-requests/{made.Id}",
                     InPerson = true,
                 };
-                return requests.Keep(made, requests.Begin(made, "ask", "要求企业说明", stop).Tell(notice));
+                return requests.Commit(made, requests.Begin(made, "ask", "要求企业说明", stop).Tell(notice));
             },
             stop
         );

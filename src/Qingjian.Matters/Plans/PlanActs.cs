@@ -113,7 +113,7 @@ internal static class DraftPlan
             MadeByName = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await desk.Keep(plan, desk.Begin(plan, "draft", $"编制{request.Year}年现场检查计划", stop));
+        await desk.Commit(plan, desk.Begin(plan, "draft", $"编制{request.Year}年现场检查计划", stop));
         return TypedResults.Ok(new Drafted(plan.Id));
     }
 

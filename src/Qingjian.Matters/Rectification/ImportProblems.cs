@@ -123,7 +123,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
                         (problem.Demand, problem.MendBy, problem.State) = (cells.Optional(Demand), due, ProblemState.Assigned);
                         problem.AssignedIn = db.Caller.DivisionCode;
                     }
-                    desk.Bear(problem, "list", owner is null ? "列入问题清单" : $"列入问题清单，交办{owner}");
+                    desk.AddNew(problem, "list", owner is null ? "列入问题清单" : $"列入问题清单，交办{owner}");
                     return null;
                 }));
         };

@@ -79,7 +79,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
             },
             stop
         );
-        await desk.Keep(problem, desk.Begin(problem, "list", "列入问题清单", stop));
+        await desk.Commit(problem, desk.Begin(problem, "list", "列入问题清单", stop));
         return TypedResults.Ok(new Listed(problem.Id, problem.Number));
     }
 }

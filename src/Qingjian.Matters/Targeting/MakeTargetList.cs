@@ -75,7 +75,7 @@ internal static class MakeTargetList
                 })
         );
         var title = $"从{free.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
-        await desk.Keep(list, desk.Begin(list, "make", title, stop).Keep(new { list.Seed, drawn }));
+        await desk.Commit(list, desk.Begin(list, "make", title, stop).Keep(new { list.Seed, drawn }));
         return TypedResults.Ok(new Made(list.Id));
     }
 }

@@ -51,7 +51,10 @@ internal sealed class CrewLine(MattersDb db, Desk<FieldTask> desk, TrackLaw law,
         };
         try
         {
-            await desk.Keep(task, desk.Happens(task, name, line + late, stop).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at }));
+            await desk.Commit(
+                task,
+                desk.BeginChange(task, name, line + late, stop).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at })
+            );
         }
         catch (DbUpdateException)
         {

@@ -50,7 +50,7 @@ internal static class SetStream
 
         async Task<NoContent> Keep(string line)
         {
-            await desk.Keep(task, desk.Happens(task, "stream", line, stop));
+            await desk.Commit(task, desk.BeginChange(task, "stream", line, stop));
             live.Raise(TracksModule.Topic);
             return TypedResults.NoContent();
         }

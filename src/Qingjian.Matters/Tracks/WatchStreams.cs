@@ -35,7 +35,7 @@ internal sealed class WatchStreams(MattersDb db, Desk<FieldTask> desk, IStreams 
         db.Update(stream);
         try
         {
-            await desk.Keep(task, desk.Happens(task, "stream-state", $"现场视频{stream.Says()}", stop));
+            await desk.Commit(task, desk.BeginChange(task, "stream-state", $"现场视频{stream.Says()}", stop));
             live.Raise(TracksModule.Topic);
         }
         catch (DbUpdateConcurrencyException)

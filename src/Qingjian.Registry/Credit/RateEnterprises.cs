@@ -61,7 +61,7 @@ internal static class RateEnterprises
                 work = desk.Begin(first = rating, "rate", Title(rating), stop);
             else
                 work.Begins(rating, "rate", Title(rating));
-        await desk.Keep(first!, work!);
+        await desk.Commit(first!, work!);
         return TypedResults.Ok(new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]));
 
         string Title(CreditRating rating) =>

@@ -48,7 +48,7 @@ internal sealed class SeedRecords(
                 Person = same.First().Answers.GetValueOrDefault("person", ""),
                 RegisteredAt = db.Now,
             };
-            await bodies.Keep(body, bodies.Begin(body, "register", "登记第三方机构", stop));
+            await bodies.Commit(body, bodies.Begin(body, "register", "登记第三方机构", stop));
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed class SeedRecords(
                 work.Begins(rating, "publish", title);
         }
         if (work is not null)
-            await ratings.Keep(first!, work);
+            await ratings.Commit(first!, work);
     }
 
     private void Grids(string city, IReadOnlyList<string> counties)

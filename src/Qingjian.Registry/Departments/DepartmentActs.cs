@@ -125,7 +125,7 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Desk<Depar
         var first = First(unit, names);
         if (first.Foreign(db.Caller) is { } foreign)
             return foreign;
-        await desk.Keep(first, desk.Begin(first, "register", $"登记别名：{first.OtherNames}", stop));
+        await desk.Commit(first, desk.Begin(first, "register", $"登记别名：{first.OtherNames}", stop));
         return null;
     }
 

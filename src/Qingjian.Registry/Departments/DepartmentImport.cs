@@ -63,7 +63,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
             cells.Fills(Kind, department.Kind.InChinese(), "没有填写，按名称判断。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {
-                    desk.Bear(department, "register", "加入部门名录");
+                    desk.AddNew(department, "register", "加入部门名录");
                     return Task.FromResult<Act?>(null);
                 }));
         };

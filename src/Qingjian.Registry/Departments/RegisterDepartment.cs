@@ -48,7 +48,7 @@ internal static class RegisterDepartment
         if (Taken(await units.Book(stop), name, area, null) is { } taken)
             return taken.ToProblem();
         department.AlsoCalled(Department.Split(request.OtherNames ?? usual?.OtherNames));
-        await desk.Keep(department, desk.Begin(department, "register", "加入部门名录", stop));
+        await desk.Commit(department, desk.Begin(department, "register", "加入部门名录", stop));
         return TypedResults.Ok(new Registered(department.Id, name));
     }
 

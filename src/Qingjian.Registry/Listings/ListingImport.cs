@@ -220,7 +220,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     {
         var over = term?.Until < db.Today;
         foreach (var category in categories)
-            desk.Bear(
+            desk.AddNew(
                 new Listing
                 {
                     Id = NewId.Make(),

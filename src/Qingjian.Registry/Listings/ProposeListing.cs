@@ -59,7 +59,7 @@ internal static class ProposeListing
             ProposedAt = db.Now,
             ProposedBy = db.Caller.PersonId,
         };
-        await desk.Keep(listing, desk.Begin(listing, "propose", $"提出列入{listing.ListName}", stop));
+        await desk.Commit(listing, desk.Begin(listing, "propose", $"提出列入{listing.ListName}", stop));
         return TypedResults.Ok(new Made(listing.Id));
     }
 }

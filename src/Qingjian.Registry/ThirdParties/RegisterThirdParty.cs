@@ -29,7 +29,7 @@ internal static class RegisterThirdParty
         };
         if (await Put(body, request, db, stop) is { } why)
             return why.ToProblem();
-        await desk.Keep(body, desk.Begin(body, "register", "登记第三方机构", stop));
+        await desk.Commit(body, desk.Begin(body, "register", "登记第三方机构", stop));
         return TypedResults.Ok(new Made(body.Id));
     }
 

@@ -47,7 +47,7 @@ internal static class AddWebhook
         if (change.Set(hook, key, request.Url, request.Kinds) is { } why)
             return why.ToProblem();
         hook.MakeSecret(box);
-        await desk.Keep(hook, desk.Begin(hook, "add", "新建推送", stop).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
+        await desk.Commit(hook, desk.Begin(hook, "add", "新建推送", stop).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
         return TypedResults.Ok(new Added(hook.Id, hook.Secret!));
     }
 }

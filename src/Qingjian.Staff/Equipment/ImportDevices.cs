@@ -129,7 +129,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, stop), db.Now);
                 device.State = state;
                 device.Keep(calibration is null ? [] : [calibration]);
-                desk.Bear(device, "register", "导入台账", calibration);
+                desk.AddNew(device, "register", "导入台账", calibration);
                 return null;
             }
         };

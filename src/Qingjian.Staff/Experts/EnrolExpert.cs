@@ -31,7 +31,7 @@ internal static class EnrolExpert
         };
         if (await form.Fill(expert, request.Facts, stop) is { } fault)
             return fault.ToProblem();
-        await desk.Keep(expert, desk.Begin(expert, "enrol", "入库", stop));
+        await desk.Commit(expert, desk.Begin(expert, "enrol", "入库", stop));
         return TypedResults.Ok(new Enrolled(expert.Id));
     }
 }

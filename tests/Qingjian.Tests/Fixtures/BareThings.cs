@@ -50,7 +50,7 @@ internal static class BareThings
             ];
             rooms.First(room => room.Model.FindEntityType(typeof(T)) is not null).Add(thing);
             var desk = scope.GetRequiredService<Desk<T>>();
-            await desk.Keep(thing, desk.Begin(thing, "test", "测试", default));
+            await desk.Commit(thing, desk.Begin(thing, "test", "测试", default));
             return 0;
         });
         return thing;

@@ -43,7 +43,7 @@ internal static class BeginStationAudit
             Capability = (await capability.Of(station, stop)).Checks,
             BegunAt = db.Now,
         };
-        await desk.Keep(audit, desk.Begin(audit, "begin", "登记核查", stop));
+        await desk.Commit(audit, desk.Begin(audit, "begin", "登记核查", stop));
         return TypedResults.Ok(new Begun(audit.Id));
     }
 }

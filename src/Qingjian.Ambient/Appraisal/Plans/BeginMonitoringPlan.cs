@@ -31,7 +31,7 @@ internal static class BeginMonitoringPlan
             Lines = others.Find(each => each.Year == request.Year - 1)?.Lines ?? [],
             BegunAt = db.Now,
         };
-        await desk.Keep(plan, desk.Begin(plan, "begin", "开始编制", stop));
+        await desk.Commit(plan, desk.Begin(plan, "begin", "开始编制", stop));
         return TypedResults.Ok(new Begun(plan.Id));
     }
 }

@@ -51,7 +51,7 @@ internal static class SendBlindSamples
             DueAt = BeijingTime.EndOf(request.Due),
             Answers = [.. stations.Select(each => new BlindAnswer(each.Id, each.Name, each.Division))],
         };
-        await desk.Keep(round, desk.Begin(round, "send", $"向{stations.Count}个监测站发放盲样", stop));
+        await desk.Commit(round, desk.Begin(round, "send", $"向{stations.Count}个监测站发放盲样", stop));
         return TypedResults.Ok(new Sent(round.Id));
     }
 

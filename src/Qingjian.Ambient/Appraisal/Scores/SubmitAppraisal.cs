@@ -34,7 +34,7 @@ internal static class SubmitAppraisal
             Submitter = db.Caller.Name,
             SubmittedAt = db.Now,
         };
-        await desk.Keep(appraisal, desk.Begin(appraisal, "submit", "提交审定", stop));
+        await desk.Commit(appraisal, desk.Begin(appraisal, "submit", "提交审定", stop));
         return TypedResults.Ok(new Submitted(appraisal.Id));
     }
 }

@@ -114,7 +114,7 @@ internal static class ReceiveLabSample
             ReceivedAt = at,
             ReceivedBy = db.Caller.Name,
         };
-        await desk.Keep(sample, desk.Begin(sample, "receive", "接收样品", stop));
+        await desk.Commit(sample, desk.Begin(sample, "receive", "接收样品", stop));
         return TypedResults.Ok(new Received(sample.Id, sample.Number));
     }
 

@@ -135,7 +135,7 @@ internal static class ImportSheets
             if (!head.Preview)
             {
                 var work = desk.Begin(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", stop);
-                await desk.Keep(own, file is null ? work : work.Fixed(file.Sha256));
+                await desk.Commit(own, file is null ? work : work.Fixed(file.Sha256));
                 db.ChangeTracker.Clear();
             }
             return line with

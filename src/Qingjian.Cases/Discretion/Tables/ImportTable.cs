@@ -43,7 +43,7 @@ internal static class ImportTable
             ImportedByName = db.Caller.Name,
             ImportedAt = db.Now,
         };
-        await desk.Keep(own, desk.Begin(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", stop).Fixed(file.Sha256));
+        await desk.Commit(own, desk.Begin(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", stop).Fixed(file.Sha256));
         return TypedResults.Ok(new Imported(id));
     }
 }

@@ -14,7 +14,7 @@ internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, 
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, stop) is not { } file || file.Unpublished == why)
             return;
         file.Unpublished = why;
-        await desk.Keep(file, desk.Happens(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", stop));
+        await desk.Commit(file, desk.BeginChange(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", stop));
     }
 
     // The row of the case is left alone: whoever has its page open is not made to look again.

@@ -76,9 +76,9 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
         if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, stop) is not { } file || file.PublishedOn == publishedOn)
             return;
         file.PublishedOn = publishedOn;
-        var work = desk.Happens(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", stop);
+        var work = desk.BeginChange(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", stop);
         work.Act.Enter("publish", new { caseId, publishedOn });
-        await desk.Keep(file, work);
+        await desk.Commit(file, work);
     }
 
     private string Late(Case file) =>

@@ -14,7 +14,7 @@ internal sealed class FollowPersonName(MattersDb db, Desk<FieldTask> tasks, Desk
         foreach (var task in await sent.ToListAsync(stop))
         {
             task.Crew = task.Crew.ConvertAll(member => member.PersonId == person ? member with { Name = fact.To } : member);
-            await tasks.Keep(task, tasks.Happens(task, "rename-person", line, stop));
+            await tasks.Commit(task, tasks.BeginChange(task, "rename-person", line, stop));
         }
         // The roles are one JSON text, which a query of rows cannot look into.
         var open = await db.Set<Case>()
@@ -26,7 +26,7 @@ internal sealed class FollowPersonName(MattersDb db, Desk<FieldTask> tasks, Desk
         {
             var file = await db.Set<Case>().SingleAsync(each => each.Id == id, stop);
             file.Roles = file.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = fact.To } : role);
-            await cases.Keep(file, cases.Happens(file, "rename-person", line, stop));
+            await cases.Commit(file, cases.BeginChange(file, "rename-person", line, stop));
         }
     }
 }

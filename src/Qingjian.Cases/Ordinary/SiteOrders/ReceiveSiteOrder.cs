@@ -103,7 +103,7 @@ internal sealed class ReceiveSiteOrder(
         (paper.Service, order.PaperId) = (service with { ProofPaperId = proof.Id }, paper.Id);
         if (await db.CaseOf(order, stop) is { } file && file.Takes(order) && await work.Along<Case, TakeSiteOrder, SiteOrder>(file, order) is null)
             (order.State, order.CaseId) = (SiteOrderState.InCase, file.Id);
-        await desk.Keep(order, work);
+        await desk.Commit(order, work);
         return TypedResults.NoContent();
     }
 

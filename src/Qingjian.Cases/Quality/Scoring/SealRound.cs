@@ -78,7 +78,7 @@ internal static class SealRound
             SealedAt = db.Now,
         };
         db.Add(ReviewPool.Of(id, pool, secret, secrets));
-        await desk.Keep(
+        await desk.Commit(
             round,
             desk.Begin(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", stop).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
         );

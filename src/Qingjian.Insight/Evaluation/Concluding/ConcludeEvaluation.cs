@@ -57,7 +57,7 @@ internal static class ConcludeEvaluation
             }
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, HouseJson.Options)));
-        await desk.Keep(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", stop).Fixed(digest));
+        await desk.Commit(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", stop).Fixed(digest));
         return TypedResults.Ok(new Concluded(evaluation.Id));
     }
 }

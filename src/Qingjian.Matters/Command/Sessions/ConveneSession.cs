@@ -62,7 +62,7 @@ internal static class ConveneSession
         };
         if ((await Sealed(db, session.AboutId, stop) ?? await attendees.Seat(session, request.People, request.Others, stop)) is { } why)
             return why.ToProblem();
-        await desk.Keep(session, desk.Begin(session, "convene", "发起会商", stop));
+        await desk.Commit(session, desk.Begin(session, "convene", "发起会商", stop));
         return TypedResults.Ok(new Convened(id));
     }
 

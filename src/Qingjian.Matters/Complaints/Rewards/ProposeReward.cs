@@ -67,7 +67,7 @@ internal static class ProposeReward
             ProposedByName = db.Caller.Name,
             ProposedAt = db.Now,
         };
-        await desk.Keep(reward, desk.Begin(reward, "propose", $"提出奖励{amount}元", stop));
+        await desk.Commit(reward, desk.Begin(reward, "propose", $"提出奖励{amount}元", stop));
         return TypedResults.Ok(new Proposed(reward.Id, amount, working));
     }
 }

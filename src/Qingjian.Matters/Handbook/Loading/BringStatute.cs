@@ -55,7 +55,7 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
             whole && !head.Ends ? "最后几条里没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
         ];
         text.Enter(read.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. read.Remarks];
-        await desk.Keep(text, desk.Begin(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", stop).Fixed(kept.Sha256));
+        await desk.Commit(text, desk.Begin(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", stop).Fixed(kept.Sha256));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 
@@ -79,7 +79,7 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
             LastDay = KnownDays(name).Find(each => each.First == day).Last,
             Remarks = read.Remarks,
         }.Enter(read.Articles, db.Caller, db.Now);
-        await desk.Keep(text, desk.Begin(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", stop));
+        await desk.Commit(text, desk.Begin(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", stop));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 

@@ -67,7 +67,7 @@ internal static class MakeAudit
             MadeAt = db.Now,
             State = problems.Count > 0 ? AuditState.Open : AuditState.Clean,
         };
-        await desk.Keep(audit, desk.Begin(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", stop));
+        await desk.Commit(audit, desk.Begin(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", stop));
         return TypedResults.Ok(new Made(audit.Id, audit.State, problems.Count));
     }
 

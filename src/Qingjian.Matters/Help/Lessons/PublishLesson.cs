@@ -81,7 +81,7 @@ internal static class PublishLesson
                     InPerson = true,
                 }
             );
-        await desk.Keep(lessons[0], work);
+        await desk.Commit(lessons[0], work);
         return TypedResults.Ok(new Published(lessons.Count));
     }
 

@@ -48,7 +48,7 @@ internal static class AskForHelp
             AskedAt = db.Now,
         };
         SetDue(help, book);
-        await desk.Keep(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", stop));
+        await desk.Commit(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", stop));
         return TypedResults.Ok(new Begun(help.Id, help.DueAt));
     }
 }

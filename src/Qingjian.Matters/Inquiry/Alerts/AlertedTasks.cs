@@ -31,7 +31,7 @@ internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert
         foreach (var task in calm)
         {
             clock.Turn(task, alert: false, db.Now);
-            await desk.Keep(task, desk.Happens(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", stop));
+            await desk.Commit(task, desk.BeginChange(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", stop));
         }
         await begin.Hurry(fact.Title, stop);
     }

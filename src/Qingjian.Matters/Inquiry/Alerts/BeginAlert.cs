@@ -50,7 +50,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
     /// <returns>How many open tasks it shortened.</returns>
     public async Task<int> Enter(AlertMode alert, CancellationToken stop)
     {
-        await desk.Keep(alert, desk.Begin(alert, "begin", "进入战时", stop));
+        await desk.Commit(alert, desk.Begin(alert, "begin", "进入战时", stop));
         return await Hurry(alert.Title, stop);
     }
 

@@ -11,7 +11,7 @@ internal sealed class FollowLabel(MattersDb db, Desk<AlertMode> desk) : IHear<La
         foreach (var alert in await db.Set<AlertMode>().Where(each => each.State == AlertState.On && each.Label == fact.From).ToListAsync(stop))
         {
             alert.Label = fact.To;
-            await desk.Keep(alert, desk.Happens(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", stop));
+            await desk.Commit(alert, desk.BeginChange(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", stop));
         }
     }
 }

@@ -23,7 +23,7 @@ internal sealed class EnterClue(
         var work = desk.Begin(clue, "register", $"登记线索，来源：{words}{joins}", stop);
         foreach (var file in await files.Find(clue.FileIds, stop))
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
-        await desk.Keep(clue, work);
+        await desk.Commit(clue, work);
         return clue;
     }
 

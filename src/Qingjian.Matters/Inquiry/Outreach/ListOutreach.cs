@@ -126,7 +126,7 @@ internal static class ListOutreach
         task.Outreach = stays ? request.Matter.Trim() : null;
         task.OutreachPeople = stays ? request.People : null;
         var line = stays ? $"更正普法记录：{was} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{was}";
-        await desk.Keep(task, desk.Happens(task, "correct-outreach", line, stop).Because(request.Reason));
+        await desk.Commit(task, desk.BeginChange(task, "correct-outreach", line, stop).Because(request.Reason));
         return TypedResults.NoContent();
     }
 }

@@ -38,7 +38,7 @@ internal static class AddMaterial
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await desk.Keep(material, desk.Begin(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", stop));
+        await desk.Commit(material, desk.Begin(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", stop));
         return TypedResults.Ok(new Added(material.Id));
     }
 }

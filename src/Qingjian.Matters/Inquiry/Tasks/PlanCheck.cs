@@ -70,7 +70,7 @@ internal static class PlanCheck
         var work = desk.Begin(task, "plan", "发起日常检查", stop);
         if (request.OffSite)
             await remotely.Do(task, new(task.Version), work);
-        await desk.Keep(task, work);
+        await desk.Commit(task, work);
         return TypedResults.Ok(new Planned(task.Id, task.Number));
     }
 }

@@ -53,7 +53,7 @@ internal static class ReportThirdPartyFinding
             ReportedBy = db.Caller.Name,
             ReportedAt = db.Now,
         };
-        await desk.Keep(finding, desk.Begin(finding, "report", "上报问题", stop).Tell(new ThirdPartyReported(finding.Id, null, null)));
+        await desk.Commit(finding, desk.Begin(finding, "report", "上报问题", stop).Tell(new ThirdPartyReported(finding.Id, null, null)));
         return TypedResults.Ok(new Reported(finding.Id));
     }
 }

@@ -23,7 +23,7 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
         // Whoever has yet to review the clue reads it with the matter.
         if (clue.State is ClueState.Registered or ClueState.Verified)
             clue.Content += $"\n{finding.BodyName}{said}。";
-        await clues.Keep(clue, clues.Happens(clue, "third-party", finding.BodyName + said, stop).Because(fact.Reason));
+        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, stop).Because(fact.Reason));
     }
 
     private async Task Raise(ThirdPartyFinding finding, CancellationToken stop)
@@ -50,7 +50,7 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
             stop
         );
         finding.ClueId = clue.Id;
-        var work = findings.Happens(finding, "register", "已登记为线索，由执法人员核实", stop);
-        await findings.Keep(finding, work.Begins(clue, "register", $"登记线索，来源：第三方机构{finding.BodyName}"));
+        var work = findings.BeginChange(finding, "register", "已登记为线索，由执法人员核实", stop);
+        await findings.Commit(finding, work.Begins(clue, "register", $"登记线索，来源：第三方机构{finding.BodyName}"));
     }
 }

@@ -72,7 +72,7 @@ internal static class OpenNotebook
             Head = id,
         };
         var line = db.Caller.Is(phone.PersonId) ? $"{name}的手机开始传来记录" : $"从导出文件收入{name}手机上的记录";
-        await desk.Keep(book, desk.Begin(book, "open", line, stop).Keep(cover));
+        await desk.Commit(book, desk.Begin(book, "open", line, stop).Keep(cover));
         return TypedResults.Ok(await intake.Of(book, null, stop));
     }
 

@@ -38,7 +38,7 @@ internal static class EnrolPhone
             PublicKey = request.PublicKey,
             EnrolledAt = db.Now,
         };
-        await desk.Keep(phone, desk.Begin(phone, "enrol", "登记手机", stop).Keep(new { phone.PublicKey }));
+        await desk.Commit(phone, desk.Begin(phone, "enrol", "登记手机", stop).Keep(new { phone.PublicKey }));
         return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, house.ForSealing, house.ForChecking));
     }
 }

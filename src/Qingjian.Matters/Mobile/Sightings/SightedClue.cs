@@ -50,10 +50,10 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
         if (more.Count == 0)
             return;
         db.Entry(clue).Property(each => each.FileIds).CurrentValue = [.. clue.FileIds, .. more.Select(each => each.File.StoredId!)];
-        var work = desk.Happens(clue, "attach", $"收到现场的照片等 {more.Count} 份", stop);
+        var work = desk.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", stop);
         foreach (var (file, size) in more)
             work.Act.Enter("evidence.add", file.Sha256, size);
-        await desk.Keep(clue, work);
+        await desk.Commit(clue, work);
         await masks.SealFiles(clue, CancellationToken.None);
     }
 }

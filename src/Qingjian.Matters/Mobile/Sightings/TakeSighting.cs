@@ -42,7 +42,7 @@ internal sealed class TakeSighting(
         else if (LastOnParty(noted) > sighting.PartyNote)
         {
             await TakeParty(sighting, noted, stop);
-            await desk.Keep(sighting, desk.Happens(sighting, "party", "在现场补记当事人或地点", stop));
+            await desk.Commit(sighting, desk.BeginChange(sighting, "party", "在现场补记当事人或地点", stop));
         }
         if (sighting.SecondId is not null && noted.Sighted?.SecondId is { } second && Cut(second, 64) != sighting.SecondId)
             await CorrectSecond(sighting, book, second, stop);
@@ -99,7 +99,7 @@ internal sealed class TakeSighting(
         var clue = sighting.State == SightingState.Reported ? await clues.Make(sighting, stop) : null;
         (book.Target, book.Division) = (sighting.Target, sighting.Division);
         var work = desk.Begin(sighting, "report", clue is null ? "当场检查，报请补办审批" : $"现场发现，登记线索 {clue.Number}", stop);
-        await desk.Keep(sighting, clue is null ? work : work.Begins(clue, "register", SightedClue.FirstLine));
+        await desk.Commit(sighting, clue is null ? work : work.Begins(clue, "register", SightedClue.FirstLine));
         return sighting;
 
         // A wrong clock must not move the time limit for filing by years.
@@ -133,7 +133,7 @@ internal sealed class TakeSighting(
                 (record.Crew, record.SecondPersonId) = ([.. crew], second.PersonId);
         }
         const string unknown = "名册上没有的人";
-        await desk.Keep(sighting, desk.Happens(sighting, "second", $"同行的执法人员由{was ?? unknown}更正为{sighting.SecondName ?? unknown}", stop));
+        await desk.Commit(sighting, desk.BeginChange(sighting, "second", $"同行的执法人员由{was ?? unknown}更正为{sighting.SecondName ?? unknown}", stop));
     }
 
     private async Task TakeParty(Sighting sighting, Noted noted, CancellationToken stop)

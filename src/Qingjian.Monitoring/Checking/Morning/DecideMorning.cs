@@ -118,7 +118,7 @@ internal sealed class DecideMorning(
             AskedAt = now,
             DueAt = now.AddHours(draft.AnswerHours),
         };
-        await desk.Keep(question, desk.Begin(question, "ask", $"问询：{question.Subject}", stop).Because(question.Text));
+        await desk.Commit(question, desk.Begin(question, "ask", $"问询：{question.Subject}", stop).Because(question.Text));
         if (!await officials.HasAccount(outlet.EnterpriseId, stop))
             withoutAccount.Add(outlet.EnterpriseName);
         return null;

@@ -134,7 +134,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
             );
         foreach (var before in overwritten.Where(_ => !refilled))
             await work.Along<Sample, OverwriteSample, string>(before, "同一瓶号再次留样，原样品被覆盖");
-        await samples.Keep(sample, work);
+        await samples.Commit(sample, work);
         if (refilled)
             await samples.Take<OverwriteSample, string>(sample, "瓶号迟报，同一瓶号此后已再次留样", stop);
     }

@@ -56,7 +56,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             )
             {
                 (before.ToAt, before.DueAt) = (mark.ToAt, due);
-                await Keep(before, mark.FromAt, desk.Happens(before, "extend", $"数采仪继续上报，延长为{before.Span}", stop), outlet);
+                await Keep(before, mark.FromAt, desk.BeginChange(before, "extend", $"数采仪继续上报，延长为{before.Span}", stop), outlet);
                 continue;
             }
             known.Add(mark);
@@ -95,7 +95,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
         // The protocol has no flag for some conditions, such as 烘炉, so a note on their order alone warns nobody.
         if (mark.WantsReview && db.Now - mark.ToAt <= options.Value.OrderWithin)
             outlets.Events(work.Act, mark, outlet);
-        return desk.Keep(mark, work.Keep(mark.Kept()));
+        return desk.Commit(mark, work.Keep(mark.Kept()));
     }
 
     // The enterprise made its statement when the packet arrived, however much later it is read.

@@ -71,7 +71,7 @@ internal sealed class NoticeFlags(
                 continue;
             var known = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(stop);
             foreach (var row in flags.Except(known).Take(MostOfLogger - known.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
-                await desk.Keep(row, desk.Begin(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", stop));
+                await desk.Commit(row, desk.Begin(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", stop));
         }
     }
 }

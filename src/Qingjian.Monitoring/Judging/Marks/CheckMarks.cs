@@ -41,10 +41,10 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
             }
             mark.Doubts = [.. mark.Doubts, .. more];
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
-            var work = desk.Happens(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", stop)
+            var work = desk.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", stop)
                 .Keep(mark.Kept());
             work.Act.Doubted(mark, more, now, outlet.Catalogue.Rule.Trust, book.TriggersOn(BeijingTime.DayOf(now)));
-            await desk.Keep(mark, work);
+            await desk.Commit(mark, work);
         }
     }
 }

@@ -64,7 +64,7 @@ internal static class MakeMark
             work.Stands(row);
         foreach (var row in rows)
             outlets.Events(work.Act, row, outlet);
-        await desk.Keep(rows[0], work);
+        await desk.Commit(rows[0], work);
         return TypedResults.Ok(new Made(await MarkView.Of(rows, desk, stop), Sentence(rows), false));
     }
 

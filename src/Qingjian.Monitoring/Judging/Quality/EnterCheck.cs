@@ -119,7 +119,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             );
         if (!own)
             await effect.Tell(work.Act, check, stop);
-        await desk.Keep(check, work);
+        await desk.Commit(check, work);
         return new Entered(
             check.Id,
             check.State,

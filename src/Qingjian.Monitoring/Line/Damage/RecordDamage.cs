@@ -33,7 +33,7 @@ internal sealed class RecordDamage(
         var chunks = raw.Blocks.Damaged.Where(chunk => !known.Contains(("", chunk.First)) && raw.Blocks.Holding(chunk.First) is { IsDamaged: true });
         var ofHours = hours.All.Where(block => !known.Contains((block.Mn, block.Start)) && stored.Hours(block.Start, block.Mn) is [{ Sound: false }]);
         foreach (var block in DescribeDamage.Of(raw.Blocks, chunks, db.Now, stop).Concat(ofHours.Select(block => DescribeDamage.Of(block, db.Now))))
-            await desk.Keep(block, desk.Begin(block, "find", $"读不出{block.Sentence()}", stop));
+            await desk.Commit(block, desk.Begin(block, "find", $"读不出{block.Sentence()}", stop));
     }
 
     /// <summary>The months of raw packets that retention has to spare, because they hold damaged bytes.</summary>

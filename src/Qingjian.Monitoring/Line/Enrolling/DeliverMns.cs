@@ -65,7 +65,7 @@ internal sealed class DeliverMns(
             return;
         }
         (row.SentAt, row.ConversationId, row.Peer, row.Trouble) = (at, conversation, applicant.Session.Peer.ToString(), null);
-        await desk.Keep(row, desk.Happens(row, "send", $"向 {row.Peer} 下发 MN", stop));
+        await desk.Commit(row, desk.BeginChange(row, "send", $"向 {row.Peer} 下发 MN", stop));
     }
 
     private async Task<string?> Confirmation(LoggerEnrolment row, Station station, CancellationToken stop)
@@ -91,6 +91,6 @@ internal sealed class DeliverMns(
         if (row.Trouble is not (null or WrongPassword) || row.Trouble == trouble)
             return;
         row.Trouble = trouble;
-        await desk.Keep(row, desk.Happens(row, "trouble", trouble, stop));
+        await desk.Commit(row, desk.BeginChange(row, "trouble", trouble, stop));
     }
 }

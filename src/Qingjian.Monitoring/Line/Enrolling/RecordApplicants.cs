@@ -47,7 +47,7 @@ internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> de
             Peer = peer,
             AskedAt = db.Now,
         };
-        await desk.Keep(row, desk.Begin(row, "ask", $"从 {peer} 申请入网", stop));
+        await desk.Commit(row, desk.Begin(row, "ask", $"从 {peer} 申请入网", stop));
         return row;
     }
 }

@@ -31,7 +31,7 @@ internal static class EnterOutage
             Note = request.Reason.Trim(),
         };
         recounts.Ask(outage.Since, outage.EndedAt);
-        await desk.Keep(outage, desk.Begin(outage, "enter", $"登记平台中断：{outage.Times()}", stop).Because(outage.Note));
+        await desk.Commit(outage, desk.Begin(outage, "enter", $"登记平台中断：{outage.Times()}", stop).Because(outage.Note));
         return TypedResults.Ok(new Entered(id));
     }
 }

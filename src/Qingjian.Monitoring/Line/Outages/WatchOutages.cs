@@ -115,7 +115,7 @@ internal sealed class WatchOutages(
         };
         if (endedAt is not null)
             recounts.Ask(since, endedAt);
-        return desk.Keep(outage, desk.Begin(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", stop));
+        return desk.Commit(outage, desk.Begin(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", stop));
     }
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset? other) => other > one ? other.Value : one;

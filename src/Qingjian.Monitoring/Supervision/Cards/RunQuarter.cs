@@ -85,7 +85,7 @@ internal static class RunQuarter
             .ToList();
         db.RemoveRange(earlier);
         foreach (var card in found)
-            desk.Bear(
+            desk.AddNew(
                 card,
                 "run",
                 end >= today ? "预测算列入" : "测算列入",

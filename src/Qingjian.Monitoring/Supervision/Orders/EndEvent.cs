@@ -32,7 +32,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
                 if (order.Standing.Count == 0)
                     order.Ongoing = false;
                 var rest = order.Standing.Count == 0 ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
-                await desk.Keep(order, desk.Happens(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", stop));
+                await desk.Commit(order, desk.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", stop));
             }
             else
             {
@@ -62,7 +62,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
     private Task Ended(SupervisionOrder order, string title, CancellationToken stop) =>
         order.State == OrderState.Reminded
             ? desk.Take<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), stop)
-            : desk.Keep(order, desk.Happens(order, "ended", title, stop));
+            : desk.Commit(order, desk.BeginChange(order, "ended", title, stop));
 
     public async Task Hear(LinkBack fact, CancellationToken stop)
     {
@@ -73,6 +73,6 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
         order.Ongoing = false;
         order.ToAt = fact.At;
         order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == fact.SilenceId ? each with { To = fact.At } : each)];
-        await desk.Keep(order, desk.Happens(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", stop));
+        await desk.Commit(order, desk.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", stop));
     }
 }

@@ -142,7 +142,7 @@ internal sealed class IssueOrder(
         db.Orders.Add(order);
         string[] levels = ["enterprise", kind.Recipient, .. kind.CopyTo, .. trigger.CopyTo];
         await deliver.To(order, outlet, levels, stop);
-        await desk.Keep(
+        await desk.Commit(
             order,
             desk.Begin(order, "issue", $"下发{kind.Name}：{order.Title}", stop)
                 .Because(cause.Occurrence.Sentence)
@@ -177,7 +177,7 @@ internal sealed class IssueOrder(
         var title = replaced
             ? $"{(order.OfVerdicts ? "重新判定" : "情况更新")}：{cause.Occurrence.Sentence}"
             : $"再次发生（第{order.Standing.Count}次）：{cause.Occurrence.Sentence}";
-        await desk.Keep(order, desk.Happens(order, replaced ? "rejudged" : "again", title, stop));
+        await desk.Commit(order, desk.BeginChange(order, replaced ? "rejudged" : "again", title, stop));
     }
 
     private SupervisionOrder Order(

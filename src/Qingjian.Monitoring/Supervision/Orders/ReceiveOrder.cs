@@ -36,7 +36,7 @@ internal static class ReceiveOrder
             (delivery.ReceivedAt, delivery.ReceivedBy) = (db.Now, caller.Name);
         if (caller.EnterpriseId is not null)
             (order.ReceivedAt, order.ReceivedBy) = (db.Now, caller.Name);
-        await desk.Keep(order, desk.Happens(order, "receive", $"{mine[0].Name}签收", stop));
+        await desk.Commit(order, desk.BeginChange(order, "receive", $"{mine[0].Name}签收", stop));
         return TypedResults.NoContent();
     }
 }

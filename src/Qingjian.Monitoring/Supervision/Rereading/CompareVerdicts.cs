@@ -57,7 +57,7 @@ internal sealed class CompareVerdicts(
             await write.Write(await judge.Judge(wanted, stop), row.Cause, [], stop);
             db.Remove(row);
             if (await ChangeOf(row, stop) is { } change)
-                await desk.Keep(
+                await desk.Commit(
                     change,
                     desk.Begin(change, "find", $"{row.Cause}：{change.Summary}", stop)
                         .Keep(

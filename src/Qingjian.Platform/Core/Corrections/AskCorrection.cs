@@ -132,7 +132,7 @@ internal sealed class AskCorrection(
             .Because(run.Reason);
         if (!waits)
             Note(correction, tried, work);
-        await desk.Keep(correction, work);
+        await desk.Commit(correction, work);
         return new(correction.Id, correction.State);
     }
 

@@ -46,7 +46,7 @@ public sealed class Correcting<T>
     {
         (this.run, Thing, first) = (run, thing, run.Parts.Count == 0);
         desk = run.Services.GetRequiredService<Desk<T>>();
-        Work = desk.Happens(thing, "correction", "更正", run.Stop).Because(run.Reason);
+        Work = desk.BeginChange(thing, "correction", "更正", run.Stop).Because(run.Reason);
         var entry = desk.Db.Entry(thing);
         before = entry.Properties.ToDictionary(each => each.Metadata.Name, each => each.CurrentValue);
         // Its version moves in any case: whoever has the old page open is told.

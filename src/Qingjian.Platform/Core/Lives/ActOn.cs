@@ -149,7 +149,7 @@ public sealed class Work
         return this;
     }
 
-    /// <summary>Adds a detail to the evidence entry of the step, e.g. the decided amount. Unlike <see cref="Desk{T}.Keep"/> it does not commit.</summary>
+    /// <summary>Adds a detail to the evidence entry of the step, e.g. the decided amount. Unlike <see cref="Desk{T}.Commit"/> it does not commit.</summary>
     public Work Keep(object detail)
     {
         Detail = detail;
@@ -238,7 +238,7 @@ public sealed class Work
     public Work Begins<TOther>(TOther other, string name, string title, object? detail = null)
         where TOther : class, ILiving
     {
-        Topics.UnionWith(services.GetRequiredService<Desk<TOther>>().Bear(other, name, title, detail, Act.Reason));
+        Topics.UnionWith(services.GetRequiredService<Desk<TOther>>().AddNew(other, name, title, detail, Act.Reason));
         born.Add(other);
         return this;
     }

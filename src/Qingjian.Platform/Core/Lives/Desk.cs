@@ -66,7 +66,7 @@ public sealed class Desk<T>
         where TAsk : notnull => (await Carry(life.Row(typeof(TAct), thing), thing, null, ask, stop)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
-    public async Task<Refusal?> Shut<TAct>(T thing, CancellationToken stop) =>
+    public async Task<Refusal?> StateRefusal<TAct>(T thing, CancellationToken stop) =>
         life.Row(typeof(TAct), thing) is var row && row.Opens(thing) ? null : await Closed(row, thing, stop);
 
     /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
@@ -101,7 +101,7 @@ public sealed class Desk<T>
                 await db.Forget();
                 return false;
             }
-            await Keep(thing, Happens(thing, name, line, stop));
+            await Commit(thing, BeginChange(thing, name, line, stop));
             return true;
         });
 
@@ -126,7 +126,7 @@ public sealed class Desk<T>
         return done;
     }
 
-    /// <summary>Starts the creation of an entity with the first line of its time line. <see cref="Keep"/> commits it.</summary>
+    /// <summary>Starts the creation of an entity with the first line of its time line. <see cref="Commit"/> commits it.</summary>
     /// <param name="thing">The thing; added to the context when it is not yet.</param>
     /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
@@ -139,17 +139,17 @@ public sealed class Desk<T>
         return WorkOn(thing, name, title, stop);
     }
 
-    /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Keep"/> commits it.</summary>
-    public Work Happens(T thing, string name, string title, CancellationToken stop) => WorkOn(thing, name, title, stop);
+    /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
+    public Work BeginChange(T thing, string name, string title, CancellationToken stop) => WorkOn(thing, name, title, stop);
 
-    /// <summary>Commits what <see cref="Begin"/> or <see cref="Happens"/> started.</summary>
-    public async Task Keep(T thing, Work work)
+    /// <summary>Commits what <see cref="Begin"/> or <see cref="BeginChange"/> started.</summary>
+    public async Task Commit(T thing, Work work)
     {
         ArgumentNullException.ThrowIfNull(work);
         var state = life.StateOf(thing);
         work.Say(work.Act.Title + db.Context.TakeSkipped());
         Note(thing, work, db.Entry(thing).State == EntityState.Added ? null : state, state);
-        await Commit(work);
+        await Save(work);
     }
 
     /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
@@ -293,7 +293,7 @@ public sealed class Desk<T>
         return null;
     }
 
-    /// <summary>Writes the line of a change that <see cref="Happens"/> started, as part of another's act.</summary>
+    /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
     internal void Beside(Work with, T thing, Work work)
     {
         Note(thing, work, life.StateOf(thing), life.StateOf(thing));
@@ -314,7 +314,7 @@ public sealed class Desk<T>
     /// <param name="detail">What else its evidence entry is to keep.</param>
     /// <param name="reason">Why.</param>
     /// <returns>Topics of live signals to raise after the commit.</returns>
-    public IReadOnlySet<string> Bear(T thing, string name, string title, object? detail = null, string? reason = null)
+    public IReadOnlySet<string> AddNew(T thing, string name, string title, object? detail = null, string? reason = null)
     {
         if (db.Entry(thing).State == EntityState.Detached)
             db.Add(thing);
@@ -335,7 +335,7 @@ public sealed class Desk<T>
                 await trail.Refused(work.Act, why.Message, stop);
             return (work, why);
         }
-        await Commit(work);
+        await Save(work);
         return (work, null);
     }
 
@@ -403,7 +403,7 @@ public sealed class Desk<T>
         db.Note(work.Act, from, to, work.Sha256, work.Path, work.Detail, line, declared: true);
     }
 
-    private async Task Commit(Work work)
+    private async Task Save(Work work)
     {
         await db.Commit(work.Act, work.Stop);
         live.RaiseFor(db, work.Topics);

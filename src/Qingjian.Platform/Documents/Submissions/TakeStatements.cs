@@ -120,7 +120,7 @@ internal static class TakeStatements
             DueAt = await db.Set<TurnRow>().Where(row => row.ObjectId == about && row.Box == InboxBox.Todo).MinAsync(row => row.DueAt, stop),
         };
         var desk = http.RequestServices.GetRequiredService<Desk<Submission>>();
-        await desk.Keep(submission, desk.Begin(submission, "fill", "填报", stop));
+        await desk.Commit(submission, desk.Begin(submission, "fill", "填报", stop));
         return TypedResults.Json(new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"), Json(http), statusCode: StatusCodes.Status202Accepted);
     }
 

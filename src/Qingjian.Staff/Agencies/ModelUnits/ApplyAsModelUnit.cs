@@ -56,7 +56,7 @@ internal static class ApplyAsModelUnit
         };
         try
         {
-            await desk.Keep(review, desk.Begin(review, "apply", $"申报，自评{review.OwnPoints}分", stop).Keep(new { Sheet = sheet.Sha256, marks }));
+            await desk.Commit(review, desk.Begin(review, "apply", $"申报，自评{review.OwnPoints}分", stop).Keep(new { Sheet = sheet.Sha256, marks }));
         }
         catch (DbUpdateException)
         {

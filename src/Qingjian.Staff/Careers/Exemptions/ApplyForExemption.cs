@@ -29,7 +29,7 @@ internal static class ApplyForExemption
             Diligence = Typed.Text(request.Diligence),
             AppliedAt = db.Now,
         };
-        await desk.Keep(exemption, desk.Begin(exemption, "apply", "申请", stop));
+        await desk.Commit(exemption, desk.Begin(exemption, "apply", "申请", stop));
         return TypedResults.Ok(new Applied(exemption.Id));
     }
 }

@@ -48,7 +48,7 @@ internal static class PairOfficers
             BegunAt = db.Now,
             DueAt = BeijingTime.EndOf(request.Until),
         };
-        await desk.Keep(pair, desk.Begin(pair, "pair", $"结对，目标{pair.Goals.Count}项", stop));
+        await desk.Commit(pair, desk.Begin(pair, "pair", $"结对，目标{pair.Goals.Count}项", stop));
         return TypedResults.Ok(new Paired(pair.Id));
     }
 }

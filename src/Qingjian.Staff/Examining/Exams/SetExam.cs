@@ -69,7 +69,7 @@ internal static class SetExam
             ClosesAt = request.ClosesAt,
             SetById = db.Caller.PersonId,
         };
-        await desk.Keep(
+        await desk.Commit(
             exam,
             desk.Begin(exam, "set", "发布考试", stop)
                 .Keep(

@@ -53,7 +53,7 @@ internal static class BeginSitting
         };
         try
         {
-            await desk.Keep(sitting, desk.Begin(sitting, "begin", "开始答题", stop).Quietly());
+            await desk.Commit(sitting, desk.Begin(sitting, "begin", "开始答题", stop).Quietly());
             return TypedResults.Ok(new Begun(sitting.Id));
         }
         catch (DbUpdateException)

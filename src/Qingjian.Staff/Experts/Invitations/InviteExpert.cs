@@ -72,7 +72,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             InvitedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.Until),
         };
-        await desk.Keep(invitation, desk.Begin(invitation, "invite", $"邀请专家{expert.Name}", stop));
+        await desk.Commit(invitation, desk.Begin(invitation, "invite", $"邀请专家{expert.Name}", stop));
         return TypedResults.Ok(new Invited(invitation.Id));
     }
 

@@ -79,7 +79,7 @@ internal static class BookBase
         };
         // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.
         db.Entry(site).Property(each => each.Seats).IsModified = true;
-        await desk.Keep(booking, desk.Begin(booking, "book", $"{unit}预约{request.People}人", stop));
+        await desk.Commit(booking, desk.Begin(booking, "book", $"{unit}预约{request.People}人", stop));
         return TypedResults.Ok(new Booked(booking.Id));
     }
 }

@@ -39,7 +39,7 @@ internal static class OpenBase
             Seats = request.Seats,
             About = Typed.Text(request.About),
         };
-        await desk.Keep(site, desk.Begin(site, "open", "登记基地", stop));
+        await desk.Commit(site, desk.Begin(site, "open", "登记基地", stop));
         return TypedResults.Ok(new Opened(site.Id));
     }
 }

@@ -58,7 +58,7 @@ internal static class BeginRun
         };
         try
         {
-            await desk.Keep(run, desk.Begin(run, "begin", "开始实训", stop));
+            await desk.Commit(run, desk.Begin(run, "begin", "开始实训", stop));
             return TypedResults.Ok(new Begun(run.Id));
         }
         catch (DbUpdateException)

@@ -36,7 +36,7 @@ internal static class BeginScene
         };
         if ((AskedFields.Fault(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, stop)) is { } fault)
             return fault.ToProblem();
-        await desk.Keep(scene, desk.Begin(scene, "begin", "新建场景", stop));
+        await desk.Commit(scene, desk.Begin(scene, "begin", "新建场景", stop));
         return TypedResults.Ok(new Begun(scene.Id));
     }
 }

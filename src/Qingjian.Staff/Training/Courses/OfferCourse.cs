@@ -39,7 +39,7 @@ internal static class OfferCourse
         };
         if ((AskedFields.Fault(request) ?? await form.Fill(course, request, stop)) is { } fault)
             return fault.ToProblem();
-        await desk.Keep(course, desk.Begin(course, "offer", "开设课程", stop));
+        await desk.Commit(course, desk.Begin(course, "offer", "开设课程", stop));
         return TypedResults.Ok(new Offered(course.Id));
     }
 }

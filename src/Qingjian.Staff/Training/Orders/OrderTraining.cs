@@ -53,7 +53,7 @@ internal static class OrderTraining
             OrderedByName = db.Caller.Name,
             OrderedAt = db.Now,
         };
-        await desk.Keep(order, desk.Begin(order, "order", $"点单{order.People}人", stop));
+        await desk.Commit(order, desk.Begin(order, "order", $"点单{order.People}人", stop));
         return TypedResults.Ok(new Ordered(order.Id));
     }
 }

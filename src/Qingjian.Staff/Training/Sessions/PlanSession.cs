@@ -60,7 +60,7 @@ internal static class PlanSession
         foreach (var order in orders)
             if (await work.Along<TrainingOrder, ServeOrder, TrainingSession>(order, session) is { } gone)
                 return gone.ToProblem();
-        await desk.Keep(session, work);
+        await desk.Commit(session, work);
         return TypedResults.Ok(new Planned(session.Id));
     }
 }

@@ -114,7 +114,7 @@ internal static class LaboratoryScene
                 Holder = "秦雪峰",
             };
             var desk = all.GetRequiredService<Desk<FieldSample>>();
-            await desk.Keep(bottle, desk.Begin(bottle, "test", "测试", default));
+            await desk.Commit(bottle, desk.Begin(bottle, "test", "测试", default));
             return bottle;
         });
 }

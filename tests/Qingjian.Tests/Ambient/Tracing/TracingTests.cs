@@ -241,7 +241,7 @@ public abstract class TracingTests(HostFixture host)
             };
             services.GetRequiredService<MattersDb>().Add(complaint);
             var desk = services.GetRequiredService<Desk<Complaint>>();
-            await desk.Keep(complaint, desk.Begin(complaint, "receive", "收到举报", default));
+            await desk.Commit(complaint, desk.Begin(complaint, "receive", "收到举报", default));
             return true;
         });
 }

@@ -314,7 +314,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
                     ClueId = clue,
                     ReceivedAt = CaseStory.Beijing(year, 9, day, 0),
                 };
-                await desk.Keep(complaint, desk.Begin(complaint, "receive", "测试数据", default));
+                await desk.Commit(complaint, desk.Begin(complaint, "receive", "测试数据", default));
             }
             return 0;
         });

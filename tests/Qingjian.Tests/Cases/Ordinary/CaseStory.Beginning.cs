@@ -198,7 +198,7 @@ internal sealed partial class CaseStory
             };
             matters.AddRange(found, record);
             var clues = all.GetRequiredService<Desk<Clue>>();
-            await clues.Keep(found, clues.Begin(found, "register", "测试数据", default).Begins(record, "begin", "测试数据"));
+            await clues.Commit(found, clues.Begin(found, "register", "测试数据", default).Begins(record, "begin", "测试数据"));
             return 0;
         });
         return new CaseStory

@@ -102,7 +102,7 @@ public abstract partial class ServiceAndInterviewTests
             var what = new ListProblem.What(ProblemSource.Inspection, record.Division, story.EnterpriseId, Firm, "总排口", "超标", new(2026, 9, 9));
             var made = await all.GetRequiredService<ListProblem>().Make(what with { TaskId = record.TaskId }, default);
             var desk = all.GetRequiredService<Desk<Problem>>();
-            await desk.Keep(made, desk.Begin(made, "list", "测试数据", default));
+            await desk.Commit(made, desk.Begin(made, "list", "测试数据", default));
             return made.Id;
         });
         string[] fileIds = [await MattersScene.Upload(story.Second, "复查.png", 77)];
@@ -460,7 +460,7 @@ public abstract partial class ServiceAndInterviewTests
                 Head = "",
             };
             var desk = all.GetRequiredService<Desk<Notebook>>();
-            await desk.Keep(book, desk.Begin(book, "open", "测试数据", default));
+            await desk.Commit(book, desk.Begin(book, "open", "测试数据", default));
             return book.Id;
         });
 }

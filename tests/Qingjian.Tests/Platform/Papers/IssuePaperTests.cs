@@ -87,10 +87,10 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
         {
             var check = await services.GetRequiredService<MonitoringDb>().Set<QualityCheck>().SingleAsync(each => each.OutletId == scene.OutletId);
             var desk = services.GetRequiredService<Desk<QualityCheck>>();
-            var work = desk.Happens(check, "lend", "借出仪器", default);
+            var work = desk.BeginChange(check, "lend", "借出仪器", default);
             var missing = await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", " ")]);
             (await work.Issue("SLIP", [new("借用单位", "演示水泥厂"), new("归还日期", "2026年12月1日"), new("备注", "")])).ShouldBeNull();
-            await desk.Keep(check, work);
+            await desk.Commit(check, work);
             return (missing, work.Born.OfType<Paper>().Single());
         });
 

@@ -98,7 +98,7 @@ internal static class EquipmentScene
                 Content = new RecordContent { Measurements = values },
             };
             var desk = scope.GetRequiredService<Desk<Inspection>>();
-            await desk.Keep(record, desk.Begin(record, "test", "测试", default));
+            await desk.Commit(record, desk.Begin(record, "test", "测试", default));
             return record.Id;
         });
 }

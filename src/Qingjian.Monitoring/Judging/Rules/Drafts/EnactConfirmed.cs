@@ -36,7 +36,7 @@ internal sealed class EnactConfirmed(ILawInForce law, Desk<RuleDraft> desk, Enac
             EndReason = fact.Confirmed.Reason,
         };
         var work = desk.Begin(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", stop).Because(draft.EndReason).Fixed(draft.Sha256);
-        await desk.Keep(draft, work.Keep(new { draft.Path, draft.Text }));
+        await desk.Commit(draft, work.Keep(new { draft.Path, draft.Text }));
         await enacted.Changed(CancellationToken.None);
         live.Raise("rules");
     }

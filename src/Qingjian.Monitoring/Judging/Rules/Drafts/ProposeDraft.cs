@@ -44,7 +44,7 @@ internal static class ProposeDraft
     {
         var draft = RuleDraft.Of(rule, text, reason, db);
         db.Add(draft);
-        await desk.Keep(draft, desk.Begin(draft, "propose", "起草", stop).Because(draft.Reason).Fixed(draft.Sha256).Keep(new { draft.Path, text }));
+        await desk.Commit(draft, desk.Begin(draft, "propose", "起草", stop).Because(draft.Reason).Fixed(draft.Sha256).Keep(new { draft.Path, text }));
         return new(draft.Id);
     }
 

@@ -61,9 +61,9 @@ internal sealed class RunTrials(
         else
             await Judge(trial, draft, present, drafted, stop);
         (trial.DoneAt, trial.Book) = (db.Now, present.Digest);
-        await desk.Keep(
+        await desk.Commit(
             draft,
-            desk.Happens(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", stop)
+            desk.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", stop)
                 .Fixed(draft.Sha256)
                 .Keep(
                     new

@@ -79,7 +79,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             RuleDraft.Of(book.Rules.Single(rule => rule.Path == file.Path), Encoding.UTF8.GetString(file.Bytes.Span), $"由表格“{fileName}”导入", db)
         );
         foreach (var draft in drafts)
-            desk.Bear(
+            desk.AddNew(
                 draft,
                 "propose",
                 "导入",

@@ -101,7 +101,7 @@ internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampR
             (true, false) => "制作文书，同时申请用印",
             _ => "申请用印",
         };
-        await desk.Keep(request, desk.Begin(request, "ask", line, stop).Fixed(paper.DocxSha256));
+        await desk.Commit(request, desk.Begin(request, "ask", line, stop).Fixed(paper.DocxSha256));
         return new Asked(request.Id);
     }
 }

@@ -55,7 +55,7 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
             await db.Forget();
             return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。").ToProblem();
         }
-        await desk.Keep(seal, desk.Begin(seal, "register", $"登记：{OfficialSealForm.People(seal)}", stop).Keep(OfficialSealForm.Detail(seal)));
+        await desk.Commit(seal, desk.Begin(seal, "register", $"登记：{OfficialSealForm.People(seal)}", stop).Keep(OfficialSealForm.Detail(seal)));
         return TypedResults.Ok(new Registered(seal.Id));
     }
 }

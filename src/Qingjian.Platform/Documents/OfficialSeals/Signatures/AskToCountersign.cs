@@ -74,7 +74,7 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
         if (due.Own)
             (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.Of(db, by.Id, stop) ?? []);
         var work = desk.Begin(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", stop);
-        await desk.Keep(
+        await desk.Commit(
             asked,
             work.Fixed(paper.DocxSha256)
                 .Keep(

@@ -44,7 +44,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAla
             };
             alarm.Learn(trouble);
             await tell.Add(alarm, stop);
-            await desk.Keep(alarm, desk.Begin(alarm, "raise", "发出告警", stop));
+            await desk.Commit(alarm, desk.Begin(alarm, "raise", "发出告警", stop));
         }
     }
 

@@ -198,7 +198,7 @@ public abstract class BesideTests(HostFixture host)
             foreach (
                 var (number, hour, result, unit) in new[] { ("Y1", 8, 60m, "mg/L"), ("Y2", 10, 32m, "mg/L"), ("Y3", 12, 0.05m, "g/L"), ("Y4", 14, 31m, "mg/L") }
             )
-                desk.Bear(
+                desk.AddNew(
                     new Sample
                     {
                         Id = NewId.Make(),

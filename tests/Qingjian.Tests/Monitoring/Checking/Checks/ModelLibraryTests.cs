@@ -86,7 +86,7 @@ public abstract class ModelLibraryTests(HostFixture host)
                 Content = new RecordContent(),
             };
             var desk = services.GetRequiredService<Desk<Inspection>>();
-            await desk.Keep(record, desk.Begin(record, "test", "测试", default));
+            await desk.Commit(record, desk.Begin(record, "test", "测试", default));
             return record.Id;
         });
 

@@ -83,7 +83,7 @@ public abstract class SeriesTests(HostFixture host)
             };
             db.Marks.Add(laid);
             var desk = services.GetRequiredService<Desk<Mark>>();
-            await desk.Keep(laid, desk.Begin(laid, "make", "布置标记", default));
+            await desk.Commit(laid, desk.Begin(laid, "make", "布置标记", default));
             return 0;
         });
         var mark = (await engineer.GetAsync($"/api/readings/series?kind=realtime&outlet={outlet}&codes=a21026&{period}").Done()).GetProperty("marks")[0];

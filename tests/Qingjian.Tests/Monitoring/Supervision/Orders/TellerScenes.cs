@@ -317,7 +317,7 @@ internal static class TellerScenes
         {
             services.GetRequiredService<MonitoringDb>().Marks.Add(mark);
             var desk = services.GetRequiredService<Desk<Mark>>();
-            await desk.Keep(mark, desk.Begin(mark, "make", "布置标记", default));
+            await desk.Commit(mark, desk.Begin(mark, "make", "布置标记", default));
             return true;
         });
         return mark.Id;
