@@ -16,7 +16,6 @@ using Qingjian.Cases.Redress;
 using Qingjian.Cases.Special;
 using Qingjian.Cases.Summary;
 using Qingjian.Cases.Transfers;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases;
 

@@ -4,7 +4,6 @@ using Qingjian.Exchange.Parcels;
 using Qingjian.Exchange.Receipts;
 using Qingjian.Exchange.Returns;
 using Qingjian.Platform;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Undo;
 using Qingjian.Platform.Upward;

@@ -1,8 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Overview;

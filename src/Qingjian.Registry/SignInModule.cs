@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract;

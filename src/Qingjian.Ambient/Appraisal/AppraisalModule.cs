@@ -2,7 +2,6 @@ using Qingjian.Ambient.Appraisal.Audits;
 using Qingjian.Ambient.Appraisal.Plans;
 using Qingjian.Ambient.Appraisal.Rounds;
 using Qingjian.Ambient.Appraisal.Scores;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Ambient.Appraisal;
 

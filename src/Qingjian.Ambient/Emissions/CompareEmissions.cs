@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Quality;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Emissions;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Emissions;
 
 /// <summary>The months of emissions and quality as a file, in all three groupings.</summary>

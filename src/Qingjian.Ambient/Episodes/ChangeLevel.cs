@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>From now on another level holds: the orders of the one before end, and those of the new one begin.</summary>

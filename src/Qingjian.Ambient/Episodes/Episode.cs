@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Episodes.Plan;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Ambient.Episodes;

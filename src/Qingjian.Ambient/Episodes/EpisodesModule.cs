@@ -1,6 +1,4 @@
 using Qingjian.Ambient.Episodes.Plan;
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract.Imports;

@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Forecasts;
 using Qingjian.Ambient.Forecasts.Method;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Episodes;
 

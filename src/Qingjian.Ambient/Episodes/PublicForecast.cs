@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Ambient.Episodes;

@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Episodes.Plan;
 using Qingjian.Ambient.Forecasts;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Episodes;
 

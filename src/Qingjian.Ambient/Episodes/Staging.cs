@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>What the acts on an episode share: how a level begins, which times it may have, and that no plant is under two episodes.</summary>

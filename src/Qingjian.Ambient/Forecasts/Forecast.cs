@@ -1,6 +1,5 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Forecasts;
 

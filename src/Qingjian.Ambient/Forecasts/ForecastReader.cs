@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Standards;
 

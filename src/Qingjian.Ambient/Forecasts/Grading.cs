@@ -1,7 +1,6 @@
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
 using Qingjian.Ambient.Standards;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Ambient.Forecasts;

@@ -1,6 +1,4 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Forecasts;

@@ -1,7 +1,6 @@
 using System.Linq.Expressions;
 using Qingjian.Ambient.Contract;
 using Qingjian.Ambient.Forecasts.Method;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Forecasts;
 

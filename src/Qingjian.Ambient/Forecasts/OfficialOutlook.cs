@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>The official forecasts that are in force, for pages, the screen, reminders and proposals alike.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Forecasts;
 
 /// <summary>重污染天气预警启动标准, as <c>law/pollution-warnings</c> says.</summary>

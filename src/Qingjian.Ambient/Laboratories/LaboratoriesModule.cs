@@ -1,7 +1,6 @@
 using Qingjian.Ambient.Laboratories.Records;
 using Qingjian.Ambient.Laboratories.Stations;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Registry.Contract.Imports;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>The class of each section and month as a file.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>One table of the page of ranks as a file.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Quality;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Ambient.Ranking;
 

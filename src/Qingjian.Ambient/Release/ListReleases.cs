@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Release;
 
 /// <summary>Releases, and the figures of one.</summary>

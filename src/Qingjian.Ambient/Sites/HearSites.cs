@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Sites;
 

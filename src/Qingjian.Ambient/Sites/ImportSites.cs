@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Sites;

@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Ambient.Sites;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Microsoft.Extensions.Logging;
 using Qingjian.Ambient.Contract;
 using Qingjian.Platform.Secrets;
 

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Surveys;

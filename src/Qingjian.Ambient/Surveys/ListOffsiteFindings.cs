@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>The findings of all kinds in one list, the latest first, with what the electricity meters found by themselves. Its tabs are the kinds.</summary>

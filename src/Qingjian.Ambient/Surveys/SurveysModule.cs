@@ -1,7 +1,5 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Surveys;

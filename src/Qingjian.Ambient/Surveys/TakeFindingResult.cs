@@ -1,5 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Ambient.Surveys;
 

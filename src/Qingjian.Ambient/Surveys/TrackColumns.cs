@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>What a column of an instrument's file is taken for.</summary>

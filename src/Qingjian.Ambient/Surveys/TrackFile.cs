@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>Reads the points of the table that an instrument saved. Whatever is not taken as it stands is counted and said. Pure.</summary>

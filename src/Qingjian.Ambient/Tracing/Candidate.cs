@@ -1,5 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>The hourly concentrations of an outlet, as its loggers of record sent them.</summary>

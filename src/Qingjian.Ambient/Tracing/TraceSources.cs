@@ -1,7 +1,6 @@
 using MathNet.Numerics.Statistics;
 using Qingjian.Ambient.Contract;
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 

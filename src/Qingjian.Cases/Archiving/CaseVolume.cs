@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Evidence.Bundles;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Archiving;
 

@@ -3,7 +3,6 @@ using System.Xml;
 using System.Xml.Linq;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Cases.Archiving;
 

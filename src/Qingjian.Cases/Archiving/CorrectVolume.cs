@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>What follows from a corrected description: the case says the same, and the package is out of date.</summary>

@@ -1,6 +1,3 @@
-using Microsoft.Extensions.Logging;
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>Makes the packages that were asked for, one after the other. The queue is the state of the volumes, so a restart loses nothing, and the

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Cases.Archiving;
 

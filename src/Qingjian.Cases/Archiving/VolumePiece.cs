@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Cases.Binding;
 using Qingjian.Platform.EvidenceLog;
 

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Drafting;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Platform.EvidenceLog;

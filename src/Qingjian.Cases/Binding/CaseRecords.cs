@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Monitoring.Contract;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Binding;

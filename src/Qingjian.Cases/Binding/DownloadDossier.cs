@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Audit;
 

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Cases.Catalogue;

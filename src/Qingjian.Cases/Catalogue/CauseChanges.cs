@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>One thing that two versions of a cause say differently.</summary>

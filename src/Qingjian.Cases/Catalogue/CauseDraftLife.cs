@@ -1,5 +1,4 @@
 using Qingjian.Matters.Handbook;
-using Qingjian.Monitoring.Contract;
 using static Qingjian.Cases.Catalogue.CauseDraftState;
 using static Qingjian.Platform.Lives.Way;
 

@@ -1,6 +1,4 @@
-using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;

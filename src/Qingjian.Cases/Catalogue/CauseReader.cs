@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Cases.Catalogue;

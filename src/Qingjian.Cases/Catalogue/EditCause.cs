@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>What the form of a draft asks while somebody types. An unfinished cause is saved too; its faults only keep it from being sent.</summary>

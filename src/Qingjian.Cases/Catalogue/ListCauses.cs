@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>案由库: every cause, and those that are still being written.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Catalogue;
 
 /// <summary>The page of one cause: one of its versions, held against the texts.</summary>

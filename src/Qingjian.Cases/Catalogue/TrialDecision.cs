@@ -1,7 +1,6 @@
 using Qingjian.Cases.Guide;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Handbook;
 

@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Redress;
 using Qingjian.Cases.Summary;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Corrections;
 

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Corrections;
 

@@ -1,9 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Transfers;
 using Qingjian.Cases.Transfers.Demands;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Corrections;
 

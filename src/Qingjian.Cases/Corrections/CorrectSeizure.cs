@@ -1,9 +1,7 @@
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Corrections;
 

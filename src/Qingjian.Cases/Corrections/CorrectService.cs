@@ -4,9 +4,7 @@ using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.OfficialSeals;
 
 namespace Qingjian.Cases.Corrections;

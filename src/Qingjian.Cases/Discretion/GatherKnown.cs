@@ -1,10 +1,8 @@
 using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Past;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Cases.Discretion;
 

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Cases.Discretion;
 
 /// <summary>The greatest day of waste water, or hour of flue gas. Hours that are missing or marked add nothing, so it errs in favour of the party.</summary>

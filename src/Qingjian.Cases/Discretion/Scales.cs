@@ -1,7 +1,6 @@
 using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Discretion;
 

@@ -3,7 +3,6 @@ using Qingjian.Cases.Discretion.Lists;
 using Qingjian.Cases.Discretion.Sheets;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Guide;
 using static Qingjian.Platform.Lives.Way;
 

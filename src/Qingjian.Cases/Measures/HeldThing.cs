@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary.Approving;
 
 namespace Qingjian.Cases.Measures;

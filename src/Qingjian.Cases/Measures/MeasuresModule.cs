@@ -6,7 +6,6 @@ using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Corrections;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Measures;

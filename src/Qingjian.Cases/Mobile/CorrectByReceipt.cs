@@ -1,7 +1,6 @@
 using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Summary;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Mobile;
 

@@ -4,7 +4,6 @@ using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Cases.Summary;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Mobile;
 

@@ -2,7 +2,6 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Cases.Summary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Mobile;

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Facts;
 using static Qingjian.Cases.Mobile.PhoneServiceState;
 
 namespace Qingjian.Cases.Mobile;

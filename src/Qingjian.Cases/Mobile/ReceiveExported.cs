@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Microsoft.AspNetCore.Http.Json;
 using Qingjian.Cases.Ordinary.SiteOrders;
 using Qingjian.Matters.Mobile.Notebooks;

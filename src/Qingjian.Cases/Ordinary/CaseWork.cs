@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Tasks;

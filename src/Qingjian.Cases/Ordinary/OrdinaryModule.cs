@@ -15,7 +15,6 @@ using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.OfficialSeals;

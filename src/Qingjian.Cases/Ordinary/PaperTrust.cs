@@ -1,6 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Keeps papers from resting on rules written from memory, which the legal desk must first confirm, once; and from naming no duty that was

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;

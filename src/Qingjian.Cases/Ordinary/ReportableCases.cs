@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Platform.Upward;
 
 namespace Qingjian.Cases.Ordinary;

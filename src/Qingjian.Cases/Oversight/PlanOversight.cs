@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Evidence.Draws;
 using Qingjian.Platform.Secrets;

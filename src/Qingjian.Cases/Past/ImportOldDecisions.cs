@@ -1,10 +1,7 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Past;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Past;

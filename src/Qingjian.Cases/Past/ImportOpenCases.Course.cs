@@ -1,7 +1,5 @@
 using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Past;

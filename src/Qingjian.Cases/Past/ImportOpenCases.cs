@@ -1,10 +1,8 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Past;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Past;

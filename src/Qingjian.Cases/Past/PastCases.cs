@@ -3,11 +3,9 @@ using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Past;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Past;

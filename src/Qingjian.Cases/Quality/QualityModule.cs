@@ -3,9 +3,7 @@ using Qingjian.Cases.Quality.Checks;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Quality;
 

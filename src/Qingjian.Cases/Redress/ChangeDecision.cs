@@ -2,7 +2,6 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Redress;
 

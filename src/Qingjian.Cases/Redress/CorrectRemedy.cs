@@ -1,7 +1,5 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Redress;
 

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Ordinary.CaseState;
 using static Qingjian.Cases.Redress.RemedyState;
 using static Qingjian.Platform.Lives.Way;

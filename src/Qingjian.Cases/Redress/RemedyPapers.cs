@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Judgement;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

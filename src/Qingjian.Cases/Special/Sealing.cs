@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.OfficialSeals;
 
 namespace Qingjian.Cases.Special;

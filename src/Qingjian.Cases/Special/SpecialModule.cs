@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 using static Qingjian.Cases.Special.SpecialState;
 using static Qingjian.Platform.Lives.Way;

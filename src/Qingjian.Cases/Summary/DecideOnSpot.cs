@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Handbook;
 using Qingjian.Matters.Inquiry.Clues;

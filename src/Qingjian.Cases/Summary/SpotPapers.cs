@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

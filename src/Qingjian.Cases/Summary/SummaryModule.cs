@@ -5,7 +5,6 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Serving;
 using Qingjian.Cases.Redress;
-using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Summary.SpotState;
 using static Qingjian.Platform.Lives.Way;
 

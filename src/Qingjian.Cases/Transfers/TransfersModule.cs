@@ -9,7 +9,6 @@ using Qingjian.Cases.Transfers.Demands;
 using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Cases.Transfers.Referrals;
-using Qingjian.Platform.Corrections;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Transfers;

@@ -1,5 +1,4 @@
 using Qingjian.Exchange.Forms;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Exchange.Batches;
 

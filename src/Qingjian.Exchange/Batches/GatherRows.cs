@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Exchange.Forms;
 using Qingjian.Exchange.Returns;
 

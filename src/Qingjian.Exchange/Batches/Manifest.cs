@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Qingjian.Exchange.Batches;
 
 /// <summary>One file of a parcel.</summary>

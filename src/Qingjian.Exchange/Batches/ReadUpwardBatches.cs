@@ -1,5 +1,4 @@
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Exchange.Batches;
 

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Exchange.Changes;
 
 /// <summary>Periods of the reader's outlets that were imported from files, or changed by one.</summary>

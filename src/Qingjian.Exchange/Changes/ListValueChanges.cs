@@ -1,5 +1,4 @@
 using Qingjian.Exchange.Series;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Exchange.Changes;
 

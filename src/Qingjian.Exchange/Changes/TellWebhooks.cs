@@ -1,6 +1,4 @@
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Exchange.Changes;
 

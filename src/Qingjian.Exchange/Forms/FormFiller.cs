@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Upward;
 
 namespace Qingjian.Exchange.Forms;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Exchange.Forms;
 
 /// <summary>The forms that the caller can report in, and each as a table to begin another from.</summary>

@@ -1,7 +1,5 @@
 using System.IO.Compression;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Exchange.Packages;
 

@@ -1,5 +1,4 @@
 using Qingjian.Exchange.Batches;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Exchange.Parcels;

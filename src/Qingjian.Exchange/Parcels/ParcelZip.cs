@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Text.Json;
 using Qingjian.Exchange.Batches;
 using Qingjian.Platform.EvidenceLog;
 

@@ -1,7 +1,5 @@
-using System.Text.Json;
 using Qingjian.Exchange.Receipts;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Exchange.Parcels;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Exchange.Batches;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.EvidenceLog;

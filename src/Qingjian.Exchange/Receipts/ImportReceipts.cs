@@ -1,7 +1,5 @@
-using System.Text.RegularExpressions;
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Contract.Imports;
 

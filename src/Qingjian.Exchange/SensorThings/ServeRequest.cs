@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Exchange.SensorThings.Answering;
 using Qingjian.Exchange.SensorThings.Asking;
 using Qingjian.Exchange.SensorThings.Model;

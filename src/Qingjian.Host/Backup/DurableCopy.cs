@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Host.Backup;
 
 /// <summary>Files copied so that they are on the disk, readable by the same people.</summary>

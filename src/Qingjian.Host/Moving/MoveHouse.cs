@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
 using Npgsql;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup;

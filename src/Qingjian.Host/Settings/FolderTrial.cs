@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Microsoft.Extensions.Hosting.Systemd;
 using Qingjian.Host.Backup.Library;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Security.Cryptography;
 using Qingjian.Platform;
 
 namespace Qingjian.Host.Telemetry;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>Answers as XLSX: a sheet for each with its words, all its rows, and its chart beside them.</summary>

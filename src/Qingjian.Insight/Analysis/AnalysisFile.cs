@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Insight.Analysis;
 
 /// <summary>The kinds of file that answers are put out as.</summary>

@@ -1,6 +1,4 @@
-using System.Security.Cryptography;
 using Qingjian.Insight.Disclosure;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Announcements;

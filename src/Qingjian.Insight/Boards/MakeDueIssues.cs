@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Logging;
-
 namespace Qingjian.Insight.Boards;
 
 /// <summary>Makes the next issue of each schedule that is due, in the name of its owner. Missed periods follow one with each run.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Insight.Counting;
 

@@ -1,5 +1,4 @@
 using Qingjian.Insight.Disclosure;
-using Qingjian.Judgement;
 
 namespace Qingjian.Insight.Credit;
 

@@ -1,7 +1,5 @@
 using Qingjian.Insight.Disclosure;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Upward;
 
 namespace Qingjian.Insight.Credit;

@@ -1,6 +1,5 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Insight.Credit;
 

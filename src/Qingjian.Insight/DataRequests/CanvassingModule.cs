@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Insight.DataRequests;

@@ -1,5 +1,4 @@
 using Qingjian.Insight.Analysis;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Insight.DataRequests;
 

@@ -1,6 +1,4 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Insight.Disclosure;
 

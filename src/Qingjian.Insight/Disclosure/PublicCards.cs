@@ -1,6 +1,3 @@
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>A unit on the public list of yellow and red cards. Has no area, so that everybody may read it.</summary>

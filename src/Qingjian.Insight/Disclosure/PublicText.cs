@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Matters.Contract;
 using Qingjian.Platform.Masking;
 

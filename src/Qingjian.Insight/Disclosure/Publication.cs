@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>公开: the masked text of one decision on its way to the public site. The published copy is a row of its own.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>The deadlines of a publication that rest on the working calendar.</summary>

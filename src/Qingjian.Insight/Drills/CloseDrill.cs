@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Qingjian.Insight.Drills;
 
 /// <summary>Freezes the ranks and names the honours. Equals share an honour; without points there is none.</summary>

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 using static Qingjian.Insight.Drills.DrillState;

@@ -1,5 +1,4 @@
 using Qingjian.Insight.Evaluation;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Insight.Drills;

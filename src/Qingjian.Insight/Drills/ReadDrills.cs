@@ -1,5 +1,4 @@
 using Qingjian.Insight.Counting;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Insight.Drills;
 

@@ -1,6 +1,5 @@
 using Qingjian.Insight.Evaluation.Concluding;
 using Qingjian.Insight.Evaluation.Improving;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Insight.Evaluation;
 

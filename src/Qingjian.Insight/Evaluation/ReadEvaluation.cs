@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Insight.Evaluation;
 
 /// <summary>效能评估 as the records stand now.</summary>

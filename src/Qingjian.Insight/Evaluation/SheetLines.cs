@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Insight.Evaluation;
 
 /// <summary>An evaluation as one table, a number a line.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Insight.Indicators;
 
 /// <summary>规划指标 for the page, and the same as one table.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Insight.Disclosure;
-using Qingjian.Judgement;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Insight.Letters;
 

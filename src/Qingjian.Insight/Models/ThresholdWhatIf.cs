@@ -1,7 +1,5 @@
 using Qingjian.Insight.Evaluation;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Insight.Models;
 

@@ -1,8 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Insight.Models;
 

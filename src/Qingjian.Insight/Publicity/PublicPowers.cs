@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Publicity;

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>审批通过: the report is fixed as DOCX, its digest in the evidence log. Nobody approves his own.</summary>

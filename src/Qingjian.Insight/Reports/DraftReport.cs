@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>Counts a period and writes the first words of its report.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>Data come late: a draft that no person has touched follows them.</summary>

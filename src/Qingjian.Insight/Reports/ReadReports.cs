@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>报告: the list, one report with its figures, and its DOCX.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Insight.Analysis;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Insight.Reports;
 

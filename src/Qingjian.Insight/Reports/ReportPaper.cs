@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>A report as a paper: the words as edited, the tables and charts as counted.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Reports;
 
 /// <summary>The first words of a report, from its figures alone. A person edits them before it is approved.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Insight.Disclosure;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Insight.Sources;
 

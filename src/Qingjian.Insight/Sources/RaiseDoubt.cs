@@ -1,6 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Sources;
 
 /// <summary>这个数据有误: anybody may say so, without a name, and learns the answer by the number he gets.</summary>

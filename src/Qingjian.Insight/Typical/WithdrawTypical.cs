@@ -1,5 +1,4 @@
 using Qingjian.Insight.Disclosure;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Insight.Typical;
 

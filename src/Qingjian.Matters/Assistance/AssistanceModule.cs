@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Matters.Assistance;
 
 /// <summary>Evidence that another bureau obtains.</summary>

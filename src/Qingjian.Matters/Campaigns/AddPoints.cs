@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>添加点位: enterprises that bear a label, places pasted from a table, and whatever is registered around points that are there.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Matters.Campaigns;

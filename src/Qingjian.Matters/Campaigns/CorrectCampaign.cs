@@ -1,5 +1,4 @@
 using Qingjian.Matters.Rectification;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Campaigns;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>An enterprise whose two files stood in one campaign is visited once: a point that was worked on stays, else the first.</summary>

@@ -1,7 +1,6 @@
 using Qingjian.Matters.Command.Board;
 using Qingjian.Matters.Command.Screen;
 using Qingjian.Matters.Command.Sessions;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Command;
 

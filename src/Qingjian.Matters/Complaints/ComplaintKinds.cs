@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>The kinds of complaint: their elements, as the ministry's reports on 12369 count them, and the words by which hotlines name them.</summary>

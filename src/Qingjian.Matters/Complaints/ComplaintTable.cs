@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>信访举报月报: the complaints that came in a period and what has become of them by now, by county, kind and channel.</summary>

@@ -4,7 +4,6 @@ using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Monitoring;
 using Qingjian.Platform.Assistant;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;

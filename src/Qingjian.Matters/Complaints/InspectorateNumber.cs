@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>The number under which the central inspectorate (中央生态环境保护督察) takes a complaint: D3SX202505280018 is a call (D) or a letter (X),

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Matters.Forms;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Rectification;
 

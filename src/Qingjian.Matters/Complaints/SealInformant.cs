@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Secrets;

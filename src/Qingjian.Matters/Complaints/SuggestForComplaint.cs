@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Assistant;
 using Qingjian.Platform.Masking;
 

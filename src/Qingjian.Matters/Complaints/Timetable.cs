@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>Counts the steps of a complaint back from its last day, in working days.</summary>

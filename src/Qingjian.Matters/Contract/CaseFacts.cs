@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Contract;
 
 /// <summary>A decision was signed (决定书), penalty or not. Its text is asked for with <see cref="IDecisions"/>.</summary>

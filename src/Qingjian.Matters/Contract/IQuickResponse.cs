@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Contract;
 
 /// <summary>快速响应: how a room above sends officers to a source that it suspects. It acts and reads as the caller of the present scope.</summary>

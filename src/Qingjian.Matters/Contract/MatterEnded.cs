@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Contract;
 
 /// <summary>What came of a supervision order is settled: its clue was rejected, or its case is over.</summary>

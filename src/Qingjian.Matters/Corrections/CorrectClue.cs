@@ -3,7 +3,6 @@ using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Corrections;
 

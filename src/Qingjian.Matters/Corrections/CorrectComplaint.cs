@@ -1,8 +1,6 @@
-using System.Text.Json;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Matters.Corrections;

@@ -1,6 +1,5 @@
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Corrections;
 

@@ -1,7 +1,6 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Masking;
 
 namespace Qingjian.Matters.Corrections;

@@ -2,7 +2,6 @@ using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Rectification;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Corrections;
 

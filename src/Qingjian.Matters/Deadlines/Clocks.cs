@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Deadlines;
 
 /// <summary>Starts, pauses, extends, ends and recomputes statutory clocks. The arithmetic is the engine's; here is only what happened when.</summary>

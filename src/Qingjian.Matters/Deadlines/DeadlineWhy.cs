@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Deadlines;
 
 /// <summary>The working behind a deadline, as the pages open it: rules, inputs, arithmetic line by line.</summary>

@@ -1,8 +1,6 @@
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Deadlines.Calendar;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Matters;
 

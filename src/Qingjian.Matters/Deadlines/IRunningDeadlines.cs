@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Deadlines;
 
 /// <summary>A kind of thing with deadlines of the law that run.</summary>

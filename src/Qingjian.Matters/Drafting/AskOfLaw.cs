@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Drafting.Checking;
 using Qingjian.Matters.Handbook;
 using Qingjian.Platform.Assistant;

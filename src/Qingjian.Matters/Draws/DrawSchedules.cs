@@ -1,5 +1,4 @@
 using Qingjian.Evidence.Draws;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Draws;

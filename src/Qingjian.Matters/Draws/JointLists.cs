@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Evidence.Draws;
 
 namespace Qingjian.Matters.Draws;

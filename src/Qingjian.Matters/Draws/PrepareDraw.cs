@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Evidence.Draws;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Secrets;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Matters.Duties;
 
 /// <summary>责任清单: who leads what, by when, and who is late.</summary>

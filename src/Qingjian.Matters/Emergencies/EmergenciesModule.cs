@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Matters.Emergencies;

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Matters.Emergencies;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Emergencies;
 
 /// <summary>应急监测方案 against what came. A frequency cuts the time into equal stretches, and each wants one sample, whenever within it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>起草: a draft begins empty, or as a copy of any checklist that the caller may read.</summary>

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>What the import and the editor share: how a form becomes a draft, and what a draft still lacks.</summary>

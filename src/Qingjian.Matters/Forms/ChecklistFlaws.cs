@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Forms.XlsForms;
 
 namespace Qingjian.Matters.Forms;

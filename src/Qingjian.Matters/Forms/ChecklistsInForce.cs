@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>Which checklist holds where: a bureau's own before the shipped one.</summary>

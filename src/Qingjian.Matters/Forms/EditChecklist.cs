@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>修改: its author saves the draft, finished or not.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>What officers ask: checklists and question banks.</summary>

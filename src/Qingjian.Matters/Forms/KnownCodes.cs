@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>The causes, factors and industries that a checklist may name on a day.</summary>

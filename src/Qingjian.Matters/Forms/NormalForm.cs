@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 /// <summary>Of the ways to write one form, the one that is stored: so a form is the same whether it was typed on the page or read from its workbook.</summary>

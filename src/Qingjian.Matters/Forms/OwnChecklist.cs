@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms;
 
 internal enum ChecklistState

@@ -1,6 +1,4 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Forms.XlsForms;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Matters.Forms;
 

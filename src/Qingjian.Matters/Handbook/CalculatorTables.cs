@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>Where the figures of a calculator come from.</summary>

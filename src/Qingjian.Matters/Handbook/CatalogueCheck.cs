@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>The whole catalogue of causes, held against the texts at hand.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>How something that a cause says stands against the text.</summary>

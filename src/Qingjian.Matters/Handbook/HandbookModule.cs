@@ -1,12 +1,7 @@
 using System.Runtime.CompilerServices;
-using System.Security.Cryptography;
-using System.Text.Json;
 using Microsoft.AspNetCore.Mvc;
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook.Loading;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Matters.Handbook;

@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>款 with its 项.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>The words of a citation, for a form that shows the article beside what is entered.</summary>

@@ -1,7 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>Finds articles by their number, by their words, and by what officers call the causes that cite them.</summary>

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook.Loading;
 using Qingjian.Platform.Guide;
 

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>The words of the law: the excerpts that come with the program and the texts that the bureau loaded, by name and day.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Handbook;
 
 /// <summary>An amount or a range as an article writes it.</summary>

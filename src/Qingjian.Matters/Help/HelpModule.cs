@@ -1,8 +1,6 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Lessons;
 using Qingjian.Matters.Help.Requests;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Matters.Help;

@@ -11,11 +11,8 @@ using Qingjian.Matters.Inquiry.Outreach;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Inquiry.ThirdParties;
 using Qingjian.Monitoring;
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Upward;
 

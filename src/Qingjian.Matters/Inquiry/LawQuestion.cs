@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry;
 
 /// <summary>A question as the law files of steps and matters write it; the fields are those of a checklist.</summary>

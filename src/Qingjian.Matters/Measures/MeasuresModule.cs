@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Matters.Measures;
 
 /// <summary>联动措施 of other authorities: power, water or credit cut off, with their papers.</summary>

@@ -4,10 +4,8 @@ using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Packs;
 using Qingjian.Matters.Mobile.Phones;
 using Qingjian.Matters.Mobile.Sightings;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Matters.Mobile;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Microsoft.Extensions.Logging;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Platform.Masking;

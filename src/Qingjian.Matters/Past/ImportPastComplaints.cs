@@ -1,7 +1,6 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Platform.Masking;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Past;

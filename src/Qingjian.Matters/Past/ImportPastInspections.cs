@@ -1,7 +1,6 @@
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Past;

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Rectification;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Past;

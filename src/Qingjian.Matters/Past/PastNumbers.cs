@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Past;
 
 /// <summary>Numbers that were given before this program: how they are compared, and how its own series go on above them.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Holds permit reports against the totals of automatic monitoring. Nothing is stored, so late data and corrections count at once.</summary>

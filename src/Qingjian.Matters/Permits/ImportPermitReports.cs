@@ -1,4 +1,3 @@
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Permits;

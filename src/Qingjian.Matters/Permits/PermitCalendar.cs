@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>The urgent states come first.</summary>

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Makes one short key of several texts. As the id of a row, it keeps two writers from adding the same thing twice.</summary>

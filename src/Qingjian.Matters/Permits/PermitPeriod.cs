@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>A month, quarter, half year or year of the calendar. It is stored by its name.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Reads a line of a report, the same way for the form and the import.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Gives the cement works of the demo city a year of reports, made of what their stacks usually emit. The first works misplaces the decimal point

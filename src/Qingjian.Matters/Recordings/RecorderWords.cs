@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Recordings;
 
 /// <summary>What a recorder says of start and device, within a file or in its name. Pure.</summary>

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Matters.Recordings;
 
 /// <summary>A recorder's file comes in parts, in any order and over any number of sessions. Its SHA-256 names the upload.</summary>

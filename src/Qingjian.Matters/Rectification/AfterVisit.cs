@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Rectification;

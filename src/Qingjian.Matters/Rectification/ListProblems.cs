@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Matters.Rectification;
 
 internal static class ListProblems

@@ -1,6 +1,5 @@
 using Qingjian.Matters.Corrections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Matters.Rectification;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>Proposes the next step for overdue problems, and begins the 回头看 that are due. It issues no paper.</summary>

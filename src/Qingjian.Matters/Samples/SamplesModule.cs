@@ -1,7 +1,6 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Samples;
 

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Matters.Targeting;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Targeting;

@@ -1,6 +1,5 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Matters.Targeting;
 

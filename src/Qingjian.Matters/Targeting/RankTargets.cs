@@ -1,6 +1,5 @@
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Matters.Targeting;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Inquiry.Tasks;
 

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using static Qingjian.Matters.Targeting.TargetListState;
 using static Qingjian.Platform.Lives.Way;

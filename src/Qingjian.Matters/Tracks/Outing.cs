@@ -1,5 +1,4 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Audit;
 
 namespace Qingjian.Matters.Tracks;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Matters.Tracks;

@@ -2,7 +2,6 @@ using Qingjian.Monitoring.Checking.AlarmConditions;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Platform;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Monitoring;

@@ -3,7 +3,6 @@ using Qingjian.Monitoring.Checking.Checks.Trends;
 using Qingjian.Monitoring.Checking.Feedback;
 using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Morning;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Settings;

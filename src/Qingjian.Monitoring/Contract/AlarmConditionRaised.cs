@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>An alarm condition of the bureau (报警条件) was raised, stepped up or raised again for an outlet. It is no verdict and nobody has to answer

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>The checks of data found so much at one outlet that a person of enforcement should look (异常综合得分达到提示值). A clue, never a violation.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Monitoring.Contract;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>Electricity shows what a person should look into: treatment off while production ran, or production during an ordered stop or limit.</summary>

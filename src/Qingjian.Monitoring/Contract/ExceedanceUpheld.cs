@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>An officer upheld the exceedance of a supervision order after reading the enterprise's answer (督办核实为超标).</summary>

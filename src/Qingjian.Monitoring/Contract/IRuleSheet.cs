@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Contract;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>A law file was written in a form of another module, and a second person confirmed it there. It is to hold from now on.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>A mark that had taken effect no longer does: withdrawn, refused on review, or changed. The hours it covered are judged anew.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>A supervision order was accepted, upheld or withdrawn.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>A supervision order stayed unanswered beyond its last level of escalation (督办逾期未反馈).</summary>

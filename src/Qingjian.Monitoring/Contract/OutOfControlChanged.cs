@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>Periods out of control of an outlet came out otherwise, because a record of a check took effect or ceased to. The hours are judged anew.</summary>

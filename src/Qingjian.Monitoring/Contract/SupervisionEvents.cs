@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>Something that the supervision rules may answer with a warning, a dispatch or a handling order. A new trigger is a row in

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>An enterprise was reminded of a trend before a limit was exceeded (苗头性问题提醒). Nothing has happened yet; nothing is to be answered.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Monitoring.Contract;
 
 /// <summary>A judgement came to something that needs attention: an exceedance or a warning (判定超标或者预警).</summary>

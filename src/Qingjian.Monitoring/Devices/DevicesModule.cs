@@ -6,9 +6,7 @@ using Qingjian.Monitoring.Devices.Meters;
 using Qingjian.Monitoring.Devices.Meters.Controls;
 using Qingjian.Monitoring.Devices.Samplers;
 using Qingjian.Monitoring.Judging.Quality;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
 using Qingjian.Registry.Contract.Imports;
 

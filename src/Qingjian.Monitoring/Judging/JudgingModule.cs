@@ -12,8 +12,6 @@ using Qingjian.Monitoring.Judging.Spans;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Undo;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Platform;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Running;
 
 namespace Qingjian.Monitoring;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.DutyDesk;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Messages;
 
 namespace Qingjian.Monitoring;

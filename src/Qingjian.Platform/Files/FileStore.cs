@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Evidence.Log;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Cameras;

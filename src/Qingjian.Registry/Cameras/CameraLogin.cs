@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>An account with its password, which answers a camera's challenge by Digest (RFC 2069, 2617, 7616) or Basic. The Digest of .NET cannot be used,

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>The answer to one RTSP request (RFC 2326).</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Amounts with the units that lists and forms write beside them: 500 kg, 120 亩, 35 t/h.</summary>

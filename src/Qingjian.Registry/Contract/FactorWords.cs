@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Finds the factor that people mean: by its code in any spelling, its name, or what everybody calls it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>A logger was registered; quarantined packets of its MN can be released.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Compares names of firms as people mean them.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>What tells the plants (厂区) of one company apart. Each plant is a source of its own; they share the credit code.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Contract;
 
 /// <summary>Numbers of national and local standards as people write them.</summary>

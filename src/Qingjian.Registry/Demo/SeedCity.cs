@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Entries;

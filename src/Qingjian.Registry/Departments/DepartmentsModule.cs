@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Law;

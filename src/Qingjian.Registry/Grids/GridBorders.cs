@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Shapes;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Imports;
 
 /// <summary>Lines of signatures and of sums, which stand among or below the rows of a list and are none of them, whichever columns they fill.</summary>

@@ -1,6 +1,4 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Shapes;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Imports;

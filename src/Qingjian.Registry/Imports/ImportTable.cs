@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Registry.Imports;
 

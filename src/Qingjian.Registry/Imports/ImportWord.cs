@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Registry.Imports;
 
 /// <summary>What a bureau has said that a doubtful word means. It holds while the options are the same: a new candidate makes it a new question.</summary>

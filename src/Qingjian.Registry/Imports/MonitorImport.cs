@@ -1,5 +1,4 @@
 using Qingjian.Platform.Secrets;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Sources;

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Mvc;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;

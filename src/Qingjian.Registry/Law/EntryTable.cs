@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Law;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Registry.Listings;
 
 /// <summary>A slip in the days of a listing. Those of a yearly list are its year.</summary>

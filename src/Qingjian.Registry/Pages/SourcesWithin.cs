@@ -1,4 +1,3 @@
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Labels;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Rivers;

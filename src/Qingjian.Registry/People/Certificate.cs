@@ -1,4 +1,3 @@
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Search;
 

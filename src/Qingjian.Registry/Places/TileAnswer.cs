@@ -1,6 +1,4 @@
 using System.Net;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using static Qingjian.Registry.Places.FetchTiles;
 
 namespace Qingjian.Registry.Places;

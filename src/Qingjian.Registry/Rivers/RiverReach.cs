@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Registry.Rivers;
 
 /// <summary>河段: a stretch of water from one confluence to the next. Rivers cross borders, so they are the house's.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Stations;

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.People;
 
 namespace Qingjian.Registry.Staffing;

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Undo;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Imports;

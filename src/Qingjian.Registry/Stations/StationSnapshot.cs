@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;

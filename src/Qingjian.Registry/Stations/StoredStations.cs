@@ -1,7 +1,5 @@
 using System.Collections.Frozen;
 using System.Data.Common;
-using System.Text.Json;
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract;
 

@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Registry.Vehicles;
 
 /// <summary>移动源: a vehicle or a piece of non-road machinery, by its plate. A city has millions, so they lie beside the sources and are found by the

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Webhooks;

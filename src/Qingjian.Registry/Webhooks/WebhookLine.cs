@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Security.Cryptography;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Registry.Webhooks;

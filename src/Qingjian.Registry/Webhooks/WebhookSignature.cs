@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Registry.Webhooks;
 
 /// <summary>The symmetric scheme of Standard Webhooks.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Platform;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People.SignIn;
 

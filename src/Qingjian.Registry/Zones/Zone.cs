@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Registry.Zones;
 
 /// <summary>Classes of 声环境功能区 (GB 3096-2008) and of 饮用水水源保护区 (水污染防治法 art 63), and 园区.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Careers.Exemptions;
 using Qingjian.Staff.Careers.Mentors;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Staff.Careers;
 
 /// <summary>Enters an honour that the house knows of in the file of the officer.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Datasets;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Undo;

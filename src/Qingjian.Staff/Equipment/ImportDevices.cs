@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Equipment.Models;
 using Qingjian.Staff.Standard;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using static Qingjian.Staff.Equipment.EquipmentState;
 
 namespace Qingjian.Staff.Equipment;

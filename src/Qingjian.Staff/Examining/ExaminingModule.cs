@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Undo;

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Experts.Invitations;
 
 namespace Qingjian.Staff.Experts;

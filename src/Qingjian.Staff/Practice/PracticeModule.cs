@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Practice.Bases;
 using Qingjian.Staff.Practice.Runs;
 using Qingjian.Staff.Practice.Scenes;

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using Qingjian.Staff.Training.Courses;
 using Qingjian.Staff.Training.Orders;
 using Qingjian.Staff.Training.Sessions;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Ambient.Appraisal.Scores;
 
 /// <summary>The sheet as things stand, and any sheet as a table.</summary>

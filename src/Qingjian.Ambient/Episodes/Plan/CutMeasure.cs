@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Ambient.Episodes.Plan;
 
 /// <summary>A measure as plans word it, and by how much it cuts production.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Episodes.Plan;
 
 /// <summary>One enterprise of the 应急减排清单: by how many percent it cuts production at each level; 100 is a stop.</summary>

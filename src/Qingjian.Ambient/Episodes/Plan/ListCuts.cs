@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Ambient.Episodes.Plan;
 
 /// <summary>The plan, and what each of its levels saves in a day. Its export can be edited and imported again.</summary>

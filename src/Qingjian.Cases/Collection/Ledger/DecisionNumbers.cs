@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Cases.Collection.Ledger;
 
 /// <summary>Finds the number of a decision in what a payer wrote, with brackets of any kind or none.</summary>

@@ -1,7 +1,5 @@
-using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Collection.Ledger;

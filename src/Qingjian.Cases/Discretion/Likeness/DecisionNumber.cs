@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Cases.Discretion.Likeness;
 
 internal enum NumberedKind

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Discretion.Likeness;
 

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Cases.Discretion.Likeness;
 
 /// <summary>超标倍数 of a case: (value − limit) ÷ limit.</summary>

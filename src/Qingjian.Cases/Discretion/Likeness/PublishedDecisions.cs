@@ -1,6 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Cases.Discretion.Likeness;
 
 /// <summary>A decision that another authority published, summarised and without its party.</summary>

@@ -1,7 +1,5 @@
-using System.Text.Json;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Platform.Overview;
 
 namespace Qingjian.Cases.Discretion.Lists;

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

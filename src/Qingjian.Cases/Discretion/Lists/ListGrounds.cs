@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Discretion.Lists;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 

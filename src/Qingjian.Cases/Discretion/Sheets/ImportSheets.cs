@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using Qingjian.Cases.Discretion.Tables;
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 

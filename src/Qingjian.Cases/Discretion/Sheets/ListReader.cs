@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 

@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>A row with its place in the file and its cells without the blanks and line breaks of a printed page.</summary>

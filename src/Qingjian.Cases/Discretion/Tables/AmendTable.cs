@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>更正适用范围: the days of a table and the tiers for which it holds. It holds again once somebody else has confirmed it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>导入: a workbook becomes a draft if every cell can be read and every test vector comes out; else nothing is kept.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Discretion.Tables;
 
 internal enum OwnTableState

@@ -1,6 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>Discretion tables to be read and downloaded: a bureau's own, and those of <c>law/discretion</c>.</summary>

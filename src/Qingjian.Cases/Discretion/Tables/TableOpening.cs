@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Cases.Discretion.Tables;

@@ -1,7 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 using static Qingjian.Cases.Discretion.Tables.TableWords;
 
 namespace Qingjian.Cases.Discretion.Tables;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Discretion.Tables;
 
 /// <summary>The words of the workbook of a discretion table, for those who write it and those who read it.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 using static Qingjian.Cases.Discretion.Tables.TableWords;
 
 namespace Qingjian.Cases.Discretion.Tables;

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Measures.Curbs;
 

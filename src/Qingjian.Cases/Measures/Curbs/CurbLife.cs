@@ -10,7 +10,7 @@ internal static class CurbLife
 {
     public static readonly Life<Curb, CurbState> Table = new Life<Curb, CurbState>(PenaltyKinds.CurbTrack, "限产停产")
         .AllSingly("限产停产须逐件办理。")
-        .House<IssueCurb, Case>("issue", "制作决定书", From(Ordered))
+        .House<IssueCurb, Case>("issue", "制作决定书", From(CurbState.Ordered))
         .House<CurbServed, PaperServed>("served", "文书送达", From(Enum.GetValues<CurbState>()).Or(InForce))
         .Act<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Duty.InvestigateCases, From(InForce), also: Duty.StateDefence)
         .Act<FileCompletion, FileCompletion.Request>(
@@ -36,5 +36,5 @@ internal static class CurbLife
             From(Referred).Or(ShutDown, InForce, Lifted, FollowedUp)
         )
         .Under("限制生产停产整治办法第八条")
-        .Act<EndCurb, Reasoned>("end", "终止", Duty.DecideCases, From(Ordered, InForce, Lifted).To(Ended));
+        .Act<EndCurb, Reasoned>("end", "终止", Duty.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
 }

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Accounts;
 
 /// <summary>A fine, or one instalment of it.</summary>

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Ordinary.Choosing;

@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Choosing;
 
 /// <summary>One search for a cause that found none.</summary>

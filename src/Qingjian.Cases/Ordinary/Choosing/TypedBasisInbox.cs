@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Cases.Ordinary.Choosing;

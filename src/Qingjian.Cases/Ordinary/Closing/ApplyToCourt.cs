@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary;
 

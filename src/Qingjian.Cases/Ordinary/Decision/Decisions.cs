@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Interviews;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Time that the limit to decide does not count, beside suspension, hearing and transfer, which stop it by themselves (办法30 art 57).</summary>

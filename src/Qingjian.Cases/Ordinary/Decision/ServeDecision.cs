@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>送达决定书: the fine falls due, and review or suit may be sought, from the day of receipt.</summary>

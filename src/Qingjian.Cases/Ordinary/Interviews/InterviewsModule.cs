@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Ordinary.Interviews.InterviewState;
 using static Qingjian.Platform.Lives.Way;
 

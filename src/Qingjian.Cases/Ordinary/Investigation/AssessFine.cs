@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>裁量 (办法30 art 41): the table suggests, a person confirms an amount and says why. Each calculation is frozen with its inputs.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Ordinary;

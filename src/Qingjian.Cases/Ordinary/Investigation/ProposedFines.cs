@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>分别裁量、合并处罚: each violation has its own fine within its own range, and the party owes their sum.</summary>

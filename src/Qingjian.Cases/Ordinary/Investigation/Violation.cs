@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Cases.Ordinary.Labels;
 
 /// <summary>A label of cases goes on choosing the same sources when their label gets another name.</summary>

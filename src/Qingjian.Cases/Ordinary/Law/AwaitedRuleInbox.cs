@@ -1,4 +1,3 @@
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A tier of the catalogue as it is applied to a party, with the fine where one is known.</summary>

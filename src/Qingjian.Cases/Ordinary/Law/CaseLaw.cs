@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Responsible;
-using Qingjian.Judgement;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Cases.Ordinary;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>What follows for an undecided case when the law or the discretion table changes after its basis was chosen or its fine was weighed.</summary>

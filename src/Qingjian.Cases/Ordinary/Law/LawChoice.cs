@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>The chosen legal basis, with every candidate that was shown (rules 0.1, 0.2: the system never picks silently).</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>How a chosen basis stands to the law on the other side of a change: an old one to the new law, a new one to the old.</summary>

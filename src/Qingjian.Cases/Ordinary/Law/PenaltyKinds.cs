@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>Kinds of penalty beside warning and fine (办法30 art 8). Which of them are heavy says <see cref="ThresholdForCase.Heavy"/>.</summary>

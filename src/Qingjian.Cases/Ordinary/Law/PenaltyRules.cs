@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary;
 

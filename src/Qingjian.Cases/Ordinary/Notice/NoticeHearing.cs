@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary;
 

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>送达事先告知书: from the day of receipt the party may state its case and, where it was offered, ask for a hearing.</summary>

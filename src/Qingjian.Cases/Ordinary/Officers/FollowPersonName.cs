@@ -1,5 +1,4 @@
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Ordinary;
 

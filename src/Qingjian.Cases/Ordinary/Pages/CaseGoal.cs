@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Pages;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What the party's lawyer would find in a file, and what may be lawful all the same: whoever signs is warned.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What would follow from a tier, while the officer is still choosing. Nothing is kept.</summary>

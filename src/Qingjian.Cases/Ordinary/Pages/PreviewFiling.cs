@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Approving;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 

@@ -4,7 +4,6 @@ using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.OfficialSeals;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What a discretion table would say for some choices; keeps nothing.</summary>

@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Papers;
 
 /// <summary>What a paper tells of the article that it rests on: tier, range, further penalties and what it has the bureau order.</summary>

@@ -1,6 +1,4 @@
-using System.Text.RegularExpressions;
 using Qingjian.Cases.Ordinary.Responsible;
-using Qingjian.Judgement;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Judgement;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

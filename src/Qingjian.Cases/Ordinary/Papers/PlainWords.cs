@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Matters.Deadlines;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;

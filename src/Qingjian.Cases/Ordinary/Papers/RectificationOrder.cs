@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Platform.Papers.Passages;
 

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>补正当事人信息: completes or corrects what the papers say of the party. Papers that were served stay as they are. Another kind or identity is

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>当事人 as an officer enters it. Kind and name are enough to file; what papers need besides may follow until the notice.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Responsible;
-using Qingjian.Judgement;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Cases.Ordinary.Proving;

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary.Responsible;
 

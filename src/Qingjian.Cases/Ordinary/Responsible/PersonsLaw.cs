@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Ordinary.Responsible;
 

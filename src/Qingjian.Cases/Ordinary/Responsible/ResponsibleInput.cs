@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Responsible;
 
 /// <summary>责任人员: somebody whom an article fines for the act of his firm. Number and address may follow until the notice.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Serving;

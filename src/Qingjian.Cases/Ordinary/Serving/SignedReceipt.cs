@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Cases.Ordinary.Serving;
 
 /// <summary>A 送达回证 that was signed on a phone: what it says, and the sheet with its signatures and photos.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

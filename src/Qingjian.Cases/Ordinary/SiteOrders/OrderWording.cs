@@ -1,8 +1,4 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Mobile.Sightings;
 

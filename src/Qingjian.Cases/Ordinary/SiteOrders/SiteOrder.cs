@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 internal enum SiteOrderState

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Corrections;
 using static Qingjian.Cases.Ordinary.SiteOrders.SiteOrderState;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Timing;

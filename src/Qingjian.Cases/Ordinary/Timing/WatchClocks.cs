@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Platform.Messages;
 

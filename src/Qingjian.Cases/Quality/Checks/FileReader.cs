@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Cases.Ordinary.Serving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Samples;

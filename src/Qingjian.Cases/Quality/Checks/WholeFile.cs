@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Proving;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Recordings;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Evidence.Draws;

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Cases.Quality.Tallies;

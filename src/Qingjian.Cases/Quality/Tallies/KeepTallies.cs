@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

@@ -1,6 +1,5 @@
 using System.Linq.Expressions;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Platform.Overview;
 
 namespace Qingjian.Cases.Quality.Tallies;

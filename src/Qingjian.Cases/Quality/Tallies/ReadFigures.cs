@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>The figures of quality for the page, and the same as one table.</summary>

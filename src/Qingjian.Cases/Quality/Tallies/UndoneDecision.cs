@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Cases.Quality.Tallies;
 

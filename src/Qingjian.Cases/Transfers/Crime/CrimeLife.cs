@@ -8,7 +8,7 @@ internal static class CrimeLife
 {
     private static readonly CrimeState[] Deciding = [Received, Supplementing, Reconsidering];
     private static readonly CrimeState[] Denied = [Declined, Upheld, Dropped];
-    private static readonly CrimeState[] Pending = [Approved, Delivered, .. Deciding, Supervised, Ordered, Filed, Prosecuting];
+    private static readonly CrimeState[] Pending = [Approved, Delivered, .. Deciding, Supervised, CrimeState.Ordered, Filed, Prosecuting];
 
     public static readonly Life<CrimeTransfer, CrimeState> Table = new Life<CrimeTransfer, CrimeState>(CrimeTransfer.Type, "涉嫌犯罪移送")
         .AllSingly("涉嫌犯罪移送须逐件办理。")
@@ -21,7 +21,7 @@ internal static class CrimeLife
         .Under($"{TransferLaw.Link}第六条")
         .Act<ReceiveCrimeTransfer, Receiving>("receive", "签收", Duty.AnswerTransfers, From(Delivered).To(Received))
         .Under($"{TransferLaw.Link}第七条")
-        .Act<FileCrime, Replying>("file", "决定立案", Duty.AnswerTransfers, From([.. Deciding, Supervised, Ordered]).To(Filed))
+        .Act<FileCrime, Replying>("file", "决定立案", Duty.AnswerTransfers, From([.. Deciding, Supervised, CrimeState.Ordered]).To(Filed))
         .Act<DeclineCrime, Replying>("decline", "不予立案", Duty.AnswerTransfers, From(Deciding).To(Declined).Or(Upheld))
         .Under($"{TransferLaw.Link}第九条")
         .Act<AskToComplete, Replying>("ask-supplement", "要求补正", Duty.AnswerTransfers, From(Received).To(Supplementing))
@@ -34,7 +34,7 @@ internal static class CrimeLife
         .Act<AskToReconsider, Reasoned>("reconsider", "申请复议", Duty.InvestigateCases, From(Declined).To(Reconsidering))
         .Under($"{TransferLaw.Link}第十一条")
         .Act<AskForSupervision, Reasoned>("ask-supervision", "建议立案监督", Duty.InvestigateCases, From([.. Denied, .. Deciding]).To(Supervised))
-        .Act<OrderFiling, Replying>("order-filing", "通知公安立案", Duty.SuperviseTransfers, From([.. Denied, Supervised]).To(Ordered))
+        .Act<OrderFiling, Replying>("order-filing", "通知公安立案", Duty.SuperviseTransfers, From([.. Denied, Supervised]).To(CrimeState.Ordered))
         .Act<UpholdDenial, Replying>("uphold", "不立案理由成立", Duty.SuperviseTransfers, From(Supervised).To(Returned))
         .Under($"{TransferLaw.Link}第十二条、第十五条")
         .Act<TakeCaseBack, Reasoned>("take-back", "接收退回", Duty.InvestigateCases, From(Denied).To(Returned))

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using static Qingjian.Cases.Ordinary.Papers.CaseText;
 using static Qingjian.Cases.Transfers.TransferText;
 using static Qingjian.Platform.Papers.Passages;

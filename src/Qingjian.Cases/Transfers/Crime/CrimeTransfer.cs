@@ -163,7 +163,7 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
                 Proposed => [By(Duty.DecideCases, "批准移送")],
                 Approved => [ByOfficers("移送公安机关")],
                 Delivered => ByOutside(Role.Police, "签收"),
-                Received or Ordered => ByOutside(Role.Police, "决定是否立案"),
+                Received or CrimeState.Ordered => ByOutside(Role.Police, "决定是否立案"),
                 Reconsidering => ByOutside(Role.Police, "作出复议决定"),
                 Supplementing => [ByOfficers("补正材料")],
                 Declined => [ByOfficers("申请复议，或者接收退回")],
@@ -184,7 +184,7 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
 
     // He supervises the filing (衔接办法 arts 6, 15), so his copy lies before him until the next step is his own.
     private IEnumerable<Turn> CopyToProsecutor() =>
-        State is Delivered or Received or Supplementing or Declined or Reconsidering or Upheld or Ordered or Filed or Dropped
+        State is Delivered or Received or Supplementing or Declined or Reconsidering or Upheld or CrimeState.Ordered or Filed or Dropped
             ?
             [
                 new($"抄送：{State.InChinese()}", ActedAt)

@@ -1,5 +1,4 @@
 using Qingjian.Cases.Ordinary;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Transfers.Crime;

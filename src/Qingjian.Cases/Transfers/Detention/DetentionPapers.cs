@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using static Qingjian.Cases.Transfers.TransferText;
 using static Qingjian.Platform.Papers.Passages;
 

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Transfers.Hints;
 
 /// <summary>What the file of a case knows by itself.</summary>

@@ -1,6 +1,5 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Judgement;
 
 namespace Qingjian.Cases.Transfers.Referrals;
 

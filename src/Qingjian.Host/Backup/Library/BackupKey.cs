@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Host.Backup.Library;
 
 /// <summary>The key of backups: 32 bytes, written as one line of base64. It is read when it is needed, so that a missing one fails a backup and nothing

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.RegularExpressions;
 using Qingjian.Evidence.Log;
 using Qingjian.Platform.EvidenceLog;
 

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Qingjian.Insight.Evaluation.Concluding;
 
 /// <summary>Counts an area and period once more and keeps the figures, with their digest in the evidence log.</summary>

@@ -1,6 +1,5 @@
 using Qingjian.Insight.Evaluation.Improving;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 

@@ -1,7 +1,6 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Emergencies;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Matters.Command.Screen;
 

@@ -1,8 +1,5 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints.Rewards;

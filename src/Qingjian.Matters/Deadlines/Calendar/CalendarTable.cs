@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>A day as an administrator's table names it.</summary>

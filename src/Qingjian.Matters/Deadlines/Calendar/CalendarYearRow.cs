@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>One loading of a working calendar year by an administrator. Never changed: the latest loading of a year holds.</summary>

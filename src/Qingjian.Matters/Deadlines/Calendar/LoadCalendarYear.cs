@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Matters.Deadlines.Calendar;

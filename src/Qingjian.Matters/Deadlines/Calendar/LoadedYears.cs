@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Matters.Deadlines.Calendar;

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>The working calendar: which years are loaded, and each day of one.</summary>

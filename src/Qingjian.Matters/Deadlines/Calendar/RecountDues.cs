@@ -1,6 +1,3 @@
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>Keeps the <see cref="CountedDues"/> of all rooms in step with the calendar. As a job it finds a year that came with a new build, and finishes

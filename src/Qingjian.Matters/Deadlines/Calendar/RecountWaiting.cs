@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Deadlines.Calendar;
 
 /// <summary>Works out again the deadlines that waited for a year which came with a new build or a new law file.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Drafting.Checking;
 
 /// <summary>Says to which citation an answer attributes an amount or a quotation.</summary>

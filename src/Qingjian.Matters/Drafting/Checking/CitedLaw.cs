@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Matters.Drafting.Checking;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Matters.Drafting.Checking;

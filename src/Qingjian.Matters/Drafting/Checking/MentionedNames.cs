@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Masking;
 
 namespace Qingjian.Matters.Drafting.Checking;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Drafting.Checking;
 
 /// <summary>A date or a time of day, with those parts that the text gives.</summary>

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Matters.Handbook;
 using Qingjian.Platform.Masking;
 

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
 using Lists = System.Collections.Generic.List<System.Collections.Generic.List<Qingjian.Judgement.FormTest>>;
 
 namespace Qingjian.Matters.Forms.XlsForms;

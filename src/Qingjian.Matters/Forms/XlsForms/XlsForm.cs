@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;

@@ -1,6 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Matters.Forms.XlsForms;
 
 /// <summary>Writes a form as the XLSForm that <see cref="XlsForm.Read"/> reads back as the same form.</summary>

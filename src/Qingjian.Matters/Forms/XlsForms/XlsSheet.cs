@@ -1,6 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Matters.Forms.XlsForms;
 
 /// <summary>One sheet of an XLSForm by the names of its columns. Every filled column is read or remarked on.</summary>

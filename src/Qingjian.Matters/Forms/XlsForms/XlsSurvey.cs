@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Judgement;
 using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Forms.XlsForms;
 
 /// <summary>What reader and writer of an XLSForm agree on.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>A text split into articles.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>导入: an uploaded law, or pasted articles, become a draft that waits for its second person.</summary>

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>启用: a second person has compared it with the original. It takes the place of the text that it corrects, and a whole text also that of

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>The list of what was brought in, and what the second person reads before he confirms one.</summary>

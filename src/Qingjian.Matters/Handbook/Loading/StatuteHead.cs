@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>What a law says of itself.</summary>

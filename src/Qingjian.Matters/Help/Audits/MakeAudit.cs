@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Help.Audits;
 
 /// <summary>提交自查. Each question answered with no becomes a problem to be mended.</summary>

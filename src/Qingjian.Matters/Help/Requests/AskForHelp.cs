@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Help.Requests;
 
 /// <summary>提出咨询或者预约帮扶.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Inquiry.Alerts;
 
 /// <summary>An alert in force stays about the same sources when their label gets another name.</summary>

@@ -1,6 +1,3 @@
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Inquiry.Alerts;
 
 /// <summary>A warning of heavy pollution puts the tasks about air of its area on alert, until it ends.</summary>

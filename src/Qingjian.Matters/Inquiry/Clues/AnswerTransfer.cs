@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>What became of a clue at the agency of the house that it was handed to.</summary>

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 

@@ -1,6 +1,3 @@
-using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Raises a clue when an exceedance was upheld. One order raises one clue of a kind, however often the fact is told.</summary>

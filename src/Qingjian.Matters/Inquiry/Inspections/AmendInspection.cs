@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>补正: a correction beside a sealed record, numbered, with its own digest. The record itself stays as it was signed.</summary>

@@ -1,6 +1,5 @@
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

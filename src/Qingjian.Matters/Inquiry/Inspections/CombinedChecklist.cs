@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Qingjian.Judgement;
 using Qingjian.Matters.Forms;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Law;

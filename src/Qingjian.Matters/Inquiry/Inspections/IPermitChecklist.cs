@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Adds the questions that follow from a source's permit to the checklist of a visit.</summary>

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Secrets;
 

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Tells the checks of data when officers were on site, and nothing else of the record.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Audit;
 
 namespace Qingjian.Matters.Inquiry.Inspections;

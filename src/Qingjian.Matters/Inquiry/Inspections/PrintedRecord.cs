@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Sets a record as a paper, with what lies beside its row: photos, signatures, corrections.</summary>

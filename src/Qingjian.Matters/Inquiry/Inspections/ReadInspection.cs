@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;

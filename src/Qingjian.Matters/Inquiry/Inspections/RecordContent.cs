@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Judgement;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 

@@ -1,7 +1,4 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using System.Text.Json.Serialization;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;

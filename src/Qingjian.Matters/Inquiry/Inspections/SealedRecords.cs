@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>Finds a sealed record by its check code. What a phone printed has no number, and the digest of the signed sheet.</summary>

@@ -1,5 +1,3 @@
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Matters.Inquiry.OffSite;
 
 /// <summary>What the house holds of an enterprise without going there: thirty days of automatic monitoring, amounts against the permit, credit, papers

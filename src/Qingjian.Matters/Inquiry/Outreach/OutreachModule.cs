@@ -1,5 +1,3 @@
-using Qingjian.Platform.Corrections;
-
 namespace Qingjian.Matters.Inquiry.Outreach;
 
 /// <summary>谁执法谁普法: the stock of materials, and the visits on which they were used.</summary>

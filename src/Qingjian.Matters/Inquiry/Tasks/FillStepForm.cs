@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The form of a step as it was filled in.</summary>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

@@ -1,10 +1,5 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Contract;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry.Clues;

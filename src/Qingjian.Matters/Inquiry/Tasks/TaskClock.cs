@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Times the steps of a task by the limits in force on the day the step begins.</summary>

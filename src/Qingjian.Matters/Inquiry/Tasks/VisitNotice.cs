@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using static Qingjian.Platform.Papers.Passages;
 
 namespace Qingjian.Matters.Inquiry.Tasks;

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Matters.Inquiry.ThirdParties;
 

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Matters.Inquiry.ThirdParties;
 

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Mobile.Notebooks;

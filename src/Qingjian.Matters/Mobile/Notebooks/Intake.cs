@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Mobile.Phones;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Mobile.Packs;
 using Qingjian.Matters.Mobile.Phones;

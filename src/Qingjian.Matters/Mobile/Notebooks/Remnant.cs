@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Mobile.Notebooks;

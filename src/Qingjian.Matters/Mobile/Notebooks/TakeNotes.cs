@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Unicode;
 using Qingjian.Matters.Mobile.Phones;
 

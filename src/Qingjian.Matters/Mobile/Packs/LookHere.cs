@@ -1,8 +1,6 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Rectification;
-using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Matters.Mobile.Packs;
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;

@@ -1,4 +1,4 @@
-using Qingjian.Monitoring.Contract;
+using LimitPeriod = Qingjian.Registry.Contract.LimitPeriod;
 
 namespace Qingjian.Matters.Mobile.Packs;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Matters.Mobile.Phones;

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Matters.Mobile.Phones;
 
 /// <summary>Opens for its officer what waited to be sent when his phone's key was lost, so that the phone can send it the usual way. The house keeps none

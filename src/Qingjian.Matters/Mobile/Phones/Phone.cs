@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Matters.Mobile.Phones;
 
 internal enum PhoneState

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Matters.Mobile.Phones;
 
 /// <summary>How a phone seals: an IV, then AES-GCM, bound to a place.</summary>

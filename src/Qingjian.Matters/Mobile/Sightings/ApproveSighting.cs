@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Matters.Mobile.Notebooks;

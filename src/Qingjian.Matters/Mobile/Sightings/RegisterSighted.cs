@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Campaigns;
 
 namespace Qingjian.Matters.Mobile.Sightings;

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Mobile.Notebooks;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 

@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Matters.Mobile.Sightings;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>A sighting has moved into the file of a source, or out of one.</summary>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Registry.Contract;

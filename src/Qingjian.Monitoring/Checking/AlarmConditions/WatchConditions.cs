@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;

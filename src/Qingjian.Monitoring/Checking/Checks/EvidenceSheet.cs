@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Devices.Laboratory;

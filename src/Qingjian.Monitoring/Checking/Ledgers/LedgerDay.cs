@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
 /// <summary>What went in on a day, as entered.</summary>

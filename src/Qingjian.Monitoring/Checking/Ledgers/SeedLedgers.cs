@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Judgement;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;

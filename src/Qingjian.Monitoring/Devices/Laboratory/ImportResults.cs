@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Judgement;
 using Qingjian.Registry.Contract;
 

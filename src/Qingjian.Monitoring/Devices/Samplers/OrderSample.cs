@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Sharing;
 using Qingjian.Monitoring.Line.Storage;

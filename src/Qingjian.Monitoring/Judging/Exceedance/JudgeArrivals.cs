@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Flags;
 using Qingjian.Monitoring.Judging.Unjudged;

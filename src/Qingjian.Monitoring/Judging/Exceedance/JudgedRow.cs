@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;

@@ -1,6 +1,5 @@
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Incineration;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 

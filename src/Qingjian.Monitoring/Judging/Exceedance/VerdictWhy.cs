@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Judging.Rules;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Commands;

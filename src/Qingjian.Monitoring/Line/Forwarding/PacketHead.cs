@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Monitoring.Line.Forwarding;
 
 /// <summary>What ties an answer to its packet. Read without the strict reader: a head is plain also where the key of a packet is gone, and a platform of

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Monitoring.Line.Forwarding;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Registry.Contract;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
 using Qingjian.Hj212;
 using Qingjian.Registry.Contract;
 

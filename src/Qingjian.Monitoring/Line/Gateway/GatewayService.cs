@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;

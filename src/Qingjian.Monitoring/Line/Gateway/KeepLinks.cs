@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;

@@ -1,7 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Keys;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Gateway;

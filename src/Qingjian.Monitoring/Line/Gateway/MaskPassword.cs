@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Monitoring.Line.Gateway;
 
 /// <summary>Packets are shown without their password: whoever reads it could speak as the logger.</summary>

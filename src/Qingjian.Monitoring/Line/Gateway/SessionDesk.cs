@@ -1,5 +1,4 @@
 using System.Buffers;
-using Microsoft.Extensions.Logging;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Raw;

@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using Microsoft.Extensions.Logging;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Registry.Contract;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Line.Readings;

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Damage;
 using Qingjian.Monitoring.Line.Forwarding;

@@ -1,7 +1,6 @@
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Readings;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;

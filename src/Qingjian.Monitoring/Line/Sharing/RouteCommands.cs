@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Gateway.Commands;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using Microsoft.Extensions.Logging;
 using Npgsql;
 using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Monitoring.Line.Storage;

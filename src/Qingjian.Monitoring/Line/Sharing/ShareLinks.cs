@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json;
-using Microsoft.Extensions.Logging;
 using Npgsql;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Monitoring.Line.Storage;

@@ -1,9 +1,7 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract;
 

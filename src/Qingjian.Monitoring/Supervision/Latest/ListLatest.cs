@@ -1,6 +1,5 @@
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Line.Readings;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 

@@ -2,7 +2,6 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Exceedance;
-using Qingjian.Platform.Facts;
 using Qingjian.Platform.Messages;
 using Qingjian.Registry.Contract;
 

@@ -1,5 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

@@ -2,7 +2,6 @@ using System.Linq.Expressions;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Overview;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Text.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 

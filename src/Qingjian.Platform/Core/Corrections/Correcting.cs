@@ -1,5 +1,4 @@
 using System.Linq.Expressions;
-using System.Security.Cryptography;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 

@@ -1,7 +1,6 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Logging;
 using Npgsql;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;

@@ -1,7 +1,5 @@
 using System.Data.Common;
 using System.Linq.Expressions;
-using System.Security.Cryptography;
-using System.Text.Json;
 using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;

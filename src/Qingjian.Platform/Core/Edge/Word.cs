@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Platform.Edge;
 
 /// <summary>A value of an enumeration in an address's query: the same camelCase word as in JSON bodies, which is also what the interface description names.

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Live;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Facts;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;

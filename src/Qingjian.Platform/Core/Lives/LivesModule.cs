@@ -1,5 +1,4 @@
 using System.Linq.Expressions;
-using System.Text.Json;
 using Microsoft.AspNetCore.Http.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Rules;
 
 /// <summary>What people read of a rule, whatever it is a rule about.</summary>

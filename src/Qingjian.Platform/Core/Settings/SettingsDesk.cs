@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Live;

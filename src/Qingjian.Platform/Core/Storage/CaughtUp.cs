@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Platform.Storage;
 
 /// <summary>Notes in the store for which build and which law its rows were last brought up to date, so that a start does that work once.</summary>

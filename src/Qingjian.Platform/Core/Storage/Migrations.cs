@@ -1,9 +1,6 @@
 using System.Data;
 using System.Data.Common;
 using System.Reflection;
-using System.Security.Cryptography;
-using System.Text.RegularExpressions;
-using Microsoft.Extensions.Logging;
 using Npgsql;
 
 namespace Qingjian.Platform.Storage;

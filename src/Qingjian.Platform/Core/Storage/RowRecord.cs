@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Evidence.Entries;
 
 namespace Qingjian.Platform.Storage;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Platform.Storage;
 
 /// <summary>A request whose body can be read, but holds a value that stands for nothing. Its act may still refuse it, by a code that programs know. It commits

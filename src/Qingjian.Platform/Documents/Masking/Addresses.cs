@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Homes, which are never published, and places below the township: those of violations and firms are told down to township and plant

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>文号 and 案号 in a <see cref="PlainText"/>. The short name of an office looks like that of a person, but nothing in a number is personal.</summary>

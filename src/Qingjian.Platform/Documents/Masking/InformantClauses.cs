@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Leaves out the clauses that describe an informant, before a text leaves the bureau. His job or his neighbours tell who he is as well as his

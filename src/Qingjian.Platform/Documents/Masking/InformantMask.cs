@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Hides one informant in any text: his numbers and accounts, his name and his home. What one of his texts gives away is hidden in the others too.

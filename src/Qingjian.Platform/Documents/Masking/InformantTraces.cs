@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Finds what leads to the informant in the words of a complaint. Unlike a publication, a complaint keeps the place, the people and the vehicles

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Names in Latin letters: 拼音 in either order, and common English first names with what follows.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>How much the words around a piece of text speak for a name, in nats: 证人…说 very much, …镇 against it.</summary>

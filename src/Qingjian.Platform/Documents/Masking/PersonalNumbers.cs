@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Numbers and accounts of people: papers, telephones, bank and network accounts, plates, birth dates. Numbers of things (reports, permits,

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Masking that can be undone. The same words get the same placeholder, such as [姓名1], in all texts of one question. Nobody reviews the result,

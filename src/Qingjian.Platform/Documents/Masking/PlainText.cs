@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>A text in one writing, as the rules read it: half-width signs, one kind of dash and of dot, no gaps inside Chinese words.

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Words that tell of health, minors or trade secrets (办法30 art 64). Whether they may be read depends on whom they are about, so a person

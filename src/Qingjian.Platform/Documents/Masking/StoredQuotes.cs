@@ -1,7 +1,5 @@
 using System.Buffers;
 using System.Collections.Frozen;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Masking;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Masking;
 
 /// <summary>Finds where a record speaks of somebody's complaining. It may say there, in any words, who he is, and a draft never needs that.</summary>

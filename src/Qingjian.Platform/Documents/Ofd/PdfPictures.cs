@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using ImageMagick;
 using Qingjian.Platform.Files;
 using UglyToad.PdfPig.Content;

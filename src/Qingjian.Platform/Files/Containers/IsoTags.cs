@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Files.Containers;
 
 /// <summary>Time, place and device in an MP4 or MOV, in the ways of Apple, Android, 3GPP and drones.</summary>

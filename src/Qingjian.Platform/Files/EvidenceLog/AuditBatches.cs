@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Evidence.Entries;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Schedule;

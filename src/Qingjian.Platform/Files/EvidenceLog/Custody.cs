@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Evidence.Bundles;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Masking;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Tree;
 using Qingjian.Platform.Storage;

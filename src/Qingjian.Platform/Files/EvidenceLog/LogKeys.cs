@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;

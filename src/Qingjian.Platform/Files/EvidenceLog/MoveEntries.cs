@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;
 using Qingjian.Platform.Storage;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Storage;

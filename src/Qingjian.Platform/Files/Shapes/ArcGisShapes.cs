@@ -1,4 +1,3 @@
-using System.Text.Json;
 using NetTopologySuite.Geometries;
 
 namespace Qingjian.Platform.Shapes;

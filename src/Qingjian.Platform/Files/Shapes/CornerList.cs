@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using NetTopologySuite.Geometries;
 using Coordinates = Qingjian.Vocabulary.Coordinates;
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using NetTopologySuite.Geometries;
 using NetTopologySuite.IO;
 using Coordinates = Qingjian.Vocabulary.Coordinates;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Sheets;

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Cryptography;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Strangers;

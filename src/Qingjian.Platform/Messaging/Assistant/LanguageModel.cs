@@ -1,5 +1,4 @@
 using System.Text.Encodings.Web;
-using System.Text.Json;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Storage;
 

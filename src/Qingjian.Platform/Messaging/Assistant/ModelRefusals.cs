@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Assistant;
 
 /// <summary>Why the assistant gives no answer, and what the user can do.</summary>

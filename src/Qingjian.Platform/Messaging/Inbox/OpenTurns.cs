@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Platform.Storage;
 using static Qingjian.Platform.Messages.RefusalSort;
 

@@ -1,9 +1,6 @@
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
-using System.Security.Cryptography;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Clocks;
 using Qingjian.Platform.Secrets;
 using Qingjian.Platform.Storage;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Web;
 
 namespace Qingjian.Platform.Messages;

@@ -1,6 +1,5 @@
 using System.Net.Http.Headers;
 using System.Security;
-using System.Text.Json;
 
 namespace Qingjian.Platform.Messages;
 

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Messages;
 
 /// <summary>Words of an outside message. Only kind, level, number and time can be said: there is no place for anything else.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Mvc;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;

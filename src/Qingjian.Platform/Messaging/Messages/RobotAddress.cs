@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Messages;
 
 /// <summary>Makers hand out the address of a robot as a whole, with its key inside; whoever has it can write to the group. So the key is cut out and

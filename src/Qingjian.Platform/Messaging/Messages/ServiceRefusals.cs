@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Platform.Messages;
 
 /// <summary>What becomes of a message that a text service refused.</summary>

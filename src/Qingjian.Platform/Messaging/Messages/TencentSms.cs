@@ -1,6 +1,4 @@
 using System.Net.Http.Headers;
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Platform.Storage;
 using static Qingjian.Platform.Messages.RefusalSort;
 

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;

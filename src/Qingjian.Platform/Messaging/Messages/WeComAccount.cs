@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Messages;
 
 /// <summary>账号 of a member in the bureau's WeCom (userid).</summary>

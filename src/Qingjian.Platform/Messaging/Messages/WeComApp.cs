@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Json;
 using Qingjian.Platform.Storage;
 using static Qingjian.Platform.Messages.RefusalSort;
 

@@ -1,8 +1,5 @@
 using System.Diagnostics;
 using System.Reflection;
-using System.Security.Cryptography;
-using System.Text.Json;
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;

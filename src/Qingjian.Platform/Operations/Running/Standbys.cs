@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
 

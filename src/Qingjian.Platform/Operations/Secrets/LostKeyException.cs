@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Qingjian.Platform.Secrets;
 
 /// <summary>A stored value does not open because the sealing key that it depends on is missing. The value itself is whole.</summary>

@@ -1,6 +1,4 @@
 using System.Data.Common;
-using System.Security.Cryptography;
-using System.Text.Json;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 

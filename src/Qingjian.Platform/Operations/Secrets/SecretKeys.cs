@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
-using Microsoft.Extensions.Logging;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.Contract.Imports;
 
 // The readers of numbers, days and choices.

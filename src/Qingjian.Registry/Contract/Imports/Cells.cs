@@ -1,5 +1,3 @@
-using Qingjian.Platform.Sheets;
-
 namespace Qingjian.Registry.Contract.Imports;
 
 /// <summary>Reads the cells of one row by column title; what cannot be read becomes a fault of that cell.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Registry.Contract.Imports;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Guide;
 
 namespace Qingjian.Registry.People.SignIn;

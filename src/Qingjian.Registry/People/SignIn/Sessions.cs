@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Running;
 
 namespace Qingjian.Registry.People.SignIn;

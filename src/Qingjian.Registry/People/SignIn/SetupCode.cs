@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Registry.People.SignIn;

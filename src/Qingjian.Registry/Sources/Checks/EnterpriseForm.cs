@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Law;
 using Qingjian.Registry.Places;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Staff.Library;
 using Qingjian.Staff.Standard;
 

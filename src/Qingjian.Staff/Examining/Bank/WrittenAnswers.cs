@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Staff.Examining.Bank;
 
 /// <summary>Answers and options as people write them into a table.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Training;
 

@@ -1,5 +1,4 @@
 using Qingjian.Matters.Contract;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Staff.Experts.Invitations;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Staff.Practice.Bases;
 using Qingjian.Staff.Practice.Scenes;
 using Qingjian.Staff.Training;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Staff.Practice.Scenes;
 
 /// <summary>The scenes that come with the program: a drawing and a JSON file each, in <c>Shipped</c>.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Platform.Sheets;
 
 namespace Qingjian.Monitoring.Devices.Meters.Controls;
 

@@ -1,5 +1,4 @@
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Monitoring.Devices.Meters.Controls;
 

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;

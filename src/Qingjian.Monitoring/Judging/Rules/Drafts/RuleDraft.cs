@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Qingjian.Judgement;
 using Qingjian.Platform.Law;

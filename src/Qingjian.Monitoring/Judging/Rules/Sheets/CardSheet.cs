@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -3,7 +3,6 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;

@@ -1,7 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Net;
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Commands;
 using Qingjian.Platform.Clocks;

@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Collections.Concurrent;
 using System.Linq.Expressions;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform.Cluster;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Hj212;
 using Qingjian.Registry.Contract;
 

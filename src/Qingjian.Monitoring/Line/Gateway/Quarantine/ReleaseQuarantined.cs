@@ -1,6 +1,5 @@
 using Qingjian.Hj212;
 using Qingjian.Monitoring.Line.Gateway.Raw;
-using Qingjian.Platform.Facts;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Gateway.Quarantine;

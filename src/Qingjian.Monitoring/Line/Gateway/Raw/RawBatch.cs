@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
-using System.Security.Cryptography;
 using Qingjian.Hj212;
 using Qingjian.Registry.Contract;
 

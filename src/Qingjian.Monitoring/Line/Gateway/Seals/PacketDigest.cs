@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Platform.EvidenceLog;
 

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Security.Cryptography;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Files;
 using Qingjian.Platform.Storage;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Papers;

@@ -1,5 +1,4 @@
 using System.Security;
-using Microsoft.Extensions.Logging;
 
 namespace Qingjian.Platform.Papers;
 

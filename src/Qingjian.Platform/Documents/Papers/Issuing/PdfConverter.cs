@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Papers;

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>A document number as bureaus write it: 银环罚〔2026〕3号, 银环罚字[2026]第003号.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Files;

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Papers;
 
 /// <summary>Keeps what is read as one at one line: a figure and its unit.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Platform.Signing;
 
 /// <summary>A PAdES signature over a whole PDF. PDFsharp's own signing is not used, because it fixes the sub-filter and reads the system clock.</summary>

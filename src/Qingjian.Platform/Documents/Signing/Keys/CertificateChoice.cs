@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Org.BouncyCastle.X509;
 
 namespace Qingjian.Platform.Signing;

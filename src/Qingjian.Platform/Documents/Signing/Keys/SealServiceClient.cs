@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json;
 using Qingjian.Platform.Edge;
 
 namespace Qingjian.Platform.Signing;

@@ -1,5 +1,4 @@
 using System.Data;
-using System.Security.Cryptography;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;
 using Qingjian.Evidence.Tree;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Qingjian.Evidence.Entries;
 using Qingjian.Evidence.Log;
 using Qingjian.Evidence.Notes;

@@ -1,5 +1,3 @@
-using Qingjian.Platform.Facts;
-
 namespace Qingjian.Registry.People.SignIn;
 
 [StoredName("ApiKeyRevoked")]

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Qingjian.Registry.People.SignIn;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>The city's identity service as the section <c>SignIn:Oidc</c> fixes it, or as its page stores it under <c>SignIn:Outside</c>.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>Finds what a guesser tries first. A common word, a run of keys, a repeat or a date counts as one character, however long it is; a password is
