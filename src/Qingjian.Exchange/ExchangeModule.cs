@@ -26,14 +26,14 @@ public static class ExchangeModule
         app.Map($"{ServeRequest.Root}/{{**path}}", ServeRequest.Handle).ExcludeFromDescription().Requires(Duty.ReadReadings);
 
         var packages = app.MapGroup("/api/packages").WithTags("exchange");
-        packages.MapGet("/", ListPackages.Handle).Requires(Duty.ReadReports);
-        packages.MapGet("/{key}/file", ExportPackage.Handle).Requires(Duty.ReadReports);
+        packages.MapGet("/", ListPackages.Handle).Requires(Duty.ReadReports).WithSummary("列出可下载的数据包及其字段");
+        packages.MapGet("/{key}/file", ExportPackage.Handle).Requires(Duty.ReadReports).WithSummary("下载数据包");
 
         var changes = app.MapGroup("/api/changes").WithTags("exchange");
-        changes.MapGet("/values", ListValueChanges.Handle).Requires(Duty.ReadReadings);
-        changes.MapGet("/imported-values", ListImportedChanges.Handle).Requires(Duty.ReadReadings);
-        changes.MapGet("/site-values", ListSiteChanges.Handle).Requires(Duty.ReadReports);
-        changes.MapGet("/things", ListThingChanges.Handle).Requires(Duty.ReadReports);
+        changes.MapGet("/values", ListValueChanges.Handle).Requires(Duty.ReadReadings).WithSummary("变更流：数采仪报送的数据");
+        changes.MapGet("/imported-values", ListImportedChanges.Handle).Requires(Duty.ReadReadings).WithSummary("变更流：导入的监测数据");
+        changes.MapGet("/site-values", ListSiteChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：环境质量点位的数据");
+        changes.MapGet("/things", ListThingChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：事项的状态变化");
 
         app.MapUpward();
     }

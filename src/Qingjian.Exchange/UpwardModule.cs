@@ -44,36 +44,36 @@ internal static class UpwardModule
     public static void MapUpward(this IEndpointRouteBuilder app)
     {
         var forms = app.MapGroup("/api/upward-forms").WithTags(Tag);
-        forms.MapGet("/", ReadUpwardForms.All).Requires(Duty.ReadReports);
-        forms.MapGet("/sheet", ReadUpwardForms.Sheet).Requires(Duty.ReadReports);
-        forms.MapPost("/", AddUpwardForm.Handle).Requires(Duty.ReportUpward);
+        forms.MapGet("/", ReadUpwardForms.All).Requires(Duty.ReadReports).WithSummary("列出上报报表");
+        forms.MapGet("/sheet", ReadUpwardForms.Sheet).Requires(Duty.ReadReports).WithSummary("下载一张上报报表的定义");
+        forms.MapPost("/", AddUpwardForm.Handle).Requires(Duty.ReportUpward).WithSummary("添加上报报表或者它的新版");
         forms.MapPost("/preview", AddUpwardForm.Preview).Requires(Duty.ReportUpward).WithSummary("添加之前看报表读成了什么");
 
         var batches = app.MapGroup("/api/upward-batches").WithTags(Tag);
-        batches.MapPost("/", MakeUpwardBatch.Handle).Requires(Duty.ReportUpward);
+        batches.MapPost("/", MakeUpwardBatch.Handle).Requires(Duty.ReportUpward).WithSummary("生成上报批次");
         batches.MapLife(UpwardBatchLife.Table, ReadUpwardBatches.Register);
-        batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Duty.ReportUpward);
-        batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Duty.ReportUpward);
-        batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Duty.ReadCases);
+        batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Duty.ReportUpward).WithSummary("下载批次的上报文件");
+        batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Duty.ReportUpward).WithSummary("下载批次的交换包");
+        batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Duty.ReadCases).WithSummary("列出批次的各行");
 
         var rows = app.MapGroup("/api/upward-rows").WithTags(Tag);
-        rows.MapGet("/{id}", ReadUpwardRows.One).Requires(Duty.MendReturns);
-        rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Duty.MendReturns);
+        rows.MapGet("/{id}", ReadUpwardRows.One).Requires(Duty.MendReturns).WithSummary("查看上报的一行");
+        rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Duty.MendReturns).WithSummary("补填本系统没有的列");
 
         var returned = app.MapGroup("/api/returned-rows").WithTags(Tag);
         returned.MapLife(ReturnedRowLife.Table, ListReturnedRows.Register);
-        returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Duty.ReadReports);
+        returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Duty.ReadReports).WithSummary("列出一个事项被退回的记录");
 
         var parcels = app.MapGroup("/api/parcels").WithTags(Tag);
-        parcels.MapPost("/", ReceiveParcel.Handle).Requires(Duty.ReportUpward);
+        parcels.MapPost("/", ReceiveParcel.Handle).Requires(Duty.ReportUpward).WithSummary("接收交换包");
         parcels.MapLife(Parcel.Life, ReadParcels.Register);
-        parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Duty.ReportUpward);
-        parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Duty.ReportUpward);
-        parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Duty.ReportUpward);
+        parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Duty.ReportUpward).WithSummary("查看交换包的各行");
+        parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Duty.ReportUpward).WithSummary("下载交换包中待导入的表格");
+        parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Duty.ReportUpward).WithSummary("下载交换包的回执");
 
         var senders = app.MapGroup("/api/parcel-senders").WithTags(Tag);
-        senders.MapGet("/", KnowSender.All).Requires(Duty.ReadReports);
-        senders.MapPost("/", KnowSender.Handle).Requires(Duty.ReportUpward);
-        senders.MapDelete("/{id}", KnowSender.Forget).Requires(Duty.ReportUpward);
+        senders.MapGet("/", KnowSender.All).Requires(Duty.ReadReports).WithSummary("列出交换包的发送方和本系统的公钥");
+        senders.MapPost("/", KnowSender.Handle).Requires(Duty.ReportUpward).WithSummary("登记交换包的发送方");
+        senders.MapDelete("/{id}", KnowSender.Forget).Requires(Duty.ReportUpward).WithSummary("删除交换包的发送方");
     }
 }

@@ -127,8 +127,8 @@ public static class InsightModule
         var publications = app.MapGroup("/api/publications").WithTags("publications");
         ReadPublications.Map(publications);
         publications.MapLife<Publication>(PublicationLife.Table);
-        publications.MapPost("/{id}/letters", DraftLetter.Handle).Requires(Duty.Publish);
-        publications.MapPost("/{id}/typical", PromoteCase.Handle).Requires(Duty.Publish);
+        publications.MapPost("/{id}/letters", DraftLetter.Handle).Requires(Duty.Publish).WithSummary("起草联合惩戒函");
+        publications.MapPost("/{id}/typical", PromoteCase.Handle).Requires(Duty.Publish).WithSummary("把公开的决定编为典型案例");
         PartyPenalties.Map(app.MapGroup("/api/my/penalties").WithTags("my-cases"), publications);
         app.MapGroup("/api/credit-repairs").WithTags("publications").MapLife(RepairLife.Table, ReadRepairs.Register);
         ReadBatches.Map(app.MapGroup("/api/credit-batches").WithTags("publications"));
@@ -136,7 +136,7 @@ public static class InsightModule
         ListTypical.Map(app.MapGroup("/api/typical-cases").WithTags("publications"));
         app.MapGroup("/api/announcements").WithTags("publications").MapLife(AnnouncementLife.Table, ReadAnnouncements.Register);
         var ofCase = app.MapGroup("/api/case-publicity").WithTags("publications");
-        ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Duty.ReadCases);
+        ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Duty.ReadCases).WithSummary("一个案件已公开的内容和可发的公告");
         PostAnnouncement.Map(ofCase);
 
         app.MapEvaluation();
@@ -145,7 +145,7 @@ public static class InsightModule
         app.MapPortraits();
 
         PublicPowers.Map(app.MapGroup("/api/public/enforcement").WithTags("public"));
-        app.MapGroup("/api/public/announcements").WithTags("public").MapGet("/", ReadAnnouncements.Public).Open();
+        app.MapGroup("/api/public/announcements").WithTags("public").MapGet("/", ReadAnnouncements.Public).Open().WithSummary("列出听证和送达公告");
         PublicTypicalCases.Map(app.MapGroup("/api/public/typical-cases").WithTags("public"));
         PublicCards.Map(app.MapGroup("/api/public/cards").WithTags("public"));
         app.MapAnalysis();

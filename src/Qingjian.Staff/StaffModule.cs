@@ -32,7 +32,10 @@ public static class StaffModule
     /// <summary>The room's endpoints.</summary>
     public static void MapStaff(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment)).Requires(Duty.ReadPeople).WithTags("equipment");
+        app.MapGet("/api/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))
+            .Requires(Duty.ReadPeople)
+            .WithTags("equipment")
+            .WithSummary("装备的种类");
         app.MapTraining();
         app.MapExamining();
         app.MapEquipment();

@@ -56,21 +56,21 @@ internal static class AppraisalModule
     public static void MapAppraisal(this IEndpointRouteBuilder app)
     {
         var plans = app.MapGroup("/api/monitoring-plans").WithTags("appraisal");
-        plans.MapPost("/", BeginMonitoringPlan.Handle).Requires(Duty.WriteReports);
-        plans.MapGet("/{id}/completion", ReadPlanCompletion.Handle).Requires(Duty.ReadReports);
+        plans.MapPost("/", BeginMonitoringPlan.Handle).Requires(Duty.WriteReports).WithSummary("编制监测方案");
+        plans.MapGet("/{id}/completion", ReadPlanCompletion.Handle).Requires(Duty.ReadReports).WithSummary("监测方案的完成情况");
         plans.MapLife(MonitoringPlanLife.Table, ListMonitoringPlans.Register);
 
         var rounds = app.MapGroup("/api/blind-rounds").WithTags("appraisal");
-        rounds.MapPost("/", SendBlindSamples.Handle).Requires(Duty.WriteReports);
+        rounds.MapPost("/", SendBlindSamples.Handle).Requires(Duty.WriteReports).WithSummary("发放盲样");
         rounds.MapLife(BlindRoundLife.Table, ListBlindRounds.Register);
 
         var audits = app.MapGroup("/api/station-audits").WithTags("appraisal");
-        audits.MapPost("/", BeginStationAudit.Handle).Requires(Duty.WriteReports);
+        audits.MapPost("/", BeginStationAudit.Handle).Requires(Duty.WriteReports).WithSummary("发起监测站质量核查");
         audits.MapLife(StationAuditLife.Table, ListStationAudits.Register);
 
         var appraisals = app.MapGroup("/api/monitoring-appraisals").WithTags("appraisal");
         ReadCountyScores.Map(appraisals);
-        appraisals.MapPost("/", SubmitAppraisal.Handle).Requires(Duty.WriteReports);
+        appraisals.MapPost("/", SubmitAppraisal.Handle).Requires(Duty.WriteReports).WithSummary("提交监测绩效评估");
         appraisals.MapLife(YearAppraisalLife.Table, ListYearAppraisals.Register);
     }
 }

@@ -9,7 +9,8 @@ internal static class EmissionsModule
     {
         var all = app.MapGroup("/api").WithTags("ambient-quality");
         all.MapGet("/emissions", ([AsParameters] CompareEmissions.Asked asked, CompareEmissions compare, CancellationToken stop) => compare.Read(asked, stop))
-            .Requires(Duty.ReadReports);
+            .Requires(Duty.ReadReports)
+            .WithSummary("逐月对比排放量与环境质量");
         all.MapGet("/emissions/export", ExportEmissions.Handle).Requires(Duty.ReadReports);
     }
 }

@@ -39,10 +39,10 @@ internal static class EpisodesModule
         KeepCuts.Map(cuts);
 
         var episodes = app.MapGroup("/api/episodes").WithTags("episodes");
-        episodes.MapPost("/", ProposeEpisode.Handle).Requires(Duty.WriteReports);
-        episodes.MapGet("/{id}/effect", ShowEffect.Handle).Requires(Duty.ReadReports);
+        episodes.MapPost("/", ProposeEpisode.Handle).Requires(Duty.WriteReports).WithSummary("提请启动重污染天气应急");
+        episodes.MapGet("/{id}/effect", ShowEffect.Handle).Requires(Duty.ReadReports).WithSummary("重污染天气应急的成效");
         episodes.MapLife(EpisodeLife.Table, ListEpisodes.Register);
 
-        app.MapGet("/api/public/forecast", PublicForecast.Handle).Open().WithTags("public");
+        app.MapGet("/api/public/forecast", PublicForecast.Handle).Open().WithTags("public").WithSummary("公开的环境质量预报");
     }
 }

@@ -78,7 +78,7 @@ internal static class ListForecasts
     public static void Map(RouteGroupBuilder forecasts)
     {
         Register.Map<Filter>(forecasts);
-        forecasts.MapGet("/board", OfDay).Requires(Duty.ReadReports);
+        forecasts.MapGet("/board", OfDay).Requires(Duty.ReadReports).WithSummary("当前的空气和水质预报");
     }
 
     public static IQueryable<Forecast> Found(AmbientDb db, ListQuery query, Filter filter) => Register.Narrowed(Rows(db, query, filter), query);

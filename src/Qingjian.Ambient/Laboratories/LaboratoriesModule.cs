@@ -39,15 +39,15 @@ internal static class LaboratoriesModule
     {
         var stations = app.MapGroup("/api/laboratories").WithTags("laboratories");
         ReadLaboratories.Map(stations);
-        stations.MapPost("/", KeepLaboratory.Register).Requires(Duty.ManageMonitors);
-        stations.MapPost("/{id}/amend", KeepLaboratory.Amend).Requires(Duty.ManageMonitors);
-        stations.MapPost("/{id}/items", KeepAccreditation.Enter).Requires(Duty.ManageMonitors);
-        stations.MapPost("/{id}/items/{itemId}/remove", KeepAccreditation.Remove).Requires(Duty.ManageMonitors);
+        stations.MapPost("/", KeepLaboratory.Register).Requires(Duty.ManageMonitors).WithSummary("登记监测站");
+        stations.MapPost("/{id}/amend", KeepLaboratory.Amend).Requires(Duty.ManageMonitors).WithSummary("修改监测站");
+        stations.MapPost("/{id}/items", KeepAccreditation.Enter).Requires(Duty.ManageMonitors).WithSummary("登记监测站的资质项目");
+        stations.MapPost("/{id}/items/{itemId}/remove", KeepAccreditation.Remove).Requires(Duty.ManageMonitors).WithSummary("删除监测站的资质项目");
 
         var samples = app.MapGroup("/api/lab-samples").WithTags("laboratories");
-        samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Duty.ReviewData);
-        samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Duty.ReviewData);
-        samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Duty.ReviewData);
+        samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Duty.ReviewData).WithSummary("实验室可接收的执法样品");
+        samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Duty.ReviewData).WithSummary("实验室接收点位的样品");
+        samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Duty.ReviewData).WithSummary("实验室接收执法样品");
         samples.MapLife(LabSampleLife.Table, ListLabSamples.Register);
     }
 }

@@ -22,7 +22,8 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
     /// <param name="At">When this was put together.</param>
     internal sealed record Answer(DateTimeOffset At, Air Air, Water Water);
 
-    public static void Map(RouteGroupBuilder quality) => quality.MapGet("/", (PublicQuality all, CancellationToken stop) => all.Read(stop)).Open();
+    public static void Map(RouteGroupBuilder quality) =>
+        quality.MapGet("/", (PublicQuality all, CancellationToken stop) => all.Read(stop)).Open().WithSummary("公开的空气和水环境质量");
 
     private async Task<Ok<Answer>> Read(CancellationToken stop) => TypedResults.Ok(await kept.Of(() => Look(stop), stop));
 

@@ -33,13 +33,16 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
     public static void Map(RouteGroupBuilder air)
     {
         air.MapGet("/now", async (string? division, ShowAir show, CancellationToken stop) => (await show.OfNow(division, stop)).ToAnswer())
-            .Requires(Duty.ReadReports);
+            .Requires(Duty.ReadReports)
+            .WithSummary("当前空气质量");
         air.MapGet("/hours", ([AsParameters] Where where, DateOnly day, ShowAir show, CancellationToken stop) => show.OfDay(where, day, stop))
-            .Requires(Duty.ReadReports);
+            .Requires(Duty.ReadReports)
+            .WithSummary("各空气站点的小时空气质量");
         air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken stop) =>
                 (await show.OfYear(where, year, stop)).ToAnswer()
             )
-            .Requires(Duty.ReadReports);
+            .Requires(Duty.ReadReports)
+            .WithSummary("一年的空气质量");
         air.MapGet("/year/export", Export).Requires(Duty.ReadReports);
     }
 

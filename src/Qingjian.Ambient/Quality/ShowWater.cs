@@ -47,14 +47,19 @@ internal sealed class ShowWater(
 
     public static void Map(RouteGroupBuilder water)
     {
-        water.MapGet("/now", (string? division, ShowWater show, CancellationToken stop) => show.OfNow(division, stop)).Requires(Duty.ReadReports);
+        water
+            .MapGet("/now", (string? division, ShowWater show, CancellationToken stop) => show.OfNow(division, stop))
+            .Requires(Duty.ReadReports)
+            .WithSummary("当前地表水水质");
         water
             .MapGet("/year", (string? division, int? year, ShowWater show, CancellationToken stop) => show.OfYear(division, year, stop))
-            .Requires(Duty.ReadReports);
+            .Requires(Duty.ReadReports)
+            .WithSummary("一年的地表水水质");
         water.MapGet("/year/export", ExportWater.Handle).Requires(Duty.ReadReports);
         water
             .MapGet("/sections/{id}", (string id, string? period, ShowWater show, CancellationToken stop) => show.OfSection(id, period, stop))
-            .Requires(Duty.ReadReports);
+            .Requires(Duty.ReadReports)
+            .WithSummary("一个断面的月度水质");
     }
 
     private async Task<Results<Ok<Now>, ProblemHttpResult>> OfNow(string? division, CancellationToken stop)

@@ -21,9 +21,9 @@ internal static class PublicBulletins
 
     public static void Map(RouteGroupBuilder bulletins)
     {
-        bulletins.MapGet("/", List).Open();
-        bulletins.MapGet("/{id}", Read).Open();
-        bulletins.MapGet("/{id}/docx", Docx).Open();
+        bulletins.MapGet("/", List).Open().WithSummary("列出公开的环境质量通报");
+        bulletins.MapGet("/{id}", Read).Open().WithSummary("环境质量通报全文");
+        bulletins.MapGet("/{id}/docx", Docx).Open().WithSummary("下载环境质量通报（Word）");
     }
 
     private static async Task<Ok<List<Row>>> List(AmbientDb db, CancellationToken stop) =>

@@ -40,18 +40,21 @@ internal static class SitesModule
     {
         var sites = app.MapGroup("/api/sites").WithTags("sites");
         ListSites.Map(sites);
-        sites.MapGet("/all", async (ISites known, CancellationToken stop) => TypedResults.Ok(await known.All(stop))).Requires(Duty.ReadReports);
-        sites.MapGet("/{id}", ShowSite.Handle).Requires(Duty.ReadReports);
-        sites.MapGet("/{id}/values", ShowValues.Handle).Requires(Duty.ReadReports);
+        sites
+            .MapGet("/all", async (ISites known, CancellationToken stop) => TypedResults.Ok(await known.All(stop)))
+            .Requires(Duty.ReadReports)
+            .WithSummary("全部环境质量点位，不分页");
+        sites.MapGet("/{id}", ShowSite.Handle).Requires(Duty.ReadReports).WithSummary("环境质量点位详情");
+        sites.MapGet("/{id}/values", ShowValues.Handle).Requires(Duty.ReadReports).WithSummary("点位的监测数据");
         sites.MapGet("/{id}/values/export", ShowValues.Export).Requires(Duty.ReadReports);
-        sites.MapGet("/{id}/values/origins", ShowValues.Origins).Requires(Duty.ReadReports);
-        sites.MapPost("/", RegisterSite.Handle).Requires(Duty.ManageMonitors);
-        sites.MapPut("/{id}", ChangeSite.Handle).Requires(Duty.ManageMonitors);
-        sites.MapPost("/{id}/close", CloseSite.Handle).Requires(Duty.ManageMonitors);
-        sites.MapPost("/purposes", SetPurpose.Handle).Requires(Duty.ManageMonitors);
-        sites.MapPost("/{id}/withdraw-purpose", SetPurpose.Withdraw).Requires(Duty.ManageMonitors);
-        sites.MapPut("/{id}/logger", SetLogger.Handle).Requires(Duty.ManageMonitors);
-        sites.MapPost("/{id}/values", SendValues.Handle).Requires(Duty.ManageMonitors);
-        sites.MapPost("/{id}/values/review", ReviewValues.Handle).Requires(Duty.ReviewData);
+        sites.MapGet("/{id}/values/origins", ShowValues.Origins).Requires(Duty.ReadReports).WithSummary("点位一个时段数据的来源");
+        sites.MapPost("/", RegisterSite.Handle).Requires(Duty.ManageMonitors).WithSummary("登记环境质量点位");
+        sites.MapPut("/{id}", ChangeSite.Handle).Requires(Duty.ManageMonitors).WithSummary("修改环境质量点位");
+        sites.MapPost("/{id}/close", CloseSite.Handle).Requires(Duty.ManageMonitors).WithSummary("停用环境质量点位");
+        sites.MapPost("/purposes", SetPurpose.Handle).Requires(Duty.ManageMonitors).WithSummary("设定点位的评价用途");
+        sites.MapPost("/{id}/withdraw-purpose", SetPurpose.Withdraw).Requires(Duty.ManageMonitors).WithSummary("撤回点位的一条评价用途");
+        sites.MapPut("/{id}/logger", SetLogger.Handle).Requires(Duty.ManageMonitors).WithSummary("设置点位的数采仪");
+        sites.MapPost("/{id}/values", SendValues.Handle).Requires(Duty.ManageMonitors).WithSummary("报送点位的监测数据");
+        sites.MapPost("/{id}/values/review", ReviewValues.Handle).Requires(Duty.ReviewData).WithSummary("审核点位的数据");
     }
 }

@@ -46,16 +46,16 @@ internal static class SurveysModule
     public static void MapSurveys(this IEndpointRouteBuilder app)
     {
         var surveys = app.MapGroup("/api/surveys").WithTags("surveys");
-        surveys.MapPost("/", EnterSurvey.Handle).Requires(Duty.CheckOrders);
+        surveys.MapPost("/", EnterSurvey.Handle).Requires(Duty.CheckOrders).WithSummary("登记走航");
         surveys.MapPost("/preview", PreviewSurvey.Handle).Requires(Duty.CheckOrders).WithSummary("登记走航之前，查看各列读作什么和轨迹");
-        surveys.MapGet("/{id}/track", ReadSurvey.Handle).Requires(Duty.ReadReports);
-        surveys.MapPost("/{id}/findings", FindAtSpot.Handle).Requires(Duty.CheckOrders);
+        surveys.MapGet("/{id}/track", ReadSurvey.Handle).Requires(Duty.ReadReports).WithSummary("走航的轨迹和高值点");
+        surveys.MapPost("/{id}/findings", FindAtSpot.Handle).Requires(Duty.CheckOrders).WithSummary("把走航的高值点登记为发现");
         surveys.MapLife(SurveyLife.Table, SurveyLife.Register);
 
         var findings = app.MapGroup("/api/offsite-findings").WithTags("surveys");
         ListOffsiteFindings.Map(findings);
-        findings.MapPost("/", EnterOffsiteFinding.Handle).Requires(Duty.CheckOrders);
-        findings.MapGet("/{id}/beside", ReadOffsiteFinding.Handle).Requires(Duty.ReadReports);
+        findings.MapPost("/", EnterOffsiteFinding.Handle).Requires(Duty.CheckOrders).WithSummary("登记非现场发现");
+        findings.MapGet("/{id}/beside", ReadOffsiteFinding.Handle).Requires(Duty.ReadReports).WithSummary("与非现场发现相关的情况");
         findings.MapFile<OffsiteFinding, ReadOffsiteFinding.View>(Duty.ReadReports, ReadOffsiteFinding.Of);
         findings.MapLife(OffsiteLife.Table);
     }

@@ -33,10 +33,10 @@ internal static class TracingModule
     public static void MapTracing(this IEndpointRouteBuilder app)
     {
         var tracings = app.MapGroup("/api/tracings").WithTags("tracings");
-        tracings.MapPost("/", BeginTrace.Handle).Requires(Duty.CheckOrders);
-        tracings.MapGet("/sites", OfferSites.Handle).Requires(Duty.ReadReports);
-        tracings.MapGet("/sites/{id}/{factor}", OfferSites.Lately).Requires(Duty.ReadReports);
-        tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Duty.ReadReports);
+        tracings.MapPost("/", BeginTrace.Handle).Requires(Duty.CheckOrders).WithSummary("发起溯源");
+        tracings.MapGet("/sites", OfferSites.Handle).Requires(Duty.ReadReports).WithSummary("可以溯源的点位");
+        tracings.MapGet("/sites/{id}/{factor}", OfferSites.Lately).Requires(Duty.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
+        tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Duty.ReadReports).WithSummary("溯源报告");
         tracings.MapLife(TraceLife.Table, ListTraces.Register);
     }
 }

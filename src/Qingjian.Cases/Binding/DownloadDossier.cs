@@ -23,9 +23,13 @@ internal static class DownloadDossier
 
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapGet("/{id}/dossier", Zip).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType);
-        cases.MapGet("/{id}/dossier/pdf", Pdf).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType);
-        cases.MapGet("/{id}/dossier/court", Court).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType);
+        cases.MapGet("/{id}/dossier", Zip).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType).WithSummary("下载案卷");
+        cases.MapGet("/{id}/dossier/pdf", Pdf).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType).WithSummary("下载案卷（PDF）");
+        cases
+            .MapGet("/{id}/dossier/court", Court)
+            .Requires(Duty.ReadCases)
+            .Produces<string>(StatusCodes.Status200OK, ZipType)
+            .WithSummary("下载提交法院的案卷");
     }
 
     private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Zip([AsParameters] Asked asked) =>

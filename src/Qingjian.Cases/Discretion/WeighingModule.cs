@@ -33,8 +33,8 @@ internal static class WeighingModule
     {
         ReadWeighing.Map(app.MapGroup("/api/cases").WithTags("cases"));
         var own = app.MapGroup("/api/discretion-tables").WithTags("discretion");
-        own.MapPost("/", ImportTable.Handle).Requires(Duty.DispatchTasks);
-        own.MapPost("/sheets", ImportSheets.Handle).Requires(Duty.ReadDrafts);
+        own.MapPost("/", ImportTable.Handle).Requires(Duty.DispatchTasks).WithSummary("导入裁量表");
+        own.MapPost("/sheets", ImportSheets.Handle).Requires(Duty.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
         own.MapLife(OwnTableLife.Table, ShowTables.Register);
         ShowTables.Map(own, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
         var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");

@@ -75,20 +75,21 @@ internal static class MeasuresModule
         Group("seizures").MapLife(SeizureLife.Table, ListSeizures.Register);
         Group("curbs").MapLife(CurbLife.Table, ListCurbs.Register);
         ListDailyFines.Map(Group("daily-fines"));
-        Group("cases").MapGet("/{id}/rounds", ReadRounds.Handle).Requires(Duty.ReadCases);
+        Group("cases").MapGet("/{id}/rounds", ReadRounds.Handle).Requires(Duty.ReadCases).WithSummary("历次责令改正及按日连续处罚");
 
         var measures = Group("measures");
         measures
             .MapGet("/rules", (MeasureLaw law, TimeProvider clock) => TypedResults.Ok(law.On(BeijingTime.DayOf(clock.GetUtcNow()))))
-            .Requires(Duty.ReadCases);
+            .Requires(Duty.ReadCases)
+            .WithSummary("配套措施的适用规则");
         CountMeasures.Map(measures);
         ListCounted.Map(measures);
 
-        Group("my/cases").MapGet("/{id}/measures", PartyMeasures.Read).Requires(Duty.StateDefence);
+        Group("my/cases").MapGet("/{id}/measures", PartyMeasures.Read).Requires(Duty.StateDefence).WithSummary("本企业案件中被采取的措施");
         Group("my/seizures").MapLife<Seizure, PartyMeasures.Moved>(SeizureLife.Table, Duty.StateDefence, PartyMeasures.Done);
         Group("my/curbs").MapLife<Curb, PartyMeasures.Moved>(CurbLife.Table, Duty.StateDefence, PartyMeasures.Done);
-        Group("public/seizures").MapGet("/", PublicRestraints.List<Seizure>).Open();
-        Group("public/curbs").MapGet("/", PublicRestraints.List<Curb>).Open();
+        Group("public/seizures").MapGet("/", PublicRestraints.List<Seizure>).Open().WithSummary("列出公开的查封扣押决定");
+        Group("public/curbs").MapGet("/", PublicRestraints.List<Curb>).Open().WithSummary("列出公开的限产停产决定");
 
         RouteGroupBuilder Group(string path) => app.MapGroup($"/api/{path}").WithTags("case-measures");
     }

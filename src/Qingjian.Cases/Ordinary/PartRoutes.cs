@@ -7,14 +7,20 @@ internal static class PartRoutes
 {
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Duty.ServeDocuments);
+        cases.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Duty.ServeDocuments).WithSummary("登记文书送达");
         cases.MapPost("/{id}/papers/{paper}/deliver", Deliver).Requires(Duty.ServeDocuments).WithSummary("把盖章的文书送达到当事人的企业端");
-        cases.MapPost("/{id}/papers/{paper}/prove", OnPaper<ProveService, ProveService.Request>).Requires(Duty.ServeDocuments);
-        cases.MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>).Requires(Duty.ServeDocuments);
-        cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, Reasoned>).Requires(Duty.InvestigateCases);
-        cases.MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>).Requires(Duty.InvestigateCases);
-        cases.MapPost("/{id}/papers/{paper}/correct-decision", OnPaper<CorrectDecision, CorrectPaper.Request>).Requires(Duty.DecideCases);
-        cases.MapPost("/{id}/tell-result", Tell).Requires(Duty.InvestigateCases);
+        cases
+            .MapPost("/{id}/papers/{paper}/prove", OnPaper<ProveService, ProveService.Request>)
+            .Requires(Duty.ServeDocuments)
+            .WithSummary("上传或更换送达凭证");
+        cases.MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>).Requires(Duty.ServeDocuments).WithSummary("公告送达文书");
+        cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, Reasoned>).Requires(Duty.InvestigateCases).WithSummary("作废文书");
+        cases.MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>).Requires(Duty.InvestigateCases).WithSummary("补正文书");
+        cases
+            .MapPost("/{id}/papers/{paper}/correct-decision", OnPaper<CorrectDecision, CorrectPaper.Request>)
+            .Requires(Duty.DecideCases)
+            .WithSummary("补正处罚决定");
+        cases.MapPost("/{id}/tell-result", Tell).Requires(Duty.InvestigateCases).WithSummary("告知监测结果");
     }
 
     public static void MapOfParty(RouteGroupBuilder mine)

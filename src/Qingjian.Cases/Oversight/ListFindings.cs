@@ -96,7 +96,7 @@ internal static class ListFindings
     public static void Map(RouteGroupBuilder findings)
     {
         Register.Map<Filter>(findings);
-        findings.MapGet("/spread", Count).Requires(Duty.ReadCases);
+        findings.MapGet("/spread", Count).Requires(Duty.ReadCases).WithSummary("稽查问题的分布");
     }
 
     /// <summary>The agency owes it, and its day has passed.</summary>

@@ -30,7 +30,7 @@ internal static class OversightModule
     public static void MapOversight(this IEndpointRouteBuilder app)
     {
         var rounds = app.MapGroup("/api/oversights").WithTags("oversight");
-        rounds.MapPost("/", PlanOversight.Handle).Requires(Duty.ScoreFiles);
+        rounds.MapPost("/", PlanOversight.Handle).Requires(Duty.ScoreFiles).WithSummary("计划执法稽查");
         rounds.MapLife(OversightLives.OfRound, ListOversights.Register);
         ReadOversight.Map(rounds);
 

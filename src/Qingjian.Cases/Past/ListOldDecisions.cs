@@ -49,7 +49,7 @@ internal static class ListOldDecisions
     {
         Register.Map(old);
         old.MapGet("/left", ListLeft).Requires(Duty.ReadCases).WithSummary("列出升级时没有归入案件的历史处罚决定");
-        old.MapPost("/{id}/remove", Remove).Requires(Duty.Publish);
+        old.MapPost("/{id}/remove", Remove).Requires(Duty.Publish).WithSummary("删除历史处罚决定");
     }
 
     private static IQueryable<BroughtIn> Found(MattersDb db, ListQuery query) =>

@@ -41,7 +41,7 @@ internal static class QualityModule
         ListUndone.Map(Group("/api/undone-decisions"));
 
         var rounds = Group("/api/review-rounds");
-        rounds.MapPost("/", SealRound.Handle).Requires(Duty.ScoreFiles);
+        rounds.MapPost("/", SealRound.Handle).Requires(Duty.ScoreFiles).WithSummary("建立案卷评查批次");
         rounds.MapLife(ScoringLives.Round, ListRounds.Register);
         ListRounds.Map(rounds);
 

@@ -109,8 +109,9 @@ internal sealed class DecideOnSpot(
     {
         clues
             .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken stop) => act.Read(clue, actTo, stop))
-            .Requires(Duty.InvestigateCases);
-        clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Duty.InvestigateCases);
+            .Requires(Duty.InvestigateCases)
+            .WithSummary("由线索预填的当场处罚内容");
+        clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Duty.InvestigateCases).WithSummary("作出当场处罚");
     }
 
     private static async Task<Results<Created<Decided>, ProblemHttpResult>> Handle(

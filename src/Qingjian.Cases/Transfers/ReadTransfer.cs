@@ -19,15 +19,15 @@ internal static class ReadTransfer
     public static void Map<T>(RouteGroupBuilder transfers, Duty reads)
         where T : Transfer
     {
-        transfers.MapGet("/{id}/parts", Handle<T>).Requires(reads);
+        transfers.MapGet("/{id}/parts", Handle<T>).Requires(reads).WithSummary("移送的材料、期限和交接");
         MapEnclosures<T>(transfers, reads);
     }
 
     public static void MapAddressees<T>(RouteGroupBuilder transfers)
-        where T : Transfer => transfers.MapGet("/{id}/addressees", Address<T>).Requires(Duty.ReadCases);
+        where T : Transfer => transfers.MapGet("/{id}/addressees", Address<T>).Requires(Duty.ReadCases).WithSummary("可选的接收机关");
 
     public static void MapEnclosures<T>(RouteGroupBuilder tracks, Duty reads)
-        where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads);
+        where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads).WithSummary("下载附件");
 
     private static async Task<Results<Ok<Parts>, ProblemHttpResult>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken stop)
         where T : Transfer =>

@@ -150,7 +150,7 @@ internal static class TransfersModule
 
         var claims = app.MapGroup("/api/damage-claims").WithTags("transfers");
         claims.MapLife(DamageLife.Table, ListDamageClaims.Register);
-        claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Duty.ReadCases);
+        claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Duty.ReadCases).WithSummary("下载损害赔偿的材料");
     }
 
     private static void Map(ModelBuilder model)

@@ -93,10 +93,10 @@ internal static class BackupEndpoints
     public static void MapBackups(this IEndpointRouteBuilder app)
     {
         var backups = app.MapGroup("/api/backups").WithTags("running").ForWholeInstallation();
-        backups.MapGet("/", List).Requires(Duty.ManageSettings);
-        backups.MapPost("/", Make).Requires(Duty.ManageSettings);
-        backups.MapPost("/{id}/check", Check).Requires(Duty.ManageSettings);
-        backups.MapPost("/drills", BeginDrill).Requires(Duty.ManageSettings);
+        backups.MapGet("/", List).Requires(Duty.ManageSettings).WithSummary("备份记录和当前状态");
+        backups.MapPost("/", Make).Requires(Duty.ManageSettings).WithSummary("立即备份");
+        backups.MapPost("/{id}/check", Check).Requires(Duty.ManageSettings).WithSummary("校验一份备份");
+        backups.MapPost("/drills", BeginDrill).Requires(Duty.ManageSettings).WithSummary("发起恢复演练");
     }
 
     private static async Task<Ok<View>> List(

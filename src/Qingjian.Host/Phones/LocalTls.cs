@@ -83,7 +83,8 @@ internal static class LocalTls
         terminal.WriteLine($"┌ 手机端\n{string.Concat(lines.Select(line => $"│ {line}\n"))}└");
     }
 
-    public static void MapPhoneAddress(this IEndpointRouteBuilder app) => app.MapGet("/api/phone-address", Read).Requires(Duty.ReadClues).WithTags("phone");
+    public static void MapPhoneAddress(this IEndpointRouteBuilder app) =>
+        app.MapGet("/api/phone-address", Read).Requires(Duty.ReadClues).WithTags("phone").WithSummary("手机访问本系统的地址");
 
     private static Ok<PhoneAddress> Read(HttpContext http, PublicSite site) =>
         TypedResults.Ok(

@@ -16,12 +16,14 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
     {
         ofCase
             .MapPost("/{id}/hearing", (string id, OfHearing request, PostAnnouncement act, CancellationToken stop) => act.Hearing(id, request, stop))
-            .Requires(Duty.ServeDocuments);
+            .Requires(Duty.ServeDocuments)
+            .WithSummary("发布听证公告");
         ofCase
             .MapPost("/{id}/papers/{paper}", (string id, string paper, OfService request, PostAnnouncement act, CancellationToken stop) =>
                 act.Service(id, paper, request, stop)
             )
-            .Requires(Duty.ServeDocuments);
+            .Requires(Duty.ServeDocuments)
+            .WithSummary("发布送达公告");
     }
 
     private async Task<Results<Ok<Posted>, ProblemHttpResult>> Hearing(string id, OfHearing request, CancellationToken stop)

@@ -34,8 +34,8 @@ internal static class ReadIssues
     public static void Map(RouteGroupBuilder issues)
     {
         Register.Map(issues);
-        issues.MapGet("/{id}", Read).Requires(Duty.ReadReports);
-        issues.MapGet("/{id}/file", File).Requires(Duty.ReadReports);
+        issues.MapGet("/{id}", Read).Requires(Duty.ReadReports).WithSummary("一期定时报告");
+        issues.MapGet("/{id}/file", File).Requires(Duty.ReadReports).WithSummary("下载一期定时报告");
     }
 
     private static async Task<Results<Ok<Row>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken stop) =>

@@ -52,10 +52,10 @@ internal static class PartyPenalties
     public static void Map(RouteGroupBuilder mine, RouteGroupBuilder publications)
     {
         Register.Map(mine);
-        mine.MapGet("/{id}", Read).Requires(Duty.StateDefence);
-        mine.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Duty.StateDefence);
-        publications.MapGet("/{id}/repair", Read).Requires(Duty.ReadPublicity);
-        publications.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Duty.Publish);
+        mine.MapGet("/{id}", Read).Requires(Duty.StateDefence).WithSummary("本企业一项处罚的公示期和修复条件");
+        mine.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Duty.StateDefence).WithSummary("企业申请信用修复");
+        publications.MapGet("/{id}/repair", Read).Requires(Duty.ReadPublicity).WithSummary("一项处罚的公示期和修复条件");
+        publications.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Duty.Publish).WithSummary("登记信用修复申请");
     }
 
     private static IQueryable<Publication> Found(InsightDb db, ListQuery query) =>

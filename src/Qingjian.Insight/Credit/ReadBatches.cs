@@ -40,8 +40,8 @@ internal static class ReadBatches
     public static void Map(RouteGroupBuilder batches)
     {
         batches.MapLife(BatchLife.Table, Register);
-        batches.MapGet("/{id}/entries", Entries).Requires(Duty.ReadPublicity);
-        batches.MapGet("/{id}/file", Download).Requires(Duty.Publish);
+        batches.MapGet("/{id}/entries", Entries).Requires(Duty.ReadPublicity).WithSummary("信用报送批次的条目");
+        batches.MapGet("/{id}/file", Download).Requires(Duty.Publish).WithSummary("下载信用报送文件");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Line>>, ProblemHttpResult>> Entries(

@@ -32,9 +32,9 @@ internal static class CanvassingModule
     public static void MapCanvassing(this IEndpointRouteBuilder app)
     {
         var canvasses = app.MapGroup("/api/canvasses").WithTags("canvasses");
-        canvasses.MapPost("/", AskCounties.Handle).Requires(Duty.DispatchTasks);
-        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Duty.DispatchTasks);
-        canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Duty.ReadReports);
+        canvasses.MapPost("/", AskCounties.Handle).Requires(Duty.DispatchTasks).WithSummary("下发调度表");
+        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Duty.DispatchTasks).WithSummary("可以下发调度表的地区");
+        canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Duty.ReadReports).WithSummary("调度表的汇总表");
         canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Duty.ReadReports);
         canvasses.MapLife(CanvassLife.Table, ListCanvasses.Register);
         var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");

@@ -65,7 +65,7 @@ internal static class PublicCards
 
     private static readonly Orders<PublicCard> Orders = new("-listedAt") { ["listedAt"] = c => c.ListedAt };
 
-    public static void Map(RouteGroupBuilder cards) => cards.MapGet("/", List).Open();
+    public static void Map(RouteGroupBuilder cards) => cards.MapGet("/", List).Open().WithSummary("列出公开的黄红牌");
 
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken stop) =>
         TypedResults.Ok(

@@ -54,9 +54,9 @@ internal static class PublicDecisions
 
     public static void Map(RouteGroupBuilder decisions)
     {
-        decisions.MapGet("/", List).Open();
-        decisions.MapGet("/withdrawn", Withdrawn).Open();
-        decisions.MapGet("/{id}", Read).Open();
+        decisions.MapGet("/", List).Open().WithSummary("列出公开的行政处罚决定");
+        decisions.MapGet("/withdrawn", Withdrawn).Open().WithSummary("列出公开决定的撤回说明");
+        decisions.MapGet("/{id}", Read).Open().WithSummary("公开的行政处罚决定全文");
     }
 
     private static async Task<Ok<Page<PublicRow>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken stop)

@@ -69,7 +69,7 @@ internal static class ReadPublications
     public static void Map(RouteGroupBuilder publications)
     {
         publications.MapRegister(PublicationLife.Table, Register);
-        publications.MapGet("/{id}", Read).Requires(Duty.ReadPublicity);
+        publications.MapGet("/{id}", Read).Requires(Duty.ReadPublicity).WithSummary("决定公开的详情");
     }
 
     private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Desk<Publication> desk, CancellationToken stop)

@@ -26,7 +26,7 @@ internal static class DrillsModule
     public static void MapDrills(this IEndpointRouteBuilder app)
     {
         var drills = app.MapGroup("/api/drills").WithTags("drills");
-        drills.MapPost("/", BeginDrill.Handle).Requires(Duty.RunTraining);
+        drills.MapPost("/", BeginDrill.Handle).Requires(Duty.RunTraining).WithSummary("发起练兵比武");
         drills.MapLife(Life, ReadDrills.Register);
         ReadDrills.Map(drills);
     }

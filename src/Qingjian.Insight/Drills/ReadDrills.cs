@@ -22,8 +22,8 @@ internal static class ReadDrills
 
     public static void Map(RouteGroupBuilder drills)
     {
-        drills.MapGet("/choices", Offer).Requires(Duty.RunTraining);
-        drills.MapGet("/{id}/ranks", Ranks).Requires(Duty.ReadReports);
+        drills.MapGet("/choices", Offer).Requires(Duty.RunTraining).WithSummary("练兵比武的可选项");
+        drills.MapGet("/{id}/ranks", Ranks).Requires(Duty.ReadReports).WithSummary("练兵比武的排名");
         drills.MapGet("/{id}/ranks/export", Export).Requires(Duty.ReadReports);
     }
 

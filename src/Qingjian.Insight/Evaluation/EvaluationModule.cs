@@ -30,7 +30,7 @@ internal static class EvaluationModule
         ReadEvaluation.Map(Group("/api/evaluation"));
 
         var concluded = Group("/api/evaluations");
-        concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Duty.ApproveReports);
+        concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Duty.ApproveReports).WithSummary("作出评估结论");
         concluded.MapLife(EvaluationLife.Table, ReadConcluded.Register);
         ReadConcluded.Map(concluded);
 

@@ -28,11 +28,12 @@ internal static class FollowActs
             .MapGet("/", async (IOptions<PublicOptions> house, PublicMail mail, CancellationToken stop) =>
                 TypedResults.Ok(new Ways(house.Value.Address.Length > 0 && await mail.IsThere(stop)))
             )
-            .Open();
-        follows.MapPost("/", Ask).Open();
-        follows.MapGet("/{code}", Look).Open();
-        follows.MapPost("/{code}/confirm", Confirm).Open();
-        follows.MapPost("/{code}/end", End).Open();
+            .Open()
+            .WithSummary("关注企业的可用方式");
+        follows.MapPost("/", Ask).Open().WithSummary("申请以邮件关注企业");
+        follows.MapGet("/{code}", Look).Open().WithSummary("查看一项关注");
+        follows.MapPost("/{code}/confirm", Confirm).Open().WithSummary("确认关注");
+        follows.MapPost("/{code}/end", End).Open().WithSummary("取消关注");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Ask(

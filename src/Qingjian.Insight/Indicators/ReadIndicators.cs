@@ -30,7 +30,7 @@ internal static class ReadIndicators
     public static void MapIndicators(this IEndpointRouteBuilder app)
     {
         var indicators = app.MapGroup("/api/indicators").WithTags("datasets");
-        indicators.MapGet("/", Handle).Requires(Duty.ReadReports);
+        indicators.MapGet("/", Handle).Requires(Duty.ReadReports).WithSummary("规划指标及其完成情况");
         indicators.MapGet("/export", Export).Requires(Duty.ReadReports);
     }
 

@@ -42,8 +42,8 @@ internal static class PublicPowers
 
     public static void Map(RouteGroupBuilder enforcement)
     {
-        enforcement.MapGet("/", Read).Open();
-        enforcement.MapGet("/officers", Officers).Open();
+        enforcement.MapGet("/", Read).Open().WithSummary("执法公示：主体、职权、程序和救济途径");
+        enforcement.MapGet("/officers", Officers).Open().WithSummary("列出公示的执法人员");
     }
 
     private static async Task<Ok<Charter>> Read(IServiceScopeFactory scopes, Rulebook book, IDivisions divisions, TimeProvider clock, CancellationToken stop)

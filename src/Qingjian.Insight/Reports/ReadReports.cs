@@ -64,8 +64,8 @@ internal static class ReadReports
     public static void Map(RouteGroupBuilder reports)
     {
         Register.Map<Filter>(reports);
-        reports.MapGet("/{id}", Read).Requires(Duty.ReadReports);
-        reports.MapGet("/{id}/docx", Docx).Requires(Duty.ReadReports);
+        reports.MapGet("/{id}", Read).Requires(Duty.ReadReports).WithSummary("监控报告详情");
+        reports.MapGet("/{id}/docx", Docx).Requires(Duty.ReadReports).WithSummary("下载监控报告（Word）");
     }
 
     private static async Task<Results<Ok<ReportView>, ProblemHttpResult>> Read(

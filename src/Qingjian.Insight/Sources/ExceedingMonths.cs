@@ -28,7 +28,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
     );
 
     public static void Map(RouteGroupBuilder months) =>
-        months.MapGet("/", (string? month, ExceedingMonths all, CancellationToken stop) => all.Read(month, stop)).Open();
+        months.MapGet("/", (string? month, ExceedingMonths all, CancellationToken stop) => all.Read(month, stop)).Open().WithSummary("每月超标的企业");
 
     private async Task<Results<Ok<Month>, ProblemHttpResult>> Read(string? asked, CancellationToken stop)
     {

@@ -44,9 +44,15 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/", ([AsParameters] ListQuery query, string? near, PublicSources all, CancellationToken stop) => all.List(query, near, stop)).Open();
-        sources.MapGet("/{id}", (string id, PublicSources all, CancellationToken stop) => all.Read(id, stop)).Open();
-        sources.MapGet("/{id}/feed", (string id, PublicSources all, HttpContext http, CancellationToken stop) => all.Feed(id, http, stop)).Open();
+        sources
+            .MapGet("/", ([AsParameters] ListQuery query, string? near, PublicSources all, CancellationToken stop) => all.List(query, near, stop))
+            .Open()
+            .WithSummary("列出公开信息的企业");
+        sources.MapGet("/{id}", (string id, PublicSources all, CancellationToken stop) => all.Read(id, stop)).Open().WithSummary("企业的公开信息");
+        sources
+            .MapGet("/{id}/feed", (string id, PublicSources all, HttpContext http, CancellationToken stop) => all.Feed(id, http, stop))
+            .Open()
+            .WithSummary("企业公开信息的订阅源");
     }
 
     /// <param name="near">Longitude and latitude: the nearest within three kilometres.</param>

@@ -38,8 +38,8 @@ internal static class RaiseDoubt
 
     public static void Map(RouteGroupBuilder doubts)
     {
-        doubts.MapPost("/", Raise).Open();
-        doubts.MapGet("/{code}", Look).Open();
+        doubts.MapPost("/", Raise).Open().WithSummary("公众对公开的数据提出质疑");
+        doubts.MapGet("/{code}", Look).Open().WithSummary("凭查询码查看质疑的答复");
     }
 
     public static void SetDue(FigureDoubt doubt, Rulebook book) => doubt.DueAt = book.Calendar.DueAfter(doubt.RaisedAt, AnswerDays);

@@ -23,8 +23,8 @@ internal static class PublicTypicalCases
 
     public static void Map(RouteGroupBuilder typical)
     {
-        typical.MapGet("/", List).Open();
-        typical.MapGet("/{id}", Read).Open();
+        typical.MapGet("/", List).Open().WithSummary("列出典型案例");
+        typical.MapGet("/{id}", Read).Open().WithSummary("典型案例全文");
     }
 
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken stop) =>

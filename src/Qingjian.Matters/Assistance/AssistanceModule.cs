@@ -71,7 +71,7 @@ internal static class AssistanceModule
     {
         var requests = app.MapGroup("/api/assist-requests").WithTags("clues");
         AskForAssist.Map(requests);
-        requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Duty.ReadCases);
+        requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Duty.ReadCases).WithSummary("下载协助调查的证据材料");
         requests.MapLife(AssistLife.Table, Register);
     }
 

@@ -20,7 +20,8 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     {
         campaigns
             .MapGet("/totals", async (CampaignProgress progress, CancellationToken stop) => TypedResults.Ok(await progress.All(stop)))
-            .Requires(Duty.ReadCases);
+            .Requires(Duty.ReadCases)
+            .WithSummary("各专项行动的合计");
         campaigns
             .MapGet(
                 "/{id}/progress",
@@ -29,7 +30,8 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
                         ? TypedResults.Ok(await progress.Of(id, null, null, stop))
                         : Problems.NotFound()
             )
-            .Requires(Duty.ReadCases);
+            .Requires(Duty.ReadCases)
+            .WithSummary("专项行动的每日统计");
     }
 
     private async Task<List<Totals>> All(CancellationToken stop)

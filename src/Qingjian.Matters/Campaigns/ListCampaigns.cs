@@ -101,7 +101,7 @@ internal static class ListCampaigns
     public static void Map(RouteGroupBuilder points)
     {
         Points.Map<Filter>(points);
-        points.MapGet("/{id}/photos/{file}", Photo).Requires(Duty.ReadCases);
+        points.MapGet("/{id}/photos/{file}", Photo).Requires(Duty.ReadCases).WithSummary("下载行动点位的照片");
         points.MapFile<CampaignPoint, Point>(Duty.ReadCases, View);
     }
 

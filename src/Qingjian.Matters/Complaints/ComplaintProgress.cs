@@ -95,7 +95,8 @@ internal sealed class ComplaintProgress(
         ServedOrder? SiteOrder
     );
 
-    public static void Map(RouteGroupBuilder complaints) => complaints.MapGet("/{id}/progress", Handle).Requires(Duty.ReadCases);
+    public static void Map(RouteGroupBuilder complaints) =>
+        complaints.MapGet("/{id}/progress", Handle).Requires(Duty.ReadCases).WithSummary("举报件的派发、核查、处理情况和答复稿");
 
     private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken stop) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } one

@@ -41,14 +41,15 @@ internal static class FollowComplaint
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapGet("/{code}", Look).Open().AtMost(300, "查询得太频繁，请过一会儿再查。");
+        complaints.MapGet("/{code}", Look).Open().AtMost(300, "查询得太频繁，请过一会儿再查。").WithSummary("凭查询码查看投诉举报的进度");
         complaints
             .MapPost("/{code}/files", Add)
             .Open()
             .DisableAntiforgery()
             .AtMost(SendComplaint.MostAnHour * MostFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
-            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most + (1 << 20)));
-        complaints.MapPost("/{code}/rate", Rate).Open();
+            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most + (1 << 20)))
+            .WithSummary("凭查询码补充投诉举报的附件");
+        complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
     }
 
     private static Task<Complaint?> Find(IServiceProvider house, string code, CancellationToken stop)

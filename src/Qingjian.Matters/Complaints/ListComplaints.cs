@@ -155,8 +155,8 @@ internal static class ListComplaints
     {
         Register.Map<Filter>(complaints).WithSummary("列出信访举报");
         complaints.MapFile(Duty.ReadCases, (Complaint one) => Plain.Value(one), one => Register.Runs(Plain.Value(one)));
-        complaints.MapGet("/{id}/beside", Around).Requires(Duty.ReadCases);
-        complaints.MapGet("/rates", Sum).Requires(Duty.ReadCases);
+        complaints.MapGet("/{id}/beside", Around).Requires(Duty.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
+        complaints.MapGet("/rates", Sum).Requires(Duty.ReadCases).WithSummary("信访举报的办理比率");
     }
 
     private static IQueryable<Complaint> Rows(MattersDb db, Filter filter)

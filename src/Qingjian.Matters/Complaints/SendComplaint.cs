@@ -40,9 +40,13 @@ internal static class SendComplaint
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapGet("/ground", Places).Open();
-        complaints.MapGet("/destination", Where).Open();
-        complaints.MapPost("/", Send).Open().AtMost(MostAnHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。");
+        complaints.MapGet("/ground", Places).Open().WithSummary("投诉举报可选的地区");
+        complaints.MapGet("/destination", Where).Open().WithSummary("投诉举报将由哪个单位受理");
+        complaints
+            .MapPost("/", Send)
+            .Open()
+            .AtMost(MostAnHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。")
+            .WithSummary("公众提交投诉举报");
     }
 
     private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken stop)

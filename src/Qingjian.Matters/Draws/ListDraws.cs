@@ -70,7 +70,7 @@ internal static class ListDraws
     /// <param name="NextWorkday">The first working day after today, offered for the first visits.</param>
     internal sealed record Inside(IReadOnlyList<Pick> Picks, IReadOnlyList<LeftOut> LeftOut, DateOnly NextWorkday);
 
-    public static void Map(RouteGroupBuilder draws) => draws.MapGet("/{id}/lists", Show).Requires(Duty.DispatchTasks);
+    public static void Map(RouteGroupBuilder draws) => draws.MapGet("/{id}/lists", Show).Requires(Duty.DispatchTasks).WithSummary("抽查的名录和抽取结果");
 
     private static async Task<Results<Ok<Inside>, ProblemHttpResult>> Show(string id, MattersDb db, Rulebook book, CancellationToken stop)
     {

@@ -46,9 +46,9 @@ internal static class PublicDraws
 
     public static void Map(RouteGroupBuilder draws)
     {
-        draws.MapGet("/", List).Open();
-        draws.MapGet("/{id}", Show).Open();
-        draws.MapGet("/{id}/file", Download).Open();
+        draws.MapGet("/", List).Open().WithSummary("列出公开的双随机抽查");
+        draws.MapGet("/{id}", Show).Open().WithSummary("公开的双随机抽查详情");
+        draws.MapGet("/{id}/file", Download).Open().WithSummary("下载双随机抽查的核验文件");
     }
 
     // Strangers have no area: what is public is read past the filter.

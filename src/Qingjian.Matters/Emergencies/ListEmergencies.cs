@@ -54,7 +54,7 @@ internal static class ListEmergencies
 
     public static void Map(RouteGroupBuilder emergencies)
     {
-        emergencies.MapGet("/{id}/near", Around).Requires(Duty.ReadDuty);
+        emergencies.MapGet("/{id}/near", Around).Requires(Duty.ReadDuty).WithSummary("突发环境事件周边的人员、物资和企业");
         emergencies.MapGet("/{id}/monitoring", Plan).Requires(Duty.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
     }
 

@@ -18,10 +18,11 @@ internal static class FormsModule
     {
         app.MapGet("/api/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.On(BeijingTime.DayOf(clock.GetUtcNow()))))
             .WithTags("checklists")
-            .Requires(Duty.ReadClues);
+            .Requires(Duty.ReadClues)
+            .WithSummary("询问笔录的问题库");
         var own = app.MapGroup("/api/checklists").WithTags("checklists");
-        own.MapPost("/", ImportChecklist.Handle).Requires(Duty.DispatchTasks);
-        own.MapPost("/drafts", BeginChecklist.Handle).Requires(Duty.DispatchTasks);
+        own.MapPost("/", ImportChecklist.Handle).Requires(Duty.DispatchTasks).WithSummary("导入检查清单");
+        own.MapPost("/drafts", BeginChecklist.Handle).Requires(Duty.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
         own.MapLife(ChecklistLife.Table, ShowChecklists.Register);
         ShowChecklists.Map(own, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
     }

@@ -61,13 +61,20 @@ internal static class ShowChecklists
 
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
-        own.MapGet("/causes", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.Causes())).Requires(Duty.ReadClues);
-        own.MapGet("/{id}/questions", ShowOwn).Requires(Duty.ReadClues);
+        own.MapGet("/causes", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.Causes())).Requires(Duty.ReadClues).WithSummary("检查清单可以指向的案由");
+        own.MapGet("/{id}/questions", ShowOwn).Requires(Duty.ReadClues).WithSummary("检查清单的问题");
         own.MapGet("/{id}/xlsform", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => Download((await shelf.Own(id, stop))?.Form))
-            .Requires(Duty.ReadClues);
-        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped())).Requires(Duty.ReadClues);
-        shipped.MapGet("/{id}/questions", (string id, [AsParameters] Shelf shelf) => Show(shelf.OneShipped(id), shelf.Codes)).Requires(Duty.ReadClues);
-        shipped.MapGet("/{id}/xlsform", (string id, [AsParameters] Shelf shelf) => Download(shelf.OneShipped(id))).Requires(Duty.ReadClues);
+            .Requires(Duty.ReadClues)
+            .WithSummary("下载检查清单（XLSForm）");
+        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped())).Requires(Duty.ReadClues).WithSummary("列出内置的检查清单");
+        shipped
+            .MapGet("/{id}/questions", (string id, [AsParameters] Shelf shelf) => Show(shelf.OneShipped(id), shelf.Codes))
+            .Requires(Duty.ReadClues)
+            .WithSummary("内置检查清单的问题");
+        shipped
+            .MapGet("/{id}/xlsform", (string id, [AsParameters] Shelf shelf) => Download(shelf.OneShipped(id)))
+            .Requires(Duty.ReadClues)
+            .WithSummary("下载内置的检查清单（XLSForm）");
     }
 
     private static async Task<Results<Ok<Content>, ProblemHttpResult>> ShowOwn(

@@ -44,7 +44,7 @@ internal static class HelpModule
         var requests = app.MapGroup("/api/help-requests").WithTags("help");
         AskForHelp.Map(requests);
         requests.MapLife(HelpLife.Table, ListHelp.Register);
-        app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Duty.ReadCases).WithTags("help");
+        app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Duty.ReadCases).WithTags("help").WithSummary("正面清单今年的执行情况");
         var audits = app.MapGroup("/api/self-audits").WithTags("help");
         MakeAudit.Map(audits);
         audits.MapLife(AuditLife.Table, ListAudits.Register);

@@ -23,7 +23,7 @@ internal static class AskForMeasure
 
     internal sealed record Asked(string Id);
 
-    public static void Map(RouteGroupBuilder measures) => measures.MapPost("/", Handle).Requires(Duty.ExecuteDecisions);
+    public static void Map(RouteGroupBuilder measures) => measures.MapPost("/", Handle).Requires(Duty.ExecuteDecisions).WithSummary("提请联动措施");
 
     private static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(
         Request request,

@@ -32,10 +32,10 @@ internal static class DraftPlan
 
     public static void Map(RouteGroupBuilder plans)
     {
-        plans.MapPost("/", Handle).Requires(Duty.DispatchTasks);
-        plans.MapGet("/{id}/progress", Count).Requires(Duty.ReadCases);
-        plans.MapGet("/{id}/matters", CountMatters).Requires(Duty.ReadCases);
-        plans.MapGet("/{id}/industries", CountIndustries).Requires(Duty.ReadCases);
+        plans.MapPost("/", Handle).Requires(Duty.DispatchTasks).WithSummary("编制年度检查计划");
+        plans.MapGet("/{id}/progress", Count).Requires(Duty.ReadCases).WithSummary("检查计划的进度");
+        plans.MapGet("/{id}/matters", CountMatters).Requires(Duty.ReadCases).WithSummary("检查计划按事项的进度");
+        plans.MapGet("/{id}/industries", CountIndustries).Requires(Duty.ReadCases).WithSummary("检查计划按行业的进度");
     }
 
     private static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(

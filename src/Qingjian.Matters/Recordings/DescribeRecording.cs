@@ -10,7 +10,8 @@ internal static class DescribeRecording
         [Asks("拍摄地点", Optional = true)] string? Place = null
     );
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/describe", Handle).Requires(Duty.Inspect);
+    public static void Map(RouteGroupBuilder beside) =>
+        beside.MapPost("/{recording}/describe", Handle).Requires(Duty.Inspect).WithSummary("填写音像记录的说明");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken stop)
     {

@@ -82,7 +82,7 @@ internal static class ReadRecordings
 
     internal sealed record Explained(string Id, string Reason, string ByName, DateTimeOffset At);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Duty.ReadClues);
+    public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Duty.ReadClues).WithSummary("笔录的音像记录");
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken stop)
     {

@@ -102,7 +102,7 @@ internal static class ListProblems
 
     public static void Map(RouteGroupBuilder problems)
     {
-        problems.MapGet("/standing", Stand).Requires(Duty.ReadCases);
+        problems.MapGet("/standing", Stand).Requires(Duty.ReadCases).WithSummary("问题清单的整改情况");
         problems.MapGet("/standing/export", Export).Requires(Duty.ReadCases);
     }
 

@@ -44,8 +44,8 @@ internal static class ListSamples
 
     public static void Map(RouteGroupBuilder samples)
     {
-        samples.MapGet("/of-bottle", OfBottle).Requires(Duty.ReadClues);
-        samples.MapGet("/{id}/files/{file}", Show).Requires(Duty.ReadClues);
+        samples.MapGet("/of-bottle", OfBottle).Requires(Duty.ReadClues).WithSummary("按瓶签查找样品");
+        samples.MapGet("/{id}/files/{file}", Show).Requires(Duty.ReadClues).WithSummary("下载样品的附件");
     }
 
     private static string Doubts(Row row) =>

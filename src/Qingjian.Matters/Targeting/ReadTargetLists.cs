@@ -50,8 +50,8 @@ internal static class ReadTargetLists
 
     public static void Map(RouteGroupBuilder lists)
     {
-        lists.MapGet("/{id}/picks", Picks).Requires(Duty.ReadReports);
-        lists.MapGet("/{id}/pool", Pool).Requires(Duty.ReadReports);
+        lists.MapGet("/{id}/picks", Picks).Requires(Duty.ReadReports).WithSummary("检查名单上的企业及检查结果");
+        lists.MapGet("/{id}/pool", Pool).Requires(Duty.ReadReports).WithSummary("下载检查名单抽取的核验文件");
     }
 
     private static async Task<Results<Ok<Picked>, ProblemHttpResult>> Picks(string id, MattersDb db, CancellationToken stop)

@@ -28,12 +28,12 @@ internal static class TargetingModule
     public static void MapTargeting(this IEndpointRouteBuilder app)
     {
         var clues = app.MapGroup("/api/model-clues").WithTags("targeting");
-        clues.MapGet("/{id}/hits", HitsOf).Requires(Duty.ReadClues);
-        clues.MapGet("/of-hit/{id}", ClueFromHit.Read).Requires(Duty.ReadClues);
-        clues.MapPost("/of-hit/{id}", ClueFromHit.Handle).Requires(Duty.RegisterClues);
+        clues.MapGet("/{id}/hits", HitsOf).Requires(Duty.ReadClues).WithSummary("线索背后的模型命中");
+        clues.MapGet("/of-hit/{id}", ClueFromHit.Read).Requires(Duty.ReadClues).WithSummary("模型命中转为线索的情况");
+        clues.MapPost("/of-hit/{id}", ClueFromHit.Handle).Requires(Duty.RegisterClues).WithSummary("把模型命中转为线索");
         ListRanks.Map(app.MapGroup("/api/target-ranks").WithTags("targeting"));
         var lists = app.MapGroup("/api/target-lists").WithTags("targeting");
-        lists.MapPost("/", MakeTargetList.Handle).Requires(Duty.DispatchTasks);
+        lists.MapPost("/", MakeTargetList.Handle).Requires(Duty.DispatchTasks).WithSummary("生成检查名单");
         ReadTargetLists.Map(lists);
         lists.MapLife(Life, ReadTargetLists.Register);
     }

@@ -45,7 +45,7 @@ internal static class ListOutings
     /// <param name="Region">The caller's division, whose borders belong under the places.</param>
     internal sealed record Answer(IReadOnlyList<Row> Outings, int Count, DateTimeOffset Now, int GapSeconds, string Region);
 
-    public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Duty.ReadDuty);
+    public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Duty.ReadDuty).WithSummary("正在外出的执法人员");
 
     private static async Task<Ok<Answer>> Handle(
         MattersDb db,

@@ -61,10 +61,10 @@ internal static class ListDisclosures
     public static void Map(RouteGroupBuilder disclosures)
     {
         Register.Map<Filter>(disclosures);
-        disclosures.MapGet("/rates", Rates).Requires(Duty.ReadSources);
-        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.Of(year))).Requires(Duty.ReadSources);
-        disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Duty.EditSources);
-        disclosures.MapPost("/own", KeepDisclosures.Handle).Requires(Duty.AnswerOrders);
+        disclosures.MapGet("/rates", Rates).Requires(Duty.ReadSources).WithSummary("各地区的披露率");
+        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.Of(year))).Requires(Duty.ReadSources).WithSummary("应当披露的事项");
+        disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Duty.EditSources).WithSummary("登记企业的信息披露");
+        disclosures.MapPost("/own", KeepDisclosures.Handle).Requires(Duty.AnswerOrders).WithSummary("企业报送本企业的信息披露");
     }
 
     private static Tabbed<Enterprise> WithTabs(Filter filter, RegistryDb db, DisclosureLaw law)

@@ -50,9 +50,9 @@ internal static class GridActs
     {
         Register.Map(grids);
         GridTree.Map(grids);
-        grids.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadOwnReports);
-        grids.MapPost("/", Make).Requires(Duty.EditSources);
-        grids.MapPut("/{id}", Change).Requires(Duty.EditSources);
+        grids.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadOwnReports).WithSummary("查看网格员的完整联系方式");
+        grids.MapPost("/", Make).Requires(Duty.EditSources).WithSummary("新建网格");
+        grids.MapPut("/{id}", Change).Requires(Duty.EditSources).WithSummary("修改网格");
     }
 
     /// <summary>Days that count as lately.</summary>

@@ -9,8 +9,12 @@ internal static class ExportSource
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}/dossier", Docx).Requires(Duty.ReadSources).Produces<string>(StatusCodes.Status200OK, Word);
-        sources.MapGet("/{id}/dossier/pdf", Pdf).Requires(Duty.ReadSources).Produces<string>(StatusCodes.Status200OK, "application/pdf");
+        sources.MapGet("/{id}/dossier", Docx).Requires(Duty.ReadSources).Produces<string>(StatusCodes.Status200OK, Word).WithSummary("下载一企一档");
+        sources
+            .MapGet("/{id}/dossier/pdf", Pdf)
+            .Requires(Duty.ReadSources)
+            .Produces<string>(StatusCodes.Status200OK, "application/pdf")
+            .WithSummary("下载一企一档（PDF）");
     }
 
     /// <param name="id">Source.</param>

@@ -39,7 +39,8 @@ internal static class MapColumns
         public bool IsPlaced => Longitude is not null && Latitude is not null;
     }
 
-    public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/columns", Handle).Requires(Duty.ReadSources);
+    public static void Map(RouteGroupBuilder sources) =>
+        sources.MapGet("/map/columns", Handle).Requires(Duty.ReadSources).WithSummary("地图上的企业，按列给出，适合大范围");
 
     // box: west, south, east, north in degrees with commas between; only the sources inside, all by name.
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(

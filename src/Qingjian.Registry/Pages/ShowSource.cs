@@ -113,8 +113,8 @@ internal static class ShowSource
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}", Handle).Requires(Duty.FindSources);
-        sources.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadSources);
+        sources.MapGet("/{id}", Handle).Requires(Duty.FindSources).WithSummary("企业档案");
+        sources.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadSources).WithSummary("查看企业的完整联系方式");
     }
 
     /// <param name="id">Source.</param>

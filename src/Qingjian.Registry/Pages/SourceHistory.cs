@@ -15,8 +15,8 @@ internal static class SourceHistory
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}/history", Handle).Requires(Duty.ReadSources);
-        sources.MapGet("/{id}/open", Open).Requires(Duty.ReadSources);
+        sources.MapGet("/{id}/history", Handle).Requires(Duty.ReadSources).WithSummary("企业的历史经过");
+        sources.MapGet("/{id}/open", Open).Requires(Duty.ReadSources).WithSummary("企业尚未办结的事项");
     }
 
     /// <param name="id">Source.</param>

@@ -66,7 +66,7 @@ internal static class SourcesWithin
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/within", Handle).Requires(Duty.ReadSources);
+        sources.MapGet("/within", Handle).Requires(Duty.ReadSources).WithSummary("列出圆形或多边形范围内的企业");
         sources.MapGet("/within/export", Export).Requires(Duty.ReadSources);
     }
 

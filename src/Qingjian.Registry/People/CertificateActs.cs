@@ -23,8 +23,8 @@ internal static class CertificateActs
 
     public static void Map(RouteGroupBuilder people)
     {
-        people.MapPost("/{id}/certificates", Register).Requires(Duty.ManagePeople);
-        people.MapPut("/{id}/certificates/{certificateId}", Edit).Requires(Duty.ManagePeople);
+        people.MapPost("/{id}/certificates", Register).Requires(Duty.ManagePeople).WithSummary("登记执法证件");
+        people.MapPut("/{id}/certificates/{certificateId}", Edit).Requires(Duty.ManagePeople).WithSummary("修改执法证件");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(

@@ -95,8 +95,8 @@ internal static class OrganisationActs
     {
         var organisations = app.MapGroup("/api/organisations").WithTags("people");
         Listed.Map(organisations);
-        organisations.MapPost("/", Register).Requires(Duty.ManagePeople);
-        organisations.MapPut("/{id}", Edit).Requires(Duty.ManagePeople);
+        organisations.MapPost("/", Register).Requires(Duty.ManagePeople).WithSummary("新建机构");
+        organisations.MapPut("/{id}", Edit).Requires(Duty.ManagePeople).WithSummary("修改机构");
     }
 
     private static IQueryable<Organisation> Found(RegistryDb db) => db.Organisations.AsNoTracking();

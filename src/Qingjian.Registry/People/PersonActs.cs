@@ -20,10 +20,10 @@ internal static class PersonActs
 
     public static void Map(RouteGroupBuilder people)
     {
-        people.MapPost("/", Register).Requires(Duty.ManagePeople);
-        people.MapPut("/{id}", Edit).Requires(Duty.ManagePeople);
-        people.MapPost("/{id}/absences", AddAbsence).Requires(Duty.ManagePeople);
-        people.MapDelete("/{id}/absences/{absenceId}", RemoveAbsence).Requires(Duty.ManagePeople);
+        people.MapPost("/", Register).Requires(Duty.ManagePeople).WithSummary("登记人员");
+        people.MapPut("/{id}", Edit).Requires(Duty.ManagePeople).WithSummary("修改人员");
+        people.MapPost("/{id}/absences", AddAbsence).Requires(Duty.ManagePeople).WithSummary("登记人员的请假或外出");
+        people.MapDelete("/{id}/absences/{absenceId}", RemoveAbsence).Requires(Duty.ManagePeople).WithSummary("删除请假或外出记录");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(Form form, RegistryDb db, LiveSignals live, CancellationToken stop)

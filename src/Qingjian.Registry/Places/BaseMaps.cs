@@ -13,10 +13,11 @@ internal static class BaseMaps
     public static void Map(IEndpointRouteBuilder app)
     {
         var maps = app.MapGroup("/api/base-maps").WithTags("places");
-        maps.MapGet("/", List).Requires(Duty.SignedIn);
+        maps.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("可用的底图");
         maps.MapGet("/{number:int}/{part:int}/{level:int}/{row:int}/{column:int}", Tile)
             .Requires(Duty.SignedIn)
-            .Produces(StatusCodes.Status200OK, contentType: "image/png");
+            .Produces(StatusCodes.Status200OK, contentType: "image/png")
+            .WithSummary("取一块底图瓦片");
     }
 
     private static async Task<Ok<List<View>>> List(SettingsDesk desk, IOptions<MapOptions> options, CancellationToken stop)

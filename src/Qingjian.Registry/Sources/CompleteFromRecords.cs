@@ -17,7 +17,8 @@ internal static class CompleteFromRecords
     /// <param name="Completed">How many files were changed.</param>
     internal sealed record Answer(int Completed);
 
-    public static void Map(RouteGroupBuilder sources) => sources.MapPost("/incomplete/from-records", Handle).Requires(Duty.EditSources);
+    public static void Map(RouteGroupBuilder sources) =>
+        sources.MapPost("/incomplete/from-records", Handle).Requires(Duty.EditSources).WithSummary("按已封存的检查笔录补全地址和法定代表人");
 
     /// <summary>By source, from its latest record that has anything to give.</summary>
     public static async Task<Dictionary<string, Offer>> Offers(IEnumerable<Enterprise> sources, IRecordedParties records, CancellationToken stop)

@@ -42,9 +42,10 @@ internal static class TakeSupply
         supply
             .MapPost("/entries", Take)
             .Open()
-            .TakesMoreFrom(async http => await Holder(http, http.RequestServices.GetRequiredService<RegistryDb>(), http.RequestAborted) is not null);
-        supply.MapGet("/sources/{creditCode}", Read).Open();
-        supply.MapGet("/kinds", KeepSuppliers.Offered).Requires(Duty.ManageSettings);
+            .TakesMoreFrom(async http => await Holder(http, http.RequestServices.GetRequiredService<RegistryDb>(), http.RequestAborted) is not null)
+            .WithSummary("接入平台凭其密钥报送档案条目");
+        supply.MapGet("/sources/{creditCode}", Read).Open().WithSummary("接入平台凭其密钥按信用代码查企业");
+        supply.MapGet("/kinds", KeepSuppliers.Offered).Requires(Duty.ManageSettings).WithSummary("接入平台可以报送的条目种类");
     }
 
     private static async Task<Results<Ok<List<Result>>, ProblemHttpResult>> Take(

@@ -26,9 +26,9 @@ internal static class ListVehicles
 
     public static void Map(RouteGroupBuilder vehicles)
     {
-        vehicles.MapGet("/", Handle).Requires(Duty.ReadClues);
+        vehicles.MapGet("/", Handle).Requires(Duty.ReadClues).WithSummary("列出移动源");
         vehicles.MapGet("/export", Export).Requires(Duty.ReadClues);
-        vehicles.MapGet("/{plate}/checks", Checks).Requires(Duty.ReadClues);
+        vehicles.MapGet("/{plate}/checks", Checks).Requires(Duty.ReadClues).WithSummary("移动源的检测记录");
     }
 
     private static readonly SheetColumns<Row> Columns = new()

@@ -21,8 +21,8 @@ internal static class VehicleActs
 
     public static void Map(RouteGroupBuilder vehicles)
     {
-        vehicles.MapPost("/", Enter).Requires(Duty.EditSources);
-        vehicles.MapPost("/{plate}/remove", Remove).Requires(Duty.EditSources);
+        vehicles.MapPost("/", Enter).Requires(Duty.EditSources).WithSummary("登记移动源");
+        vehicles.MapPost("/{plate}/remove", Remove).Requires(Duty.EditSources).WithSummary("删除移动源");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request ask, VehicleImport list, RegistryDb db, CancellationToken stop)

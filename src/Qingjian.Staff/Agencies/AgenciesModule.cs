@@ -29,13 +29,13 @@ internal static class AgenciesModule
     {
         var staff = app.MapGroup("/api").WithTags("staff");
         ListStaff.Map(staff);
-        staff.MapGet("/establishments", ReadAgencies.Handle).Requires(Duty.ReadPeople);
-        staff.MapPost("/establishments/{id}", SetEstablishment.Handle).Requires(Duty.KeepStaffFiles);
+        staff.MapGet("/establishments", ReadAgencies.Handle).Requires(Duty.ReadPeople).WithSummary("各机构的编制和力量");
+        staff.MapPost("/establishments/{id}", SetEstablishment.Handle).Requires(Duty.KeepStaffFiles).WithSummary("登记机构的编制");
 
         var units = app.MapGroup("/api/model-units").WithTags("staff");
-        units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Duty.KeepStaffFiles);
-        units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Duty.KeepStaffFiles);
-        units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Duty.ReadPeople);
+        units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Duty.KeepStaffFiles).WithSummary("申报示范单位");
+        units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Duty.KeepStaffFiles).WithSummary("本单位的示范单位评分表");
+        units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Duty.ReadPeople).WithSummary("一次申报的示范单位评分表");
         units.MapLife(ModelUnitLife.Table, ListModelUnits.Register);
     }
 }

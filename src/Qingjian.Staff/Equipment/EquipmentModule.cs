@@ -48,20 +48,20 @@ internal static class EquipmentModule
         ReadDevice.Map(equipment);
         Holders.Map(equipment);
         UnfitValues.Map(equipment);
-        equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Duty.KeepEquipment);
-        equipment.MapPost("/", RegisterDevice.Handle).Requires(Duty.KeepEquipment);
+        equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Duty.KeepEquipment).WithSummary("可以借用装备的人员");
+        equipment.MapPost("/", RegisterDevice.Handle).Requires(Duty.KeepEquipment).WithSummary("登记装备");
         equipment.MapLife(DeviceLife.Table);
         OpenArchive.Map(app.MapGroup("/api/public/equipment").WithTags("public"));
 
         var models = app.MapGroup("/api/equipment-models").WithTags("equipment");
         ReadModel.Map(models);
-        models.MapPost("/{id}/describe", DescribeModel.Handle).Requires(Duty.KeepEquipment);
+        models.MapPost("/{id}/describe", DescribeModel.Handle).Requires(Duty.KeepEquipment).WithSummary("填写装备型号的说明");
 
         var gaps = app.MapGroup("/api/equipment-gaps").WithTags("equipment");
         ListGaps.Map(gaps);
-        gaps.MapGet("/", SumGaps.Handle).Requires(Duty.ReadPeople);
-        gaps.MapGet("/agencies", SumAgencyGaps.Handle).Requires(Duty.ReadPeople);
-        gaps.MapPost("/organisations/{id}", SetPremises.Handle).Requires(Duty.KeepEquipment);
-        gaps.MapPost("/prices/{kind}", SetKindPrice.Handle).Requires(Duty.KeepEquipment);
+        gaps.MapGet("/", SumGaps.Handle).Requires(Duty.ReadPeople).WithSummary("装备达标缺口的合计");
+        gaps.MapGet("/agencies", SumAgencyGaps.Handle).Requires(Duty.ReadPeople).WithSummary("各机构的装备缺口");
+        gaps.MapPost("/organisations/{id}", SetPremises.Handle).Requires(Duty.KeepEquipment).WithSummary("登记机构的装备测算条件");
+        gaps.MapPost("/prices/{kind}", SetKindPrice.Handle).Requires(Duty.KeepEquipment).WithSummary("设定一类装备的参考单价");
     }
 }

@@ -68,8 +68,8 @@ internal static partial class ListDevices
     public static void Map(RouteGroupBuilder equipment)
     {
         Register.Map<Filter>(equipment);
-        equipment.MapGet("/labels", Labels).Requires(Duty.KeepEquipment);
-        equipment.MapGet("/scanned", Scan).Requires(Duty.KeepEquipment);
+        equipment.MapGet("/labels", Labels).Requires(Duty.KeepEquipment).WithSummary("列出待打印的装备标签");
+        equipment.MapGet("/scanned", Scan).Requires(Duty.KeepEquipment).WithSummary("按扫到的码查找装备");
     }
 
     private static Tabbed<Device> WithTabs(ListQuery query, Filter filter, StaffDb db) => new(Found(db, query, filter), TabsAt(db.Now));

@@ -22,9 +22,9 @@ internal static class OpenArchive
 
     public static void Map(RouteGroupBuilder open)
     {
-        open.MapGet("/{code}", Read).Open();
-        open.MapGet("/{code}/files/{fileId}", File).Open();
-        open.MapPost("/{code}/scans", Count).Open().AtMost(120, "扫码太频繁，这一次没有计数。");
+        open.MapGet("/{code}", Read).Open().WithSummary("扫码查看装备的公开档案");
+        open.MapGet("/{code}/files/{fileId}", File).Open().WithSummary("下载装备公开档案的文件");
+        open.MapPost("/{code}/scans", Count).Open().AtMost(120, "扫码太频繁，这一次没有计数。").WithSummary("记一次装备扫码");
     }
 
     /// <summary>The number stands in it for the field app, which reads it without a network.</summary>

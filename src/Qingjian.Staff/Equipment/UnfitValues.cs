@@ -9,7 +9,8 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
     // Records have no index of their instruments, so their text is read: of this many days, and only where the calibration has a hole.
     private const int DaysBack = 365;
 
-    public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/{id}/unfit-values", OfDevice).Requires(Duty.ReadClues);
+    public static void Map(RouteGroupBuilder equipment) =>
+        equipment.MapGet("/{id}/unfit-values", OfDevice).Requires(Duty.ReadClues).WithSummary("这台装备测得的不能作为依据的数值");
 
     public async Task<IReadOnlyList<UnfitValue>> Unfit(IReadOnlyList<MeasuredValue> values, CancellationToken stop)
     {

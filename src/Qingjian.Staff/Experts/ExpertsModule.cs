@@ -40,19 +40,22 @@ internal static class ExpertsModule
     {
         var experts = app.MapGroup("/api/experts").WithTags("experts");
         ListExperts.Map(experts);
-        experts.MapGet("/ladder", ListExperts.Count).Requires(Duty.ReadPeople);
-        experts.MapGet("/candidates", Colleagues.Offer).Requires(Duty.KeepStaffFiles);
-        experts.MapGet("/{id}/sessions", ReadExpert.Sessions).Requires(Duty.ReadPeople);
-        experts.MapPost("/", EnrolExpert.Handle).Requires(Duty.KeepStaffFiles);
+        experts.MapGet("/ladder", ListExperts.Count).Requires(Duty.ReadPeople).WithSummary("专家的等级和专业领域");
+        experts.MapGet("/candidates", Colleagues.Offer).Requires(Duty.KeepStaffFiles).WithSummary("可以入库的本单位人员");
+        experts.MapGet("/{id}/sessions", ReadExpert.Sessions).Requires(Duty.ReadPeople).WithSummary("专家授课的培训班");
+        experts.MapPost("/", EnrolExpert.Handle).Requires(Duty.KeepStaffFiles).WithSummary("专家入库");
         experts.MapFile<Expert, ReadExpert.View>(Duty.ReadPeople, ReadExpert.Of);
         experts.MapLife(ExpertLife.Table);
 
         var invitations = app.MapGroup("/api/expert-invitations").WithTags("experts");
         ListInvitations.Map(invitations);
-        invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.File).Requires(Duty.ReadCases);
-        invitations.MapPost("/", InviteExpert.Handle).Requires(Duty.ReadCases);
+        invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.File).Requires(Duty.ReadCases).WithSummary("下载专家咨询的材料");
+        invitations.MapPost("/", InviteExpert.Handle).Requires(Duty.ReadCases).WithSummary("邀请专家");
         invitations.MapFile<ExpertInvitation, ReadInvitation.View>(Duty.ReadCases, ReadInvitation.Of);
         invitations.MapLife(InvitationLife.Table);
-        app.MapGet("/api/advised-matters/{id}", ReadInvitation.OnMatter).Requires(Duty.ReadCases).WithTags("experts");
+        app.MapGet("/api/advised-matters/{id}", ReadInvitation.OnMatter)
+            .Requires(Duty.ReadCases)
+            .WithTags("experts")
+            .WithSummary("一个案件或任务的专家咨询情况");
     }
 }

@@ -40,7 +40,7 @@ internal static class ListLibrary
     public static void Map(RouteGroupBuilder library)
     {
         Register.Map<Filter>(library);
-        library.MapGet("/{id}/files/{fileId}", File).Requires(Duty.ReadPeople);
+        library.MapGet("/{id}/files/{fileId}", File).Requires(Duty.ReadPeople).WithSummary("下载装备资料的文件");
     }
 
     private static Row RowOf(LibraryItem item, StaffDb db) =>

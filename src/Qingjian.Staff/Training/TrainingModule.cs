@@ -45,20 +45,20 @@ internal static class TrainingModule
     public static void MapTraining(this IEndpointRouteBuilder app)
     {
         var courses = app.MapGroup("/api/courses").WithTags("training");
-        courses.MapPost("/", OfferCourse.Handle).Requires(Duty.RunTraining);
-        courses.MapGet("/choices", ListCourses.Choices).Requires(Duty.ReadPeople);
-        courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Duty.ReadPeople);
+        courses.MapPost("/", OfferCourse.Handle).Requires(Duty.RunTraining).WithSummary("开设课程");
+        courses.MapGet("/choices", ListCourses.Choices).Requires(Duty.ReadPeople).WithSummary("可选的课程");
+        courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Duty.ReadPeople).WithSummary("下载课程材料");
         courses.MapLife(CourseLife.Table, ListCourses.Register);
 
         var orders = app.MapGroup("/api/training-orders").WithTags("training");
-        orders.MapPost("/", OrderTraining.Handle).Requires(Duty.KeepStaffFiles);
-        orders.MapGet("/demand", GatherDemand.Handle).Requires(Duty.RunTraining);
+        orders.MapPost("/", OrderTraining.Handle).Requires(Duty.KeepStaffFiles).WithSummary("培训点单");
+        orders.MapGet("/demand", GatherDemand.Handle).Requires(Duty.RunTraining).WithSummary("培训需求汇总");
         orders.MapLife(TrainingOrderLife.Table, ListTrainingOrders.Register);
 
         var sessions = app.MapGroup("/api/training-sessions").WithTags("training");
-        sessions.MapPost("/", PlanSession.Handle).Requires(Duty.RunTraining);
-        sessions.MapGet("/trainers", Colleagues.Offer).Requires(Duty.RunTraining);
-        sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Duty.ReadPeople);
+        sessions.MapPost("/", PlanSession.Handle).Requires(Duty.RunTraining).WithSummary("安排培训班");
+        sessions.MapGet("/trainers", Colleagues.Offer).Requires(Duty.RunTraining).WithSummary("可以授课的人员");
+        sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Duty.ReadPeople).WithSummary("培训班的学员名册");
         sessions.MapLife(TrainingSessionLife.Table, ListTrainingSessions.Register);
     }
 

@@ -21,8 +21,6 @@ namespace Qingjian.Tests.Host;
 [Trait("run", "full")]
 public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
-    private const string Table = "src/Qingjian.Host/Interface/summaries.txt";
-
     private sealed record Parameter(string Path, string Name, bool Required, string? Format, IReadOnlyList<string> Words);
 
     private async Task<JsonElement> Document()
@@ -126,18 +124,13 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
 
     [Fact]
     [Trait("run", "quick")]
-    public async Task Every_call_has_a_summary_and_the_table_names_no_call_that_is_gone()
+    public async Task Every_call_has_a_summary()
     {
         var calls = await Calls();
         calls
             .Where(call => !Regex.IsMatch($"{call.Operation["summary"]}", @"\p{IsCJKUnifiedIdeographs}"))
             .Select(call => $"{call.Method} {call.Path} ")
-            .ShouldBeEmpty($"Add each as a line to {Table}, with a few Chinese words behind it; or put .WithSummary(\"…\") on its route.");
-        Summaries
-            .Table()
-            .Keys.Where(line => line.Method != "GROUP")
-            .Except(calls.Select(call => (call.Method, call.Path)))
-            .ShouldBeEmpty($"Take out of {Table}.");
+            .ShouldBeEmpty("Put .WithSummary(\"…\") with a few Chinese words on each of these routes.");
 
         string Of(string method, string path) => $"{calls.Single(call => (call.Method, call.Path) == (method, path)).Operation["summary"]}";
         Of("POST", "/api/api-keys/{id}/revoke").ShouldBe("接口密钥：吊销");

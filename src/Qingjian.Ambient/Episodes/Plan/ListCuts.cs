@@ -45,7 +45,7 @@ internal static class ListCuts
     public static void Map(RouteGroupBuilder cuts)
     {
         Register.Map(cuts);
-        cuts.MapGet("/totals", Totals).Requires(Duty.ReadReports);
+        cuts.MapGet("/totals", Totals).Requires(Duty.ReadReports).WithSummary("应急减排清单的合计");
     }
 
     private static IQueryable<EmissionCut> Found(AmbientDb db) => db.EmissionCuts.AsNoTracking();

@@ -87,7 +87,7 @@ internal static class ReadFines
     public static void Map(RouteGroupBuilder fines)
     {
         Register.Map<Filter>(fines);
-        fines.MapGet("/totals", Total).Requires(Duty.ReadCases);
+        fines.MapGet("/totals", Total).Requires(Duty.ReadCases).WithSummary("罚款执行的合计");
     }
 
     /// <summary>The day that was asked, today without one.</summary>

@@ -79,13 +79,24 @@ internal static class ShowTables
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
         own.MapGet("/{id}/sheet", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => shelf.ShowOwn(await shelf.Own(id, stop)))
-            .Requires(Duty.ReadCases);
+            .Requires(Duty.ReadCases)
+            .WithSummary("裁量表的内容");
         own.MapGet("/{id}/workbook", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => DownloadOwn(await shelf.Own(id, stop)))
-            .Requires(Duty.ReadCases);
-        own.MapGet("/{id}/tiers", Tiers).Requires(Duty.ReadCases);
-        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped().Select(shelf.SheetOf).ToList())).Requires(Duty.ReadCases);
-        shipped.MapGet("/{id}/sheet", (string id, [AsParameters] Shelf shelf) => shelf.Show(shelf.Shipped(id))).Requires(Duty.ReadCases);
-        shipped.MapGet("/{id}/workbook", (string id, [AsParameters] Shelf shelf) => Download(shelf.Shipped(id))).Requires(Duty.ReadCases);
+            .Requires(Duty.ReadCases)
+            .WithSummary("下载裁量表");
+        own.MapGet("/{id}/tiers", Tiers).Requires(Duty.ReadCases).WithSummary("裁量表可以对应的案由和档次");
+        shipped
+            .MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped().Select(shelf.SheetOf).ToList()))
+            .Requires(Duty.ReadCases)
+            .WithSummary("列出内置的裁量表");
+        shipped
+            .MapGet("/{id}/sheet", (string id, [AsParameters] Shelf shelf) => shelf.Show(shelf.Shipped(id)))
+            .Requires(Duty.ReadCases)
+            .WithSummary("内置裁量表的内容");
+        shipped
+            .MapGet("/{id}/workbook", (string id, [AsParameters] Shelf shelf) => Download(shelf.Shipped(id)))
+            .Requires(Duty.ReadCases)
+            .WithSummary("下载内置的裁量表");
     }
 
     private static Results<FileContentHttpResult, ProblemHttpResult> Download(DiscretionTable? table) =>

@@ -16,7 +16,8 @@ internal static class ReadTrack
         public required IReadOnlyList<ReadCase.EvidenceView> Evidence { get; init; }
     }
 
-    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Duty.ReadCases);
+    public static void Map(RouteGroupBuilder cases) =>
+        cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Duty.ReadCases).WithSummary("案件的一项并行程序的详情");
 
     private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Desk<Case> desk, CancellationToken stop)
     {

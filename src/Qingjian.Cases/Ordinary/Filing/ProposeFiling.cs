@@ -83,8 +83,8 @@ internal sealed class ProposeFiling(
 
     public static void Map(RouteGroupBuilder clues)
     {
-        clues.MapGet("/{clue}/case-draft", Draft).Requires(Duty.InvestigateCases);
-        clues.MapPost("/{clue}/case", Handle).Requires(Duty.InvestigateCases);
+        clues.MapGet("/{clue}/case-draft", Draft).Requires(Duty.InvestigateCases).WithSummary("由线索预填的立案内容");
+        clues.MapPost("/{clue}/case", Handle).Requires(Duty.InvestigateCases).WithSummary("由线索提请立案");
     }
 
     private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken stop) =>

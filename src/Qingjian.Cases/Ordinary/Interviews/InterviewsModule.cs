@@ -58,11 +58,19 @@ internal static class InterviewsModule
     {
         var interviews = app.MapGroup("/api/interviews").WithTags("cases");
         interviews.MapLife(Life, Register);
-        interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Duty.InvestigateCases);
-        interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Duty.InvestigateCases);
-        interviews.MapGet("/{id}/sheet", Text).Requires(Duty.ReadCases);
-        interviews.MapGet("/{id}/sheet/docx", Docx).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType);
-        interviews.MapGet("/{id}/sheet/pdf", Pdf).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType);
+        interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Duty.InvestigateCases).WithSummary("询问笔录的草稿");
+        interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Duty.InvestigateCases).WithSummary("保存询问笔录的草稿");
+        interviews.MapGet("/{id}/sheet", Text).Requires(Duty.ReadCases).WithSummary("阅读定稿的询问笔录");
+        interviews
+            .MapGet("/{id}/sheet/docx", Docx)
+            .Requires(Duty.ReadCases)
+            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
+            .WithSummary("下载定稿的询问笔录（Word）");
+        interviews
+            .MapGet("/{id}/sheet/pdf", Pdf)
+            .Requires(Duty.ReadCases)
+            .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
+            .WithSummary("下载定稿的询问笔录（PDF）");
     }
 
     private static async Task<Results<Ok<Printed>, ProblemHttpResult>> Text(string id, MattersDb db, CancellationToken stop) =>

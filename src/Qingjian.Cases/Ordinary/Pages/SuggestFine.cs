@@ -40,7 +40,8 @@ internal static class SuggestFine
         public bool Interval { get; init; }
     }
 
-    public static void Map(RouteGroupBuilder cases) => cases.MapPost("/{id}/assess/suggest", Handle).Requires(Duty.InvestigateCases);
+    public static void Map(RouteGroupBuilder cases) =>
+        cases.MapPost("/{id}/assess/suggest", Handle).Requires(Duty.InvestigateCases).WithSummary("试算建议的罚款金额");
 
     private static async Task<Results<Ok<Suggestion>, ProblemHttpResult>> Handle(
         string id,

@@ -11,15 +11,20 @@ internal sealed class ReadBlankReceipt(MattersDb db, SideTracks tracks, IStandIn
 
     public static void Map(RouteGroupBuilder papers)
     {
-        papers.MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Text(id, stop)).Requires(Duty.ReadCases);
+        papers
+            .MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Text(id, stop))
+            .Requires(Duty.ReadCases)
+            .WithSummary("文书的空白送达回证");
         papers
             .MapGet("/{id}/receipt/docx", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Docx(id, stop))
             .Requires(Duty.ReadCases)
-            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType);
+            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
+            .WithSummary("下载空白送达回证（Word）");
         papers
             .MapGet("/{id}/receipt/pdf", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Pdf(id, stop))
             .Requires(Duty.ReadCases)
-            .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType);
+            .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
+            .WithSummary("下载空白送达回证（PDF）");
     }
 
     private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(string id, CancellationToken stop) =>

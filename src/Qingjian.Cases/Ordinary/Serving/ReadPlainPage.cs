@@ -14,15 +14,18 @@ internal sealed class ReadPlainPage(MattersDb db, SideTracks tracks, IEnumerable
     {
         papers
             .MapGet("/{id}/plain", async (string id, ReadPlainPage read, CancellationToken stop) => await read.Text(await read.Find(id, stop), stop))
-            .Requires(Duty.ReadCases);
+            .Requires(Duty.ReadCases)
+            .WithSummary("文书的通俗说明");
         papers
             .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken stop) => await read.Docx(await read.Find(id, stop), stop))
             .Requires(Duty.ReadCases)
-            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType);
+            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
+            .WithSummary("下载文书的通俗说明（Word）");
         mine.MapGet("/{id}/papers/{paper}/plain", async (string id, string paper, MattersDb db, ReadPlainPage read, CancellationToken stop) =>
                 await read.Text(await PartyPapers.Served(db, id, paper, stop), stop)
             )
-            .Requires(Duty.StateDefence);
+            .Requires(Duty.StateDefence)
+            .WithSummary("送达本企业的文书的通俗说明");
     }
 
     private Task<Paper?> Find(string id, CancellationToken stop) => db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, stop);

@@ -65,7 +65,7 @@ internal static class ListClocks
     public static void Map(RouteGroupBuilder clocks)
     {
         Register.Map<Filter>(clocks);
-        clocks.MapGet("/days", Days).Requires(Duty.ReadCases);
+        clocks.MapGet("/days", Days).Requires(Duty.ReadCases).WithSummary("按日统计将到的办案期限");
     }
 
     private static Tabbed<Running> WithTabs(ListQuery query, Filter filter, MattersDb db, Clocks clocks) => new(Found(query, filter, db, clocks), TabsOf(db));

@@ -31,8 +31,8 @@ internal static class WhatIf
 
     public static void Map(RouteGroupBuilder clocks)
     {
-        clocks.MapGet("/limits", Limits).Requires(Duty.SignedIn);
-        clocks.MapGet("/what-if", Suppose).Requires(Duty.SignedIn);
+        clocks.MapGet("/limits", Limits).Requires(Duty.SignedIn).WithSummary("可以试算的期限");
+        clocks.MapGet("/what-if", Suppose).Requires(Duty.SignedIn).WithSummary("试算期限：假如某日送达");
     }
 
     private static Ok<List<Limit>> Limits(Clocks clocks, TimeProvider time) =>

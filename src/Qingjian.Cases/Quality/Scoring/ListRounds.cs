@@ -37,7 +37,8 @@ internal static class ListRounds
         ["sealedAt"] = new("发起时间"),
     };
 
-    public static void Map(RouteGroupBuilder rounds) => rounds.MapGet("/{id}/file", Download).Requires(Duty.ReadCases);
+    public static void Map(RouteGroupBuilder rounds) =>
+        rounds.MapGet("/{id}/file", Download).Requires(Duty.ReadCases).WithSummary("下载评查批次抽取的核验文件");
 
     // The picks are those that lie before the reviewers, not what the method would give: that is what a reader compares them with.
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken stop)

@@ -81,7 +81,7 @@ internal static class ListTallies
 
     public static void Map(RouteGroupBuilder tallies)
     {
-        tallies.MapGet("/", Handle).Requires(Duty.ReadCases);
+        tallies.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("列出案件质量明细");
         tallies.MapGet("/export", Export).Requires(Duty.ReadCases);
     }
 

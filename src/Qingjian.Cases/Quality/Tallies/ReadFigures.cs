@@ -16,7 +16,7 @@ internal static class ReadFigures
 
     public static void Map(RouteGroupBuilder quality)
     {
-        quality.MapGet("/", Handle).Requires(Duty.ReadCases);
+        quality.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("案件质量指标");
         quality.MapGet("/export", Export).Requires(Duty.ReadCases);
     }
 

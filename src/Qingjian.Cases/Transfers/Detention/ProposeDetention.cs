@@ -21,7 +21,8 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
     /// <param name="Fits">The catalogue puts the cause of the case under it.</param>
     internal sealed record Choice(string Code, string Name, string Basis, string? Term, bool Fits);
 
-    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/detention-grounds", Choices).Requires(Duty.ReadCases);
+    public static void Map(RouteGroupBuilder cases) =>
+        cases.MapGet("/{id}/detention-grounds", Choices).Requires(Duty.ReadCases).WithSummary("可选的行政拘留移送事由");
 
     protected override Rule<CaseWork>[] Rules =>
         [

@@ -32,10 +32,10 @@ internal static class ReadConcluded
 
     public static void Map(RouteGroupBuilder concluded)
     {
-        concluded.MapGet("/{id}/sheet", Sheet).Requires(Duty.ReadReports);
-        concluded.MapGet("/{id}/improvements", Improvements).Requires(Duty.ReadReports);
+        concluded.MapGet("/{id}/sheet", Sheet).Requires(Duty.ReadReports).WithSummary("评估结论所依据的评估表");
+        concluded.MapGet("/{id}/improvements", Improvements).Requires(Duty.ReadReports).WithSummary("评估结论的改进事项");
         concluded.MapGet("/{id}/export", Export).Requires(Duty.ReadReports);
-        concluded.MapGet("/{id}/paper", Paper).Requires(Duty.ReadReports);
+        concluded.MapGet("/{id}/paper", Paper).Requires(Duty.ReadReports).WithSummary("下载评估结论的文书");
     }
 
     private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(string id, InsightDb db, CancellationToken stop) =>

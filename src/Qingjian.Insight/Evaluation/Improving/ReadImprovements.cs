@@ -40,8 +40,8 @@ internal static class ReadImprovements
 
     public static void Map(RouteGroupBuilder improvements)
     {
-        improvements.MapGet("/owners", Owners).Requires(Duty.ApproveReports);
-        improvements.MapGet("/{id}/figure", Figure).Requires(Duty.ReadReports);
+        improvements.MapGet("/owners", Owners).Requires(Duty.ApproveReports).WithSummary("可以承办改进事项的人员");
+        improvements.MapGet("/{id}/figure", Figure).Requires(Duty.ReadReports).WithSummary("改进事项所针对指标的数值");
     }
 
     /// <summary>Those of one evaluation, in the order in which they were assigned.</summary>

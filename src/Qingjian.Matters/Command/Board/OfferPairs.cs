@@ -11,7 +11,7 @@ internal static class OfferPairs
     /// <param name="Free">How many of the unit could go.</param>
     internal sealed record Pair(string Unit, Member Lead, Member Second, int Free);
 
-    public static void Map(RouteGroupBuilder command) => command.MapGet("/pairs", Handle).Requires(Duty.DispatchTasks);
+    public static void Map(RouteGroupBuilder command) => command.MapGet("/pairs", Handle).Requires(Duty.DispatchTasks).WithSummary("可派出的两人组合");
 
     private static async Task<Results<Ok<List<Pair>>, ProblemHttpResult>> Handle(
         MattersDb db,

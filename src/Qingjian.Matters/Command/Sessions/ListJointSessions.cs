@@ -51,8 +51,9 @@ internal static class ListJointSessions
     {
         sessions
             .MapGet("/people", async (Attendees attendees, CancellationToken stop) => TypedResults.Ok(await attendees.All(stop)))
-            .Requires(Duty.TriageClues);
-        sessions.MapGet("/{id}/progress", Follow).Requires(Duty.ReadDuty);
+            .Requires(Duty.TriageClues)
+            .WithSummary("可以参加会商的人员");
+        sessions.MapGet("/{id}/progress", Follow).Requires(Duty.ReadDuty).WithSummary("会商议定事项的进展");
     }
 
     private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Follow(string id, MattersDb db, CancellationToken stop)

@@ -28,7 +28,7 @@ internal static class LoadCalendarYear
 
     public static void Map(RouteGroupBuilder calendar)
     {
-        calendar.MapPost("/", Handle).Requires(Duty.ManageSettings).ForWholeInstallation();
+        calendar.MapPost("/", Handle).Requires(Duty.ManageSettings).ForWholeInstallation().WithSummary("载入一年的节假日安排");
         calendar.MapPost("/preview", Preview).Requires(Duty.ManageSettings).WithSummary("载入之前看日历文件读成了什么");
     }
 

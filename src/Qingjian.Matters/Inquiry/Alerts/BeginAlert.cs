@@ -25,7 +25,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
     /// <param name="Tasks">Open tasks that it shortened.</param>
     internal sealed record Begun(string Id, int Tasks);
 
-    public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Duty.TriageClues);
+    public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Duty.TriageClues).WithSummary("进入战时");
 
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, BeginAlert begin, CancellationToken stop)
     {

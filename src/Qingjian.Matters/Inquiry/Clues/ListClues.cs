@@ -99,7 +99,7 @@ internal static class ListClues
     public static void Map(RouteGroupBuilder clues)
     {
         Register.Map<Filter>(clues);
-        clues.MapGet("/sources", Sources).Requires(Duty.ReadOwnReports);
+        clues.MapGet("/sources", Sources).Requires(Duty.ReadOwnReports).WithSummary("线索的来源和类别");
     }
 
     private static Ok<ClueSources> Sources(InquiryLaw law, TimeProvider clock) => TypedResults.Ok(law.Sources(BeijingTime.DayOf(clock.GetUtcNow())));

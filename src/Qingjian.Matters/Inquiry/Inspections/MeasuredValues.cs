@@ -6,7 +6,8 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>The values in records, to be held against the calibration of their instruments.</summary>
 internal sealed class MeasuredValues(MattersDb db) : IMeasuredValues
 {
-    public static void Map(RouteGroupBuilder records) => records.MapGet("/unfit-values", Unfit).Requires(Duty.ReadClues);
+    public static void Map(RouteGroupBuilder records) =>
+        records.MapGet("/unfit-values", Unfit).Requires(Duty.ReadClues).WithSummary("笔录中不能作为依据的测量值");
 
     public Task<IReadOnlyList<MeasuredValue>> Between(DateOnly from, DateOnly to, CancellationToken stop)
     {

@@ -35,7 +35,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
         BoundByField = true,
     };
 
-    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Duty.ReadClues);
+    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Duty.ReadClues).WithSummary("检查笔录是否具备封存条件");
 
     private static async Task<Results<Ok<Readiness>, ProblemHttpResult>> Check(string id, MattersDb db, CancellationToken stop) =>
         await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop) is not { } record

@@ -34,8 +34,9 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     {
         linkage
             .MapGet("/", async ([AsParameters] ListQuery query, ReadLinkage read, CancellationToken stop) => TypedResults.Ok(await read.Of(query, stop)))
-            .Requires(Duty.ReadClues);
-        linkage.MapGet("/summary", Paper).Requires(Duty.ReadClues);
+            .Requires(Duty.ReadClues)
+            .WithSummary("三监联动的统计");
+        linkage.MapGet("/summary", Paper).Requires(Duty.ReadClues).WithSummary("下载三监联动的定期总结");
     }
 
     private async Task<Summary> Of(ListQuery query, CancellationToken stop)

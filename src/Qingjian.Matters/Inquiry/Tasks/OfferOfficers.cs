@@ -38,7 +38,8 @@ internal static class OfferOfficers
         IReadOnlyList<string> Proposed
     );
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/officers", Handle).Requires(Duty.DispatchTasks);
+    public static void Map(RouteGroupBuilder tasks) =>
+        tasks.MapGet("/{id}/officers", Handle).Requires(Duty.DispatchTasks).WithSummary("可以派给任务的执法人员");
 
     // Devices are codes between commas, "none" for no device; unasked, those of the task.
     private static async Task<Results<Ok<Offers>, ProblemHttpResult>> Handle(

@@ -102,8 +102,8 @@ internal static class ReadTask
 
     public static void Map(RouteGroupBuilder tasks)
     {
-        tasks.MapGet("/{id}", Handle).Requires(Duty.ReadOwnReports);
-        tasks.MapGet("/{id}/step-clock", WhyDue).Requires(Duty.ReadOwnReports);
+        tasks.MapGet("/{id}", Handle).Requires(Duty.ReadOwnReports).WithSummary("任务详情");
+        tasks.MapGet("/{id}/step-clock", WhyDue).Requires(Duty.ReadOwnReports).WithSummary("任务当前环节的期限是怎样算出的");
     }
 
     private static async Task<Results<Ok<TaskFile>, ProblemHttpResult>> Handle(

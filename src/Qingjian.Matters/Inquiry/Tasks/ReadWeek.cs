@@ -47,7 +47,7 @@ internal static class ReadWeek
         List<CrewMember> Crew
     );
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases);
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases).WithSummary("一周的排班日历");
 
     private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, CancellationToken stop)
     {

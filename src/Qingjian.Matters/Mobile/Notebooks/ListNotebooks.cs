@@ -38,7 +38,7 @@ internal static class ListNotebooks
     };
 
     // Numbers of people stand in it unmasked: for those who carry the matter on.
-    public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Duty.HandleTasks);
+    public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Duty.HandleTasks).WithSummary("现场记录的全部内容");
 
     private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, CancellationToken stop)
     {

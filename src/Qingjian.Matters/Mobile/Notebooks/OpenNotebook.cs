@@ -18,7 +18,7 @@ internal static class OpenNotebook
     /// <param name="Signature">The phone's, on id, writes, the order's seal and key, joined by line feeds.</param>
     internal sealed record Cover(string PhoneId, bool Writes, string Order, string OrderSeal, string Key, string Signature);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}", Handle).Requires(Duty.RegisterClues);
+    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}", Handle).Requires(Duty.RegisterClues).WithSummary("手机建立现场记录");
 
     /// <summary>Whether a text is an id as phones make them.</summary>
     public static bool IsId(string text) => text.Length == 32 && text.All(char.IsAsciiHexDigitLower);

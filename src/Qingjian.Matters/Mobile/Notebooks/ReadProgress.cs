@@ -68,7 +68,8 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
     public static void Map(RouteGroupBuilder field) =>
         field
             .MapGet("/tasks/{taskId}/progress", (string taskId, ReadProgress progress, CancellationToken stop) => progress.Handle(taskId, stop))
-            .Requires(Duty.ReadClues);
+            .Requires(Duty.ReadClues)
+            .WithSummary("任务的现场进展");
 
     private async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string taskId, CancellationToken stop) =>
         await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, stop) is { } found

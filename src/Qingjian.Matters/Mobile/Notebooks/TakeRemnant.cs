@@ -13,7 +13,8 @@ internal static class TakeRemnant
     /// <param name="Parts">Those that were stored.</param>
     internal sealed record Request(byte[] About, int Parts);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}/files/{file}/remnant", Handle).Requires(Duty.RegisterClues);
+    public static void Map(RouteGroupBuilder books) =>
+        books.MapPut("/{id}/files/{file}/remnant", Handle).Requires(Duty.RegisterClues).WithSummary("登记手机密钥丢失时残留的文件");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,

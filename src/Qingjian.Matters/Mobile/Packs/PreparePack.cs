@@ -94,9 +94,12 @@ internal sealed class PreparePack(
 
     public static void Map(RouteGroupBuilder field)
     {
-        field.MapGet("/pack", async (PreparePack pack, CancellationToken stop) => TypedResults.Ok(await pack.Make(stop))).Requires(Duty.Inspect);
+        field
+            .MapGet("/pack", async (PreparePack pack, CancellationToken stop) => TypedResults.Ok(await pack.Make(stop)))
+            .Requires(Duty.Inspect)
+            .WithSummary("手机离线办理任务所需的全部资料");
         // Open: a phone whose sign-in has expired still has to know whether it is online, and how wrong its clock is.
-        field.MapGet("/now", (TimeProvider clock) => TypedResults.Ok(new Clock(clock.GetUtcNow()))).Open();
+        field.MapGet("/now", (TimeProvider clock) => TypedResults.Ok(new Clock(clock.GetUtcNow()))).Open().WithSummary("服务器时间，供手机对时");
     }
 
     private async Task<Pack> Make(CancellationToken stop)

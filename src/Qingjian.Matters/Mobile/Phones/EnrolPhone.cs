@@ -10,7 +10,7 @@ internal static class EnrolPhone
     /// <param name="ReceiptKey">With it the phone checks receipts.</param>
     internal sealed record Enrolled(string Id, string PersonId, string PersonName, string SealingKey, string ReceiptKey);
 
-    public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Duty.RegisterClues);
+    public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Duty.RegisterClues).WithSummary("登记执法手机");
 
     private static async Task<Results<Ok<Enrolled>, ProblemHttpResult>> Handle(
         Request request,

@@ -19,26 +19,30 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
             .MapPost("/", async Task<Results<Ok<Kept>, ProblemHttpResult>> (ConditionForm form, KeepCondition act, CancellationToken stop) =>
                 (await act.Enter(form, stop)).ToAnswer()
             )
-            .Requires(Duty.ManageMonitors);
+            .Requires(Duty.ManageMonitors)
+            .WithSummary("设置报警条件");
         conditions
             .MapPut("/{id}", async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, ConditionForm form, KeepCondition act, CancellationToken stop) =>
                 await act.Change(id, form, stop)
             )
-            .Requires(Duty.ManageMonitors);
+            .Requires(Duty.ManageMonitors)
+            .WithSummary("修改报警条件");
         conditions
             .MapPost(
                 "/{id}/enable",
                 async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken stop) =>
                     await act.Switch(id, request, true, stop)
             )
-            .Requires(Duty.ManageMonitors);
+            .Requires(Duty.ManageMonitors)
+            .WithSummary("启用报警条件");
         conditions
             .MapPost(
                 "/{id}/disable",
                 async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken stop) =>
                     await act.Switch(id, request, false, stop)
             )
-            .Requires(Duty.ManageMonitors);
+            .Requires(Duty.ManageMonitors)
+            .WithSummary("停用报警条件");
     }
 
     /// <summary>A new condition, switched on.</summary>

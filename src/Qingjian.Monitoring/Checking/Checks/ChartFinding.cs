@@ -53,7 +53,8 @@ internal sealed class ChartFinding(
                         ? TypedResults.Ok<IReadOnlyList<Chart>>(await draw.Of(finding, stop))
                         : Problems.NotFound()
             )
-            .Requires(Duty.ReadClues);
+            .Requires(Duty.ReadClues)
+            .WithSummary("异常发现的图表");
 
     /// <summary>Charts with data; none where the check is about the hours alone.</summary>
     public async Task<List<Chart>> Of(CheckFinding finding, CancellationToken stop)

@@ -76,7 +76,7 @@ internal static class ReadFinding
         public required bool MayReplay { get; init; }
     }
 
-    public static void Map(RouteGroupBuilder findings) => findings.MapGet("/{id}", Handle).Requires(Duty.ReadClues);
+    public static void Map(RouteGroupBuilder findings) => findings.MapGet("/{id}", Handle).Requires(Duty.ReadClues).WithSummary("异常发现详情");
 
     private static async Task<Results<Ok<FindingFile>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken stop)
     {

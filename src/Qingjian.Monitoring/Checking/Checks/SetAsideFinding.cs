@@ -19,12 +19,14 @@ internal static class SetAsideFinding
             .MapPost("/{id}/set-aside", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken stop) =>
                 Handle(id, request, true, db, live, stop)
             )
-            .Requires(Duty.ReviewData);
+            .Requires(Duty.ReviewData)
+            .WithSummary("搁置异常发现");
         findings
             .MapPost("/{id}/take-up", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken stop) =>
                 Handle(id, request, false, db, live, stop)
             )
-            .Requires(Duty.ReviewData);
+            .Requires(Duty.ReviewData)
+            .WithSummary("恢复已搁置的异常发现");
         findings
             .MapPost("/set-aside", (Many request, MonitoringDb db, LiveSignals live, CancellationToken stop) => Each(request, true, db, live, stop))
             .Requires(Duty.ReviewData)

@@ -108,8 +108,8 @@ internal static class ListRates
     public static void Map(RouteGroupBuilder transmission)
     {
         Register.Map<Filter>(transmission);
-        transmission.MapGet("/summary", Total).Requires(Duty.ReadReadings);
-        transmission.MapGet("/days", Days).Requires(Duty.ReadReadings);
+        transmission.MapGet("/summary", Total).Requires(Duty.ReadReadings).WithSummary("传输有效率的合计");
+        transmission.MapGet("/days", Days).Requires(Duty.ReadReadings).WithSummary("逐日的传输有效率");
     }
 
     private static async Task<Ok<Summary>> Total([AsParameters] ListQuery query, RateRows rates, MonitoringDb db, Rulebook book, CancellationToken stop)

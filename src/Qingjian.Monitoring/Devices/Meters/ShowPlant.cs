@@ -36,7 +36,8 @@ internal static class ShowPlant
         IReadOnlyList<DayView> Days
     );
 
-    public static void Map(RouteGroupBuilder meters) => meters.MapGet("/plants/{enterpriseId}", Handle).Requires(Duty.ReadReadings);
+    public static void Map(RouteGroupBuilder meters) =>
+        meters.MapGet("/plants/{enterpriseId}", Handle).Requires(Duty.ReadReadings).WithSummary("一家企业的用电监控");
 
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="day">Beijing day; without it the last 24 hours.</param>

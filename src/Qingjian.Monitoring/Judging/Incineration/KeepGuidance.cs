@@ -38,8 +38,8 @@ internal static class KeepGuidance
 
     public static void Map(RouteGroupBuilder incineration)
     {
-        incineration.MapGet("/plants/{enterpriseId}/guidance", Read).Requires(Duty.ReadReadings);
-        incineration.MapPost("/plants/{enterpriseId}/guidance", Add).Requires(Duty.CheckOrders);
+        incineration.MapGet("/plants/{enterpriseId}/guidance", Read).Requires(Duty.ReadReadings).WithSummary("焚烧厂的云端帮扶记录");
+        incineration.MapPost("/plants/{enterpriseId}/guidance", Add).Requires(Duty.CheckOrders).WithSummary("登记一次云端帮扶");
     }
 
     private static async Task<Results<Ok<Log>, ProblemHttpResult>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken stop) =>

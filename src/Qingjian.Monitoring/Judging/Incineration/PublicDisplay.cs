@@ -36,8 +36,11 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     public static void Map(RouteGroupBuilder incineration)
     {
-        incineration.MapGet("/", (PublicDisplay display, CancellationToken stop) => display.Names(stop)).Open();
-        incineration.MapGet("/{id}", (string id, PublicDisplay display, CancellationToken stop) => display.Plant(id, stop)).Open();
+        incineration.MapGet("/", (PublicDisplay display, CancellationToken stop) => display.Names(stop)).Open().WithSummary("列出公开数据的垃圾焚烧厂");
+        incineration
+            .MapGet("/{id}", (string id, PublicDisplay display, CancellationToken stop) => display.Plant(id, stop))
+            .Open()
+            .WithSummary("垃圾焚烧厂的公开数据");
     }
 
     private async Task<Ok<IReadOnlyList<PublicName>>> Names(CancellationToken stop) => TypedResults.Ok(await names.Of(() => Gather(stop), stop));

@@ -3,7 +3,8 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 /// <summary>装树联: the cockpit of one plant on a day.</summary>
 internal static class ShowPlant
 {
-    public static void Map(RouteGroupBuilder incineration) => incineration.MapGet("/plants/{enterpriseId}", Handle).Requires(Duty.ReadReadings);
+    public static void Map(RouteGroupBuilder incineration) =>
+        incineration.MapGet("/plants/{enterpriseId}", Handle).Requires(Duty.ReadReadings).WithSummary("垃圾焚烧厂详情");
 
     private static async Task<Results<Ok<PlantView>, ProblemHttpResult>> Handle(
         string enterpriseId,

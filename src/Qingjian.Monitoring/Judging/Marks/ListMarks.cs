@@ -105,7 +105,7 @@ internal static class ListMarks
     public static void Map(RouteGroupBuilder marks)
     {
         Register.Map<Filter>(marks);
-        marks.MapGet("/words", Words).Requires(Duty.ReadReadings);
+        marks.MapGet("/words", Words).Requires(Duty.ReadReadings).WithSummary("各行业可用的标记");
     }
 
     private static Ok<List<IndustryWord>> Words(Rulebook book, TimeProvider clock) =>

@@ -29,7 +29,7 @@ internal static class MakeMark
     /// <param name="Again">The same request had been taken before; nothing was changed.</param>
     internal sealed record Made(IReadOnlyList<MarkView> Marks, string Sentence, bool Again);
 
-    public static void Map(RouteGroupBuilder marks) => marks.MapPost("/", Handle).Requires(Duty.MarkData);
+    public static void Map(RouteGroupBuilder marks) => marks.MapPost("/", Handle).Requires(Duty.MarkData).WithSummary("标记数据");
 
     private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
         Request request,

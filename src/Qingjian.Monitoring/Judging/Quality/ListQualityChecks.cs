@@ -105,7 +105,7 @@ internal static class ListQualityChecks
     public static void Map(RouteGroupBuilder checks)
     {
         Register.Map<Filter>(checks);
-        checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Duty.ReadReadings);
+        checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Duty.ReadReadings).WithSummary("排放口的质控情况和失控时段");
         checks.MapFile<QualityCheck, Row>(Duty.ReadReadings, View);
     }
 

@@ -24,7 +24,7 @@ internal static class ListDictionaries
     public static void Map(IEndpointRouteBuilder app)
     {
         var lists = app.MapGroup("/api/dictionaries").WithTags("rules");
-        lists.MapGet("/", Heads).Requires(Duty.ReadSettings);
+        lists.MapGet("/", Heads).Requires(Duty.ReadSettings).WithSummary("列出数据字典");
         Register.Map<Filter>(lists, "/entries");
     }
 

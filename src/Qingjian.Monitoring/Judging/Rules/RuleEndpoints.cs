@@ -96,14 +96,15 @@ internal static class RuleEndpoints
             .MapGet("/kinds", (Rulebook book, CallerContext caller) =>
                 TypedResults.Ok(book.Rules.Where(caller.Current.Reads).Select(rule => KindWord(rule.Kind)).Distinct().ToList())
             )
-            .Requires(Duty.SignedIn);
+            .Requires(Duty.SignedIn)
+            .WithSummary("规则的种类");
         ListOwnRules.Map(rules);
-        rules.MapGet("/needed", Needed).Requires(Duty.ReadSettings);
-        rules.MapGet("/checked", LastCheck).Requires(Duty.SignedIn);
-        rules.MapGet("/area", Area).Requires(Duty.ReadSettings);
-        rules.MapGet("/uploaded", Uploaded).Requires(Duty.ReadSettings);
-        rules.MapGet("/{digest}", Read).Requires(Duty.SignedIn);
-        rules.MapPost("/{digest}/confirm", Confirm).Requires(Duty.ConfirmRules);
+        rules.MapGet("/needed", Needed).Requires(Duty.ReadSettings).WithSummary("第一件超标案件需要确认的规则");
+        rules.MapGet("/checked", LastCheck).Requires(Duty.SignedIn).WithSummary("法规核对到哪一天，已知缺少什么");
+        rules.MapGet("/area", Area).Requires(Duty.ReadSettings).WithSummary("当前岗位的管辖范围能否导入和施行规则");
+        rules.MapGet("/uploaded", Uploaded).Requires(Duty.ReadSettings).WithSummary("本单位用表格导入的规则");
+        rules.MapGet("/{digest}", Read).Requires(Duty.SignedIn).WithSummary("规则详情");
+        rules.MapPost("/{digest}/confirm", Confirm).Requires(Duty.ConfirmRules).WithSummary("法制确认规则");
     }
 
     // It cuts the page itself, because its counts name only the states that occur.

@@ -123,13 +123,13 @@ internal static class QueryReadings
     public static void Map(IEndpointRouteBuilder app)
     {
         var readings = app.MapGroup("/api/readings").WithTags("readings");
-        readings.MapGet("/sources", Sources).Requires(Duty.ReadReadings);
-        readings.MapGet("/series", OfSeries).Requires(Duty.ReadReadings);
-        readings.MapGet("/together", OfSeveral).Requires(Duty.ReadReadings);
-        readings.MapGet("/", OfTable).Requires(Duty.ReadReadings);
+        readings.MapGet("/sources", Sources).Requires(Duty.ReadReadings).WithSummary("可以查询数据的企业和排放口");
+        readings.MapGet("/series", OfSeries).Requires(Duty.ReadReadings).WithSummary("监测数据的曲线");
+        readings.MapGet("/together", OfSeveral).Requires(Duty.ReadReadings).WithSummary("多个排放口的曲线对比");
+        readings.MapGet("/", OfTable).Requires(Duty.ReadReadings).WithSummary("查询监测数据");
         readings.MapGet("/export", Export).Requires(Duty.ReadReadings);
-        readings.MapGet("/revisions", Revisions).Requires(Duty.ReadReadings);
-        readings.MapGet("/winds", ListWinds.Handle).Requires(Duty.ReadReadings);
+        readings.MapGet("/revisions", Revisions).Requires(Duty.ReadReadings).WithSummary("监测数据的修订记录");
+        readings.MapGet("/winds", ListWinds.Handle).Requires(Duty.ReadReadings).WithSummary("各站点的风向");
     }
 
     private static Ok<IReadOnlyList<SourceChoice>> Sources(string? q, VisibleStations stations, TimeProvider clock)

@@ -78,8 +78,8 @@ internal static class ListCards
     public static void Map(RouteGroupBuilder cards)
     {
         Register.Map(cards);
-        cards.MapGet("/runs", Runs).Requires(Duty.ReadDrafts);
-        cards.MapGet("/{id}", Read).Requires(Duty.ReadVerdicts);
+        cards.MapGet("/runs", Runs).Requires(Duty.ReadDrafts).WithSummary("列出黄红牌的季度测算");
+        cards.MapGet("/{id}", Read).Requires(Duty.ReadVerdicts).WithSummary("黄红牌详情");
     }
 
     private static async Task<Ok<List<CardRun>>> Runs(MonitoringDb db, CancellationToken stop)

@@ -67,8 +67,8 @@ internal static class AnswerAlarm
     public static void Map(RouteGroupBuilder alarms)
     {
         Register.Map(alarms);
-        alarms.MapPost("/{id}/acknowledge", Handle).Requires(Duty.StandDuty);
-        alarms.MapPost("/acknowledge", Several).Requires(Duty.StandDuty);
+        alarms.MapPost("/{id}/acknowledge", Handle).Requires(Duty.StandDuty).WithSummary("处置一条警情");
+        alarms.MapPost("/acknowledge", Several).Requires(Duty.StandDuty).WithSummary("批量处置警情");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(

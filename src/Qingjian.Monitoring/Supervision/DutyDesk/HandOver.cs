@@ -55,8 +55,8 @@ internal static class HandOver
     public static void Map(RouteGroupBuilder handovers)
     {
         Register.Map(handovers);
-        handovers.MapPost("/", GiveOver).Requires(Duty.StandDuty);
-        handovers.MapPost("/{id}/take", TakeOver).Requires(Duty.StandDuty);
+        handovers.MapPost("/", GiveOver).Requires(Duty.StandDuty).WithSummary("交班");
+        handovers.MapPost("/{id}/take", TakeOver).Requires(Duty.StandDuty).WithSummary("接班");
     }
 
     private static async Task<Results<Ok<RosterActs.Changed>, ProblemHttpResult>> GiveOver(

@@ -53,7 +53,7 @@ internal static class ListShifts
 
     public static void Map(RouteGroupBuilder duty)
     {
-        duty.MapGet("/now", OnNow).Requires(Duty.ReadDuty);
+        duty.MapGet("/now", OnNow).Requires(Duty.ReadDuty).WithSummary("当前的值班情况");
         Register.Map(duty, "/shifts");
     }
 

@@ -193,7 +193,7 @@ internal static class ListOrders
     public static void Map(RouteGroupBuilder orders)
     {
         Register.Map<Filter>(orders);
-        orders.MapGet("/words", RuleWords).Requires(Duty.ReadOrders);
+        orders.MapGet("/words", RuleWords).Requires(Duty.ReadOrders).WithSummary("督办单的类别和用语");
     }
 
     private static Tabbed<SupervisionOrder> WithTabs(MonitoringDb db, ListQuery query, Filter filter) => new(Rows(db, query, filter), Tabs(db.Now));

@@ -86,7 +86,7 @@ internal static class OrderStatistics
 
     public static void Map(RouteGroupBuilder orders)
     {
-        orders.MapGet("/statistics", Handle).Requires(Duty.ReadOrders);
+        orders.MapGet("/statistics", Handle).Requires(Duty.ReadOrders).WithSummary("督办统计");
         orders.MapGet("/statistics/export", Export).Requires(Duty.ReadOrders);
     }
 

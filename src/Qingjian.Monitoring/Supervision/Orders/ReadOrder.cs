@@ -98,7 +98,7 @@ internal static class ReadOrder
         IReadOnlyList<NextAct> Next
     );
 
-    public static void Map(RouteGroupBuilder orders) => orders.MapGet("/{id}", Handle).Requires(Duty.ReadOrders);
+    public static void Map(RouteGroupBuilder orders) => orders.MapGet("/{id}", Handle).Requires(Duty.ReadOrders).WithSummary("督办单详情");
 
     private static async Task<Results<Ok<OrderFile>, ProblemHttpResult>> Handle(
         string id,

@@ -44,7 +44,7 @@ internal static class WaitingFacts
     {
         var facts = app.MapGroup("/api/facts").WithTags("facts");
         Register.Map(facts);
-        facts.MapPost("/{id:long}/retry", Retry).Requires(Duty.ManageSettings);
+        facts.MapPost("/{id:long}/retry", Retry).Requires(Duty.ManageSettings).WithSummary("立即重试一项后台处理");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Retry(

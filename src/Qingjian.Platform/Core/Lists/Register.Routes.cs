@@ -81,6 +81,7 @@ public sealed partial class Register<T, TRow>
                         : why.ToProblem()
             )
             .Requires(Reads)
+            .WithSummary($"列出{Title}")
             .WithMetadata(new Searchable(() => ForSearch(typeof(TFilter), from, tabs)))
             .WithMetadata(
                 new DeclaredList(

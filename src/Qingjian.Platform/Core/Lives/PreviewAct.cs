@@ -23,7 +23,8 @@ internal static class PreviewAct
 
     public static string PathOf(string type, string id, string act) => $"/api/previews/{type}/{id}/{act}";
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapPost("/api/previews/{type}/{id}/{act}", Handle).WithTags("papers").Requires(ReadPaper.Reads);
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapPost("/api/previews/{type}/{id}/{act}", Handle).WithTags("papers").Requires(ReadPaper.Reads).WithSummary("预览任一事项的一个步骤将出具的文书");
 
     private static async Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>> Handle(
         string type,

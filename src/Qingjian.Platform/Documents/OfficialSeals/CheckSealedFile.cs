@@ -34,7 +34,8 @@ internal static class CheckSealedFile
             .MapPost("/check-file", Handle)
             .Open()
             .WithMetadata(new RequestSizeLimitAttribute(Largest))
-            .AtMost(AnHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。");
+            .AtMost(AnHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。")
+            .WithSummary("核验盖有电子印章的文件，请求体为 PDF 或者 OFD 文件本身");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken stop)
     {

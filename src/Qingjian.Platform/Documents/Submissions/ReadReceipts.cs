@@ -35,8 +35,8 @@ internal static class ReadReceipts
     public static void Map(RouteGroupBuilder receipts)
     {
         Register.Map(receipts);
-        receipts.MapGet("/{id}", Read).Requires(Duty.ReadOrders);
-        receipts.MapGet("/{id}/docx", Docx).Requires(Duty.ReadOrders);
+        receipts.MapGet("/{id}", Read).Requires(Duty.ReadOrders).WithSummary("报送回执详情");
+        receipts.MapGet("/{id}/docx", Docx).Requires(Duty.ReadOrders).WithSummary("下载报送回执（Word）");
     }
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, PlatformDb db, PublicSite site, CancellationToken stop) =>

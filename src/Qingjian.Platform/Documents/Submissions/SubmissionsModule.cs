@@ -21,6 +21,7 @@ internal static class SubmissionsModule
         submissions
             .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, Plain request) => Problems.NotFound())
             .Requires(Duty.SignStatements)
-            .WithMetadata(new TakeStatements.SignsSubmission());
+            .WithMetadata(new TakeStatements.SignsSubmission())
+            .WithSummary("签署报送件");
     }
 }

@@ -47,11 +47,20 @@ internal static class EvidenceEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var evidence = app.MapGroup("/api/evidence").WithTags("evidence");
-        evidence.MapGet("/", List).Requires(Duty.ReadEvidence);
+        evidence.MapGet("/", List).Requires(Duty.ReadEvidence).WithSummary("列出存证条目");
         evidence.MapGet("/export", ExportEvidence.Handle).Requires(Duty.ReadEvidence);
-        evidence.MapGet("/status", Status).Requires(Duty.ReadEvidence);
-        evidence.MapGet("/{objectType}/{objectId}/bundle", Bundle).Requires(Duty.ReadEvidence).Produces<string>(StatusCodes.Status200OK, "application/zip");
-        evidence.MapPost("/keys", ChangeKey).Requires(Duty.ManageSettings).ForWholeInstallation().WithMetadata(AskAgain.ByPolicy);
+        evidence.MapGet("/status", Status).Requires(Duty.ReadEvidence).WithSummary("存证日志的状态");
+        evidence
+            .MapGet("/{objectType}/{objectId}/bundle", Bundle)
+            .Requires(Duty.ReadEvidence)
+            .Produces<string>(StatusCodes.Status200OK, "application/zip")
+            .WithSummary("下载一个事项的证据包");
+        evidence
+            .MapPost("/keys", ChangeKey)
+            .Requires(Duty.ManageSettings)
+            .ForWholeInstallation()
+            .WithMetadata(AskAgain.ByPolicy)
+            .WithSummary("更换存证日志的签名密钥");
         AskHouseCheck.Map(evidence);
     }
 

@@ -12,7 +12,7 @@ internal static class FindPublished
     /// <param name="At">When it was published.</param>
     internal sealed record Place(long? Index, DateTimeOffset At);
 
-    public static void Map(RouteGroupBuilder log) => log.MapGet("/find", Handle);
+    public static void Map(RouteGroupBuilder log) => log.MapGet("/find", Handle).WithSummary("按摘要查找公开文本在存证日志中的位置");
 
     private static async Task<Results<Ok<Place>, ProblemHttpResult>> Handle(string sha256, PlatformDb db, CancellationToken stop)
     {

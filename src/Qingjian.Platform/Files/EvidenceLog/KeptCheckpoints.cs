@@ -27,7 +27,7 @@ internal static class KeptCheckpoints
     /// <param name="More">There are earlier ones: ask with <c>before</c> and the time of the last.</param>
     internal sealed record Earlier(IReadOnlyList<Published> Checkpoints, bool More);
 
-    public static void Map(RouteGroupBuilder log) => log.MapGet("/checkpoints", List);
+    public static void Map(RouteGroupBuilder log) => log.MapGet("/checkpoints", List).WithSummary("存证日志以往的检查点");
 
     public static long HourOf(DateTimeOffset at) => at.ToUnixTimeSeconds() / 3600;
 

@@ -16,13 +16,13 @@ internal static class LogEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var log = app.MapGroup("/api/log").WithTags("log").Open();
-        log.MapGet("/checkpoint", Checkpoint).Produces<string>(StatusCodes.Status200OK, "text/plain");
-        log.MapGet("/keys", Keys).Produces<string>(StatusCodes.Status200OK, "text/plain");
-        log.MapGet("/entry/{index:long}", Entry).Produces<string>(StatusCodes.Status200OK, "application/json");
+        log.MapGet("/checkpoint", Checkpoint).Produces<string>(StatusCodes.Status200OK, "text/plain").WithSummary("存证日志最新的检查点");
+        log.MapGet("/keys", Keys).Produces<string>(StatusCodes.Status200OK, "text/plain").WithSummary("存证日志的公钥");
+        log.MapGet("/entry/{index:long}", Entry).Produces<string>(StatusCodes.Status200OK, "application/json").WithSummary("存证日志的一个条目");
         FindPublished.Map(log);
         KeptCheckpoints.Map(log);
-        log.MapGet("/proof/inclusion", Inclusion);
-        log.MapGet("/proof/consistency", Consistency);
+        log.MapGet("/proof/inclusion", Inclusion).WithSummary("一个条目的包含证明");
+        log.MapGet("/proof/consistency", Consistency).WithSummary("两个检查点之间的一致性证明");
     }
 
     private static Results<ContentHttpResult, ProblemHttpResult> Checkpoint(HouseLog house, string? tree = null) =>

@@ -13,8 +13,8 @@ internal static class InboxEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var inbox = app.MapGroup("/api/inbox").WithTags("inbox");
-        inbox.MapGet("/", List).Requires(Duty.SignedIn);
-        inbox.MapGet("/counts", Counts).Requires(Duty.SignedIn);
+        inbox.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("列出待办、已办和督办");
+        inbox.MapGet("/counts", Counts).Requires(Duty.SignedIn).WithSummary("待办各栏的数量");
         inbox.MapGet("/open", Open).Requires(Duty.SignedIn).WithSummary("还没有办完的各栏的数量");
         inbox.MapGet("/kinds", Kinds).Requires(Duty.SignedIn).WithSummary("待办一栏中各类事项的数量");
         var workbench = app.MapGroup("/api/workbench").WithTags("工作台");

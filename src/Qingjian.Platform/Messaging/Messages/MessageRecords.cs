@@ -72,7 +72,7 @@ internal static class MessageRecords
     public static void Map(RouteGroupBuilder records)
     {
         Register.Map<Filter>(records);
-        records.MapPost("/{id}/resend", Resend).Requires(Duty.ManageSettings);
+        records.MapPost("/{id}/resend", Resend).Requires(Duty.ManageSettings).WithSummary("重发一条消息");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Resend(

@@ -19,7 +19,11 @@ internal static class Receipts
     internal sealed record Heard(int Code, string Msg, int Result, string Errmsg);
 
     public static void Map(RouteGroupBuilder receipts) =>
-        receipts.MapPost("/{channelId}/{key}", Handle).Open().WithMetadata(FromOutside.Allowed, new RequestSizeLimitAttribute(LongestBody));
+        receipts
+            .MapPost("/{channelId}/{key}", Handle)
+            .Open()
+            .WithMetadata(FromOutside.Allowed, new RequestSizeLimitAttribute(LongestBody))
+            .WithSummary("短信网关报告送达情况，凭地址中的密钥");
 
     /// <summary>A key that nobody guesses.</summary>
     public static string NewKey() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));

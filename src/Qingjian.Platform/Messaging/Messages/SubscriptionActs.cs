@@ -46,9 +46,9 @@ internal static partial class SubscriptionActs
 
     public static void Map(RouteGroupBuilder subscriptions)
     {
-        subscriptions.MapGet("/", List).Requires(Duty.SignedIn);
-        subscriptions.MapPost("/", Create).Requires(Duty.SignedIn);
-        subscriptions.MapDelete("/{id}", Remove).Requires(Duty.SignedIn);
+        subscriptions.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("消息订阅及可选的通道和种类");
+        subscriptions.MapPost("/", Create).Requires(Duty.SignedIn).WithSummary("订阅消息");
+        subscriptions.MapDelete("/{id}", Remove).Requires(Duty.SignedIn).WithSummary("取消消息订阅");
     }
 
     private static async Task<Ok<Choices>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken stop)

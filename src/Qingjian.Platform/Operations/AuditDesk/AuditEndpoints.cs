@@ -79,7 +79,7 @@ internal static class AuditEndpoints
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/audit", List).Requires(Duty.ReadAudit).WithTags("audit");
+        app.MapGet("/api/audit", List).Requires(Duty.ReadAudit).WithTags("audit").WithSummary("列出审计记录");
         app.MapGet("/api/audit/export", Export).Requires(Duty.ReadAudit).WithTags("audit");
     }
 

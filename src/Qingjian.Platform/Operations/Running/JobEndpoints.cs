@@ -61,7 +61,7 @@ internal static class JobEndpoints
     {
         var jobs = app.MapGroup("/api/jobs").WithTags("running").ForWholeInstallation();
         Register.Map(jobs);
-        jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings);
+        jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings).WithSummary("立即运行定时任务");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken stop)

@@ -102,17 +102,17 @@ internal static class AccountEndpoints
     {
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
         Register.Map(accounts);
-        accounts.MapPost("/", Create).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
-        accounts.MapPost("/{id}/posts", Give).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
-        accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
-        accounts.MapPost("/{id}/disabled", Disable).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
-        accounts.MapPost("/{id}/password", SetPassword).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
+        accounts.MapPost("/", Create).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("新建账号");
+        accounts.MapPost("/{id}/posts", Give).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("给账号增加岗位");
+        accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("结束账号的一个岗位");
+        accounts.MapPost("/{id}/disabled", Disable).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("停用或启用账号");
+        accounts.MapPost("/{id}/password", SetPassword).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("重设账号的口令");
         RestoreAccess.Map(accounts);
         BindIdentity.Map(app, accounts);
         var policy = app.MapGroup("/api/sign-in-policy").WithTags("accounts");
-        policy.MapGet("/", ShowPolicy.Handle).Requires(Duty.ManagePeople);
-        policy.MapPut("/", ChangePolicy.Handle).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
-        app.MapGet("/api/roles", RoleMatrix.Handle).Requires(Duty.ReadSettings).WithTags("accounts");
+        policy.MapGet("/", ShowPolicy.Handle).Requires(Duty.ManagePeople).WithSummary("登录策略及其与等保三级的差距");
+        policy.MapPut("/", ChangePolicy.Handle).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("修改登录策略");
+        app.MapGet("/api/roles", RoleMatrix.Handle).Requires(Duty.ReadSettings).WithTags("accounts").WithSummary("角色与职责对照表");
     }
 
     // An administrator of a city sees and gives only posts within the city; accounts with any post outside are not his to change.

@@ -8,7 +8,8 @@ internal static class DemoAccounts
 
     internal sealed record View(string Name, string Password, string Title, Role Role, string Person);
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/demo/accounts", List).Open().WithTags("session");
+    public static void Map(IEndpointRouteBuilder app) =>
+        app.MapGet("/api/demo/accounts", List).Open().WithTags("session").WithSummary("演示账号，仅演示时提供");
 
     private static async Task<Results<Ok<List<View>>, ProblemHttpResult>> List(IOptions<AccessOptions> options, SignInDb db, CancellationToken stop)
     {

@@ -11,7 +11,7 @@ internal static class FirstAdministrator
     /// <summary>The code of the link when the house has no account yet; null otherwise.</summary>
     public static async Task<string?> Code(SignInDb db, SetupCode code, CancellationToken stop) => await db.Accounts.AnyAsync(stop) ? null : code.Value;
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapPost("/api/setup", Handle).Open().WithTags("session");
+    public static void Map(IEndpointRouteBuilder app) => app.MapPost("/api/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         Request request,

@@ -7,8 +7,8 @@ internal static class RestoreAccess
 
     public static void Map(RouteGroupBuilder accounts)
     {
-        accounts.MapPost("/{id}/factor/reset", ResetFactor).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
-        accounts.MapPost("/{id}/unlock", Unlock).Requires(Duty.ManagePeople);
+        accounts.MapPost("/{id}/factor/reset", ResetFactor).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("重置账号的动态码");
+        accounts.MapPost("/{id}/unlock", Unlock).Requires(Duty.ManagePeople).WithSummary("解除账号的锁定");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ResetFactor(

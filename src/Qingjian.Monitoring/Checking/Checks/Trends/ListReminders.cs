@@ -74,7 +74,7 @@ internal static class ListReminders
     public static void Map(RouteGroupBuilder reminders)
     {
         Register.Map<Filter>(reminders);
-        reminders.MapPost("/{id}/seen", See).Requires(Duty.AnswerOrders);
+        reminders.MapPost("/{id}/seen", See).Requires(Duty.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
     }
 
     // The first look is the receipt.

@@ -58,7 +58,7 @@ internal static class ListDrafts
     public static void Map(RouteGroupBuilder drafts)
     {
         drafts.MapRegister(DraftLife.Table, Register);
-        drafts.MapGet("/{id}", Read).Requires(Duty.ReadDrafts);
+        drafts.MapGet("/{id}", Read).Requires(Duty.ReadDrafts).WithSummary("规则草案详情");
     }
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(

@@ -60,7 +60,7 @@ internal static class ListConversations
     {
         var conversations = app.MapGroup("/api/conversations").WithTags("commands");
         Register.Map<Filter>(conversations);
-        conversations.MapGet("/{id}", Open).Requires(Duty.ReadReadings);
+        conversations.MapGet("/{id}", Open).Requires(Duty.ReadReadings).WithSummary("一次指令及其应答");
     }
 
     private static async Task<Results<Ok<ConversationView>, ProblemHttpResult>> Open(string id, GatewayDb db, Conversations running, CancellationToken stop) =>

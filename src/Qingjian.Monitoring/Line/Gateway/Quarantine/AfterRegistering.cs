@@ -14,7 +14,10 @@ internal static class AfterRegistering
     internal sealed record HeldFor(string Reason, string Text, string Cure, int Packets);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapPost("/api/quarantine/registered/{monitor}", Handle).Requires(Duty.ManageMonitors).WithTags("quarantine");
+        app.MapPost("/api/quarantine/registered/{monitor}", Handle)
+            .Requires(Duty.ManageMonitors)
+            .WithTags("quarantine")
+            .WithSummary("登记数采仪后处理它此前被隔离的报文");
 
     private static async Task<Results<Ok<CameIn>, ProblemHttpResult>> Handle(
         string monitor,

@@ -27,7 +27,7 @@ internal static class CheckPaper
         IReadOnlyList<string> Corrections
     );
 
-    public static void Map(RouteGroupBuilder papers) => papers.MapGet("/check", Handle).Open();
+    public static void Map(RouteGroupBuilder papers) => papers.MapGet("/check", Handle).Open().WithSummary("核验文书的真伪");
 
     private static async Task<Results<Ok<Checked>, ProblemHttpResult>> Handle(
         string digest,

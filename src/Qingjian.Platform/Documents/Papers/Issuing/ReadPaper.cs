@@ -86,9 +86,9 @@ public static class ReadPaper
 
     internal static void Map(RouteGroupBuilder papers)
     {
-        papers.MapGet("/{id}", Text).Requires(Reads);
-        papers.MapGet("/{id}/docx", Docx).Requires(Reads);
-        papers.MapGet("/{id}/pdf", Pdf).Requires(Reads);
+        papers.MapGet("/{id}", Text).Requires(Reads).WithSummary("阅读文书");
+        papers.MapGet("/{id}/docx", Docx).Requires(Reads).WithSummary("下载文书（Word）");
+        papers.MapGet("/{id}/pdf", Pdf).Requires(Reads).WithSummary("下载文书（PDF）");
         papers.MapGet("/{id}/ofd", Ofd).Requires(Reads).WithSummary("下载盖章的文书（OFD）");
     }
 

@@ -12,17 +12,19 @@ internal static class ChangeTemplates
 
     public static void Map(RouteGroupBuilder templates)
     {
-        templates.MapPost("/kinds/{code}", Upload).Requires(Duty.LegalReview).DisableAntiforgery();
+        templates.MapPost("/kinds/{code}", Upload).Requires(Duty.LegalReview).DisableAntiforgery().WithSummary("上传一类文书的模板");
         templates
             .MapPost("/{id}/enact", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken stop) =>
                 Put(id, true, db, own, check, stop)
             )
-            .Requires(Duty.LegalReview);
+            .Requires(Duty.LegalReview)
+            .WithSummary("启用文书模板");
         templates
             .MapPost("/{id}/retire", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken stop) =>
                 Put(id, false, db, own, check, stop)
             )
-            .Requires(Duty.LegalReview);
+            .Requires(Duty.LegalReview)
+            .WithSummary("停用文书模板");
     }
 
     private static async Task<Results<Ok<Taken>, ProblemHttpResult>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency own, CancellationToken stop)

@@ -27,11 +27,23 @@ internal static class ReadTemplates
 
     public static void Map(RouteGroupBuilder templates)
     {
-        templates.MapGet("/", List).Requires(ReadPaper.Reads);
-        templates.MapGet("/kinds/{code}/docx", Present).Requires(ReadPaper.Reads).Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType);
-        templates.MapGet("/{id}/docx", Uploaded).Requires(ReadPaper.Reads).Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType);
-        templates.MapGet("/{id}/sample", Sample).Requires(ReadPaper.Reads);
-        templates.MapGet("/{id}/sample/pdf", SamplePdf).Requires(ReadPaper.Reads).Produces<string>(StatusCodes.Status200OK, "application/pdf");
+        templates.MapGet("/", List).Requires(ReadPaper.Reads).WithSummary("各类文书的模板");
+        templates
+            .MapGet("/kinds/{code}/docx", Present)
+            .Requires(ReadPaper.Reads)
+            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
+            .WithSummary("下载一类文书现行的模板");
+        templates
+            .MapGet("/{id}/docx", Uploaded)
+            .Requires(ReadPaper.Reads)
+            .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
+            .WithSummary("下载文书模板");
+        templates.MapGet("/{id}/sample", Sample).Requires(ReadPaper.Reads).WithSummary("文书模板的样张");
+        templates
+            .MapGet("/{id}/sample/pdf", SamplePdf)
+            .Requires(ReadPaper.Reads)
+            .Produces<string>(StatusCodes.Status200OK, "application/pdf")
+            .WithSummary("下载文书模板的样张（PDF）");
     }
 
     /// <summary>A template of the caller's agency with its kind; null for any other.</summary>

@@ -8,9 +8,9 @@ internal static class ReadSigningKeys
 {
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapGet("/", (SigningKeys all, CancellationToken stop) => all.List(stop)).Requires(SigningModule.Manages);
-        keys.MapGet("/devices", (SigningDevices devices) => devices.Names).Requires(SigningModule.Manages);
-        keys.MapGet("/{id}/request", Request).Requires(SigningModule.Manages);
+        keys.MapGet("/", (SigningKeys all, CancellationToken stop) => all.List(stop)).Requires(SigningModule.Manages).WithSummary("印章的签名密钥及其证书");
+        keys.MapGet("/devices", (SigningDevices devices) => devices.Names).Requires(SigningModule.Manages).WithSummary("服务器上配置的签名设备");
+        keys.MapGet("/{id}/request", Request).Requires(SigningModule.Manages).WithSummary("下载证书申请");
     }
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Request(

@@ -15,8 +15,12 @@ internal static class BindIdentity
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder accounts)
     {
-        app.MapPost($"{IdentityService.Address}/bind", Own).Requires(Duty.SignedIn).WithTags("session").WithMetadata(AskAgain.Always);
-        accounts.MapPost("/{id}/outside", For).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy);
+        app.MapPost($"{IdentityService.Address}/bind", Own)
+            .Requires(Duty.SignedIn)
+            .WithTags("session")
+            .WithMetadata(AskAgain.Always)
+            .WithSummary("把统一身份绑定到本人的账号");
+        accounts.MapPost("/{id}/outside", For).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("为账号绑定统一身份");
     }
 
     // He has shown both within minutes: who he is to the service, and the password of the account.

@@ -18,13 +18,13 @@ internal static class SignInFromOutside
     public static void Map(IEndpointRouteBuilder app)
     {
         var outside = app.MapGroup(IdentityService.Address).WithTags("session");
-        outside.MapGet("/", Show).Open();
+        outside.MapGet("/", Show).Open().WithSummary("统一身份认证是否可用");
         outside
             .MapGet("/start", Start)
             .Open()
             .AtMost(StartsAnHour, "这个网络一小时内发起的登录太多，请稍后再试，或者用账号和口令登录。")
             .ExcludeFromDescription();
-        outside.MapPost("/", Handle).Open();
+        outside.MapPost("/", Handle).Open().WithSummary("完成统一身份认证登录");
     }
 
     private static Ok<Service> Show(IOptions<IdentityServiceOptions> options) =>
