@@ -68,6 +68,7 @@ internal static class InterfaceDescription
                                         field.Asks.Example,
                                         field.Asks.Past,
                                         field.Asks.DaysAhead,
+                                        Money = field.Property.PropertyType == typeof(Money) || field.Property.PropertyType == typeof(Money?),
                                         Picks = field.Asks.Picks == Picker.None ? null : JsonNamingPolicy.CamelCase.ConvertName($"{field.Asks.Picks}"),
                                     }
                                 )

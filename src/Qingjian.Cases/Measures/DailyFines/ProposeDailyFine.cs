@@ -8,6 +8,7 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
     internal sealed record Request([Asks("立案理由", Most = 2000)] string Reason, long Version) : IAsk, IReasoned
     {
         /// <summary>Number of the violation that goes on; needed where several can be fined by the day.</summary>
+        [Asks("拒不改正的违法行为", Optional = true)]
         public int? Violation { get; init; }
     }
 

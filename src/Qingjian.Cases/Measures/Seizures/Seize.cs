@@ -20,18 +20,19 @@ internal sealed class Seize(CaseOffice office, MeasureLaw law) : ActOnTrack<Seiz
     /// <param name="Witness">见证人.</param>
     /// <param name="Statement">What the party said.</param>
     /// <param name="Urgency">Why it could not wait for the approval.</param>
+    [AsksSinceRelease]
     internal sealed record Request(
-        DateTimeOffset At,
-        DateTimeOffset Until,
+        [Asks("开始时间")] DateTimeOffset At,
+        [Asks("结束时间")] DateTimeOffset Until,
         IReadOnlyList<string> Seals,
-        PartyPresence Presence,
-        bool RightsTold,
-        bool HaltsDischarge,
+        [Asks("签名情况")] PartyPresence Presence,
+        [Asks("已出示证件，告知理由、依据、权利和救济途径", Optional = true)] bool RightsTold,
+        [Asks("违法排污已因此停止（自当日起不再按日计罚）", Optional = true)] bool HaltsDischarge,
         long Version,
-        string? Attendee = null,
-        string? Witness = null,
-        string? Statement = null,
-        string? Urgency = null
+        [Asks("到场的当事人", Optional = true)] string? Attendee = null,
+        [Asks("见证人", Optional = true, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
+        [Asks("当事人的陈述申辩", Most = MostWords, Optional = true)] string? Statement = null,
+        [Asks("紧急情况", Most = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
     ) : IAsk;
 
     protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();

@@ -17,17 +17,17 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
     internal sealed record Request(
         [Asks("听证时间")] DateTimeOffset At,
         [Asks("地点")] string Place,
-        [Asks("主持人", Hint = "不得是本案调查人员。", Code = "no-chair")] string ChairId,
+        [Asks("主持人", Picks = Picker.ColleagueId, Hint = "不得是本案调查人员。", Code = "no-chair")] string ChairId,
         [Asks("记录员", Picks = Picker.Person, Hint = "不得是本案调查人员。")] string RecorderName,
         long Version
     ) : IAsk
     {
         /// <summary>听证员, four at most; none may have investigated the case.</summary>
-        [Asks("听证员", Optional = true, Hint = "可以不设，不得是本案调查人员。")]
+        [Asks("听证员", Picks = Picker.ColleagueId, Optional = true, Hint = "可以不设，不得是本案调查人员。")]
         public IReadOnlyList<string>? AssessorIds { get; init; }
 
         /// <summary>What keeps it from being public; null holds it in public.</summary>
-        [Asks("不公开举行的事由", Optional = true)]
+        [Asks("不公开举行的事由", Optional = true, Hint = "公开举行的不选。")]
         public HearingSecret? Secret { get; init; }
 
         /// <summary>What of the case falls under that ground; required with it.</summary>

@@ -19,7 +19,7 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
     ) : ITicked
     {
         /// <summary>He has held each typed basis against the law: it is in force, and articles and range are right. A case with one needs it.</summary>
-        [Asks("已对照原文核对自填的依据", Optional = true)]
+        [Asks("已对照原文：自填的依据有效，条款和幅度无误", Optional = true)]
         public bool ConfirmsTypedBasis { get; init; }
     }
 

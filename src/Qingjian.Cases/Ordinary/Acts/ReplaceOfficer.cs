@@ -10,7 +10,7 @@ internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : A
     internal sealed record Request(
         long Version,
         [Asks("不再承办", Code = "not-handler")] string PersonId,
-        [Asks("接替的承办人", Code = "two-officers")] string SuccessorId,
+        [Asks("接替的承办人", Picks = Picker.ColleagueId, Code = "two-officers")] string SuccessorId,
         [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason
     ) : IAsk, IReasoned;
 

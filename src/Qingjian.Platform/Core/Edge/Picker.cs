@@ -38,4 +38,7 @@ public enum Picker
 
     /// <summary>Several of those, with 、 between them.</summary>
     People,
+
+    /// <summary>One colleague, or several where the field is a list. Unlike all others it sends ids, not names.</summary>
+    ColleagueId,
 }
