@@ -40,16 +40,20 @@ export const attachments: { readonly most: number, readonly endings: readonly st
 const schemaOf = one => (one?.$ref ? document.components.schemas[one.$ref.split('/').at(-1)] : one) ?? {}
 const partOf = one => (one.oneOf ?? one.anyOf ?? [one]).find(part => part.type !== 'null') ?? one
 const among = types => name => [types].flat().includes(name)
-function fieldOf([key, { label, optional, most, hint, example, past, daysAhead, picks }], schema) {
-  const part = partOf(schema.properties[key])
+function fieldOf([key, { label, optional, most, hint, example, past, daysAhead, picks, money }], schema) {
+  const whole = schema.properties[key]
+  const part = partOf(whole)
   const named = part.$ref?.split('/').at(-1)
   const { type, format, ['x-words']: choices } = schemaOf(part)
   const is = among(type)
-  const kind = choices ? 'choice' : part.items?.$ref?.endsWith('/ReviewItem') ? 'ticks' : key === 'enterpriseId' ? 'firm' : key === 'division' ? 'county'
-    : is('boolean') ? 'flag' : is('array') ? 'files' : format === 'date' ? 'day' : format === 'date-time' ? 'moment'
-      : is('integer') || is('number') ? 'number' : most > 200 ? 'long' : 'text'
+  const list = part.items?.$ref?.endsWith('/ReviewItem') ? 'ticks' : schemaOf(part.items).properties ? 'rows' : picks ? 'several' : 'files'
+  const kind = choices ? 'choice' : is('array') ? list : key === 'enterpriseId' ? 'firm' : key === 'division' ? 'county' : /(^f|F)ileId$/.test(key) ? 'file'
+    : is('boolean') ? 'flag' : format === 'date' ? 'day' : format === 'date-time' ? 'moment'
+      : money ? 'money' : is('integer') || is('number') ? 'number' : most > 200 ? 'long' : 'text'
   const days = { past: past || undefined, daysAhead: daysAhead || undefined }
-  return { key, label, kind, required: !optional, most, hint, example, ...days, picks: picks || undefined, ...(choices && { words: named }) }
+  // What may be empty but not null has to be sent all the same.
+  const empty = optional && schema.required?.includes(key) && !format ? { string: '', array: [], boolean: false }[whole.type] : undefined
+  return { key, label, kind, required: !optional, most, hint, example, ...days, empty, picks: picks || undefined, ...(choices && { words: named }) }
 }
 const forms = {}
 for (const [path, operations] of Object.entries(document.paths)) {
@@ -62,7 +66,9 @@ import type { words } from './words'
 export interface AskedField {
   key: string
   label: string
-  kind: 'text' | 'long' | 'number' | 'day' | 'moment' | 'choice' | 'flag' | 'files' | 'firm' | 'county' | 'ticks'
+  /** Only a page says radio, or tick: a box that has to be ticked where it is required. Rows need a control of the page. */
+  kind: 'text' | 'long' | 'number' | 'money' | 'day' | 'moment' | 'choice' | 'radio' | 'several' | 'flag' | 'tick' | 'file' | 'files' | 'firm' | 'county'
+    | 'ticks' | 'rows'
   required: boolean
   /** Most characters. */
   most: number
@@ -74,8 +80,10 @@ export interface AskedField {
   past?: boolean
   /** A day from today up to so many days later. */
   daysAhead?: number
+  /** What is sent when nothing was entered; without it the field is left out. */
+  empty?: unknown
   /** The register from which a text is chosen. */
-  picks?: 'unit' | 'units' | 'police' | 'procuratorate' | 'court' | 'government' | 'body' | 'colleague' | 'colleagues' | 'person' | 'people'
+  picks?: 'unit' | 'units' | 'police' | 'procuratorate' | 'court' | 'government' | 'body' | 'colleague' | 'colleagues' | 'person' | 'people' | 'colleagueId'
 }
 
 export const forms: Readonly<Record<string, readonly AskedField[]>> = ${JSON.stringify(forms, undefined, 2)}

@@ -39,6 +39,6 @@ function done() {
 
 <style scoped>
 .beside { display: grid; grid-template-columns: minmax(320px, 420px) minmax(0, 1fr); gap: var(--gap-6); align-items: start; }
-.beside.wide { grid-template-columns: repeat(2, minmax(0, 1fr)); } .beside.wide > :deep(.preview) { position: sticky; top: var(--gap-4); }
+.beside.wide { grid-template-columns: repeat(2, minmax(0, 1fr)); } .beside > :deep(.preview) { position: sticky; top: var(--gap-4); }
 @media (max-width: 900px) { .beside, .beside.wide { grid-template-columns: minmax(0, 1fr); } }
 </style>

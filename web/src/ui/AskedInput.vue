@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import type { AskedField } from '@/api/forms'
 import type { StoredFile } from '@/api/served'
 import CountyPicker from './CountyPicker.vue'
 import FileUpload from './FileUpload.vue'
@@ -6,12 +7,15 @@ import FirmPicker from './FirmPicker.vue'
 import MomentPicker from './MomentPicker.vue'
 import NamePicker from './NamePicker.vue'
 import type { Picks } from './names'
+import PersonPicker from './PersonPicker.vue'
 import { dayOfCell } from './words'
 
 /** The control of one field, by the kind of what it holds. */
 defineProps<{
   id: string
-  kind: 'text' | 'long' | 'number' | 'day' | 'moment' | 'flag' | 'choice' | 'files' | 'body' | 'firm' | 'county'
+  kind: Exclude<AskedField['kind'], 'ticks' | 'rows'> | 'body'
+  /** Stands beside a box that is ticked, and names a group of radios. */
+  label?: string
   required?: boolean
   /** Most characters of a text. */
   most?: number
@@ -31,28 +35,38 @@ const value = defineModel<unknown>({ required: true })
 </script>
 
 <template>
-  <FileUpload v-if="kind === 'files'" :id="id" :model-value="(value as StoredFile[])" @update:model-value="files => { value = files }" />
+  <FileUpload v-if="kind === 'files' || kind === 'file'" :id="id" v-model="value as StoredFile[]" :multiple="kind === 'files'" />
+  <PersonPicker v-else-if="picks === 'colleagueId'" :id="id" v-model="value as string" :multiple="kind === 'several'" />
   <NamePicker v-else-if="picks || kind === 'body'" :id="id" :picks="picks ?? 'body'" :first="offers" :model-value="(value as string)"
     @update:model-value="name => { value = name }" />
   <FirmPicker v-else-if="kind === 'firm'" :id="id" :model-value="(value as string)" @update:model-value="firm => { value = firm }" />
   <CountyPicker v-else-if="kind === 'county'" :id="id" :model-value="(value as string)" @update:model-value="county => { value = county }" />
   <el-switch v-else-if="kind === 'flag'" :id="id" :model-value="Boolean(value)" @update:model-value="on => { value = on }" />
-  <el-input-number v-else-if="kind === 'number'" :id="id" :model-value="(value as number | null)" :controls="false"
-    @update:model-value="number => { value = number ?? null }" />
+  <el-checkbox v-else-if="kind === 'tick'" :id="id" v-model="value as boolean" class="tick">{{ label }}</el-checkbox>
+  <el-radio-group v-else-if="kind === 'radio'" v-model="value as string" :aria-label="label">
+    <el-radio v-for="[key, word] in choices" :key="key" :value="key" border>{{ word }}</el-radio>
+  </el-radio-group>
+  <el-input-number v-else-if="kind === 'number' || kind === 'money'" :id="id" :model-value="(value as number | null)" :controls="false"
+    v-bind="kind === 'money' ? { min: 0, precision: 2, class: 'money' } : {}" @update:model-value="number => { value = number ?? null }" />
   <el-date-picker v-else-if="kind === 'day'" :id="id" :model-value="(value as string)" value-format="YYYY-MM-DD"
     :cell-class-name="(cell: Date) => (unfit?.(dayOfCell(cell)) ? 'unfit-day' : '')"
     @update:model-value="(day: string | null) => { value = day }" />
   <MomentPicker v-else-if="kind === 'moment'" :id="id" :model-value="(value as string)" @update:model-value="moment => { value = moment ?? null }" />
-  <el-select v-else-if="kind === 'choice'" :id="id" :model-value="(value as string)" :clearable="!required" :disabled="disabled" placeholder="请选择"
-    :filterable="(choices?.length ?? 0) > 20" @update:model-value="(key: string) => { value = key || null }">
+  <el-select v-else-if="kind === 'choice' || kind === 'several'" :id="id" :model-value="(value as string)" :clearable="!required" :disabled="disabled"
+    placeholder="请选择" :multiple="kind === 'several'" :filterable="(choices?.length ?? 0) > 10" @update:model-value="(key: string) => { value = key || null }">
     <el-option v-for="[key, word] in choices" :key="key" :value="key" :label="word" />
   </el-select>
   <el-select v-else-if="kind === 'text' && offers?.length" :id="id" :model-value="(value as string) || undefined" filterable allow-create default-first-option
     clearable placeholder="选择，或者输入后回车" @update:model-value="(text?: string) => { value = text ?? '' }">
     <el-option v-for="text in offers" :key="text" :value="text" :label="text" />
   </el-select>
-  <el-input v-else :id="id" :model-value="(value as string)" :type="kind === 'long' ? 'textarea' : 'text'" :rows="3" :maxlength="most" :placeholder="example"
-    @update:model-value="text => { value = text }">
+  <el-input v-else :id="id" :model-value="(value as string)" :type="kind === 'long' ? 'textarea' : 'text'" :autosize="{ minRows: 3, maxRows: 12 }"
+    :maxlength="most" :placeholder="example" @update:model-value="text => { value = text }">
     <template v-if="unit" #append>{{ unit }}</template>
   </el-input>
 </template>
+
+<style scoped>
+.money { width: 220px; }
+.tick { height: auto; min-height: 24px; white-space: normal; }
+</style>

@@ -12,13 +12,15 @@ const props = defineProps<{
   path: string
   /** What would be sent; undefined while the form lacks something. */
   body?: Filled
+  /** The act is on its way: a preview that sets out after it would be refused as out of order. */
+  held?: boolean
 }>()
 
 const papers = useLoad(async () => (props.body && await post(props.path, props.body)) as Schemas['ReadPaperPaperSheet'][] | undefined, false)
 let timer: ReturnType<typeof setTimeout> | undefined
-watch(() => JSON.stringify(props.body), (_, before) => {
+watch(() => props.held || JSON.stringify(props.body), (_, before) => {
   clearTimeout(timer)
-  timer = setTimeout(() => void papers.reload(), before === undefined ? 50 : 700)
+  if (!props.held) timer = setTimeout(() => void papers.reload(), before === undefined ? 50 : 700)
 }, { immediate: true })
 onBeforeUnmount(() => clearTimeout(timer))
 </script>

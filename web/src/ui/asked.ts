@@ -1,4 +1,6 @@
+import type { Component } from 'vue'
 import { forms, type AskedField } from '@/api/forms'
+import type { DraftOf } from './assistant/useAssistant'
 import { today } from './words'
 
 /** The fields of what is sent to a path, as the server describes them; undefined where the page has a form of its own. */
@@ -14,39 +16,110 @@ export function fieldsOf(path: string): readonly AskedField[] | undefined {
 export const isTicked = (thing: string) => Object.entries(forms).some(([known, fields]) =>
   known.startsWith(`${thing.replace(/[^/]+$/, '{}')}/`) && fields.some(field => field.kind === 'ticks'))
 
-/** A field on the page; `choices` are those that only the page knows, by the word that is sent. */
-type FittedField = AskedField & { choices?: Readonly<Record<string, string>>, offers?: readonly string[] }
+/** What a form holds: by field, nothing where a person gave nothing. */
+export type Filled = Record<string, unknown>
+
+/** A field with what only the page knows of it. */
+export interface FittedField extends AskedField {
+  /** By the word that is sent. */
+  choices?: Readonly<Record<string, string>>
+  offers?: readonly string[]
+  /** It is asked only while this holds of what is entered. */
+  when?: (filled: Filled) => boolean
+  /** The assistant can draft it. */
+  draft?: DraftOf
+  /** A control of the page: it takes `id` and `v-model`, and the props that `takes` gives. `fault` says what its value still lacks. */
+  control?: { is: Component, takes?: (filled: Filled) => object, fault?: (filled: Filled) => string | undefined }
+  /** Of ticks: `<id of the thing>/<name of the act>`, where the path of the form does not end so. */
+  ticksOf?: string
+}
 
 /** Where the form of one reader differs from what the server describes for all: by field, `null` for one that is not his. */
 export type Fit = Readonly<Record<string, Partial<FittedField> | null>>
 
+/** A form: where it is sent, and what the page knows beyond the server's description. */
+export interface Asking {
+  /** Where it is sent, e.g. `/api/passes`. */
+  path: string
+  /** What sending will do, said beside the button. */
+  next?: string
+  /** What has to be known to answer, above the fields. */
+  about?: readonly (readonly [label: string, text: string])[]
+  /** What stands in the fields at first. */
+  given?: Filled
+  fit?: Fit
+  /** The fields, where they are not those of the path. */
+  own?: readonly FittedField[]
+  /** Further fields that the request does not have. They are not sent, but `more` reads them. */
+  adds?: readonly FittedField[]
+  /** The fields that come first, in this order. */
+  order?: readonly string[]
+  /** What is sent besides, or in place of, what was entered. */
+  more?: (entered: Filled) => Filled
+  /** `previewPath` of the act: its papers are read beside the form. */
+  preview?: string | null
+  /** A control needs more room than a small dialog has. */
+  wide?: boolean
+  /** Sends it, where that is more than one call. */
+  send?: (body: Filled, filled: Filled) => Promise<unknown>
+}
+
+/** A field that the server does not describe. */
+export const ownField = (key: string, label: string, kind: AskedField['kind'], more: Partial<FittedField> = {}): FittedField =>
+  ({ key, label, kind, required: true, most: 500, hint: '', example: '', ...more })
+
+/** The form of an act that takes a reason alone. */
+export const reasonFor = (word: string) => [ownField('reason', word.endsWith('理由') ? '理由' : `${word}的理由`, 'long', { most: 8000 })]
+
 export const fitted = (fields: readonly AskedField[], fit: Fit = {}): FittedField[] =>
   fields.filter(field => fit[field.key] !== null).map(field => ({ ...field, ...fit[field.key] }))
 
-/** What a form holds: by field, nothing where a person gave nothing. */
-export type Filled = Record<string, unknown>
+/** All fields of a form, in their order. */
+export function fieldsIn({ path, own, fit, adds = [], order = [] }: Asking): FittedField[] {
+  const place = ({ key }: FittedField) => [...order, key].indexOf(key)
+  return [...fitted(own ?? fieldsOf(path) ?? [], fit), ...adds].sort((one, other) => place(one) - place(other))
+}
+
+/** Those that are asked with what is entered so far. */
+export const shownOf = (fields: readonly FittedField[], filled: Filled) => fields.filter(field => field.when?.(filled) !== false)
+
+const blankOf = (kind: AskedField['kind']) =>
+  (['text', 'long'].includes(kind) ? '' : ['flag', 'tick'].includes(kind) ? false : ['file', 'files', 'several', 'ticks', 'rows'].includes(kind) ? [] : null)
 
 /** An empty form. A day or number that nobody gave is null, not ''. */
-export const blank = (fields: readonly AskedField[], given: Filled = {}): Filled => ({
-  ...Object.fromEntries(fields.map(({ key, kind }) =>
-    [key, kind === 'text' || kind === 'long' ? '' : kind === 'flag' ? false : kind === 'files' || kind === 'ticks' ? [] : null])),
-  ...given,
-})
+export const blank = (fields: readonly AskedField[], given: Filled = {}): Filled =>
+  ({ ...given, ...Object.fromEntries(fields.map(({ key, kind }) => [key, given[key] ?? blankOf(kind)])) })
 
 /** Whether the server would refuse this day, as far as the field alone says. */
 export const isOutOfBounds = ({ past, daysAhead }: Pick<AskedField, 'past' | 'daysAhead'>, day: string) =>
   (past ? day > today() : daysAhead !== undefined && (day < today() || day > today(daysAhead)))
 
-const isEmpty = (value: unknown) => value === null || value === '' || (typeof value === 'string' && !value.trim()) || (Array.isArray(value) && !value.length)
+const isEmpty = (value: unknown) => (typeof value === 'string' ? !value.trim() : Array.isArray(value) ? !value.length : value === null || value === undefined)
 
-const verbOf = (kind: AskedField['kind']) =>
-  (kind === 'files' ? '请上传' : ['choice', 'firm', 'county', 'day', 'moment'].includes(kind) ? '请选择' : '请填写')
+function faultOf({ key, label, kind, required, picks, control }: FittedField, filled: Filled) {
+  if (kind === 'tick') return required && !filled[key] ? `请勾选“${label}”。` : undefined
+  if (!required || !isEmpty(filled[key])) return control?.fault?.(filled)
+  const chosen = picks === 'colleagueId' || ['choice', 'radio', 'several', 'firm', 'county', 'day', 'moment'].includes(kind)
+  return `${kind === 'file' || kind === 'files' ? '请上传' : chosen ? '请选择' : '请填写'}${label}。`
+}
 
-/** Required fields that nobody filled in. */
-export const faultsOf = (fields: readonly AskedField[], filled: Filled): Record<string, string[]> =>
-  Object.fromEntries(fields.filter(({ key, required }) => required && isEmpty(filled[key])).map(({ key, label, kind }) => [key, [`${verbOf(kind)}${label}。`]]))
+/** Required fields that nobody filled in, and what the controls of the page lack. */
+export const faultsOf = (fields: readonly FittedField[], filled: Filled): Record<string, string[]> =>
+  Object.fromEntries(shownOf(fields, filled).flatMap(field => {
+    const fault = faultOf(field, filled)
+    return fault ? [[field.key, [fault]]] : []
+  }))
 
-/** As it is sent: what is optional and empty is left out, so that the server takes its own value; a file by its id. */
-export const toSend = (fields: readonly AskedField[], filled: Filled): Filled =>
-  Object.fromEntries(fields.filter(({ key, required }) => required || !isEmpty(filled[key])).map(({ key, kind }) =>
-    [key, kind === 'files' ? (filled[key] as { id: string }[]).map(file => file.id) : filled[key]]))
+/** As it is sent: what is not asked, or optional and empty, is left out, so that the server takes its own value; a file by its id. */
+export const toSend = (fields: readonly FittedField[], filled: Filled): Filled =>
+  Object.fromEntries(fields.flatMap(({ key, kind, required, empty, when }) => {
+    if (when?.(filled) === false || (!required && isEmpty(filled[key]))) return empty === undefined ? [] : [[key, empty]]
+    const ids = () => (filled[key] as { id: string }[]).map(file => file.id)
+    return [[key, kind === 'files' ? ids() : kind === 'file' ? ids()[0] : filled[key]]]
+  }))
+
+/** The body of a form that holds this. */
+export function bodyOf(asking: Asking, filled: Filled): Filled {
+  const entered = toSend(fieldsIn(asking), filled)
+  return { ...Object.fromEntries(Object.entries(entered).filter(([key]) => !asking.adds?.some(field => field.key === key))), ...asking.more?.(entered) }
+}

@@ -22,7 +22,7 @@ const ordinary = [
   // An order may grow while its answer is written; the form says so, and is sent again.
   /^409 \/api\/orders\/\w+\/answer$/,
   // An act may overtake its own preview. What refuses a preview for good refuses the act too.
-  /^(409|422) \/api\/.+\/preview\/\w+$/,
+  /^(409|422) \/api\/previews\/.+$/,
 ]
 
 const origins = new WeakMap()

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { askedOf, bodyOf, isNothing } from '@/features/cases/ordinary/fields'
+import { post } from '@/api/client'
+import { blank, bodyOf, faultsOf, fieldsIn, shownOf } from '@/ui/asked'
 import { plainText } from '@/ui/words'
 import { online } from '../link/link'
 import { Hindrance, say, useBusy } from '../ui/say'
@@ -13,23 +14,25 @@ const props = defineProps<{ offer: Offer, about: string, version: number, back: 
 const emit = defineEmits<{ done: [] }>()
 const { busy, run } = useBusy()
 
-const values = ref(Object.fromEntries(Object.entries(props.offer.form!.fields).map(([key, { start }]) => [key, start as string | number | undefined])))
-const shown = computed(() => askedOf(props.offer.form, values.value))
+const form = props.offer.form!
+const fields = fieldsIn(form)
+const values = ref(blank(fields, form.given) as Record<string, string | number | null>)
+const shown = computed(() => shownOf(fields, values.value))
 const papers = shallowRef<Sheet[]>()
-const reading = computed(() => !!props.offer.preview && !papers.value)
+const reading = computed(() => !!form.preview && !papers.value)
 
 function body() {
-  const blank = shown.value.find(({ key, empty }) => empty === undefined && isNothing(values.value[key]))
-  if (blank) throw new Hindrance(`请填写${blank.label}。`)
-  return bodyOf(props.offer.form, values.value)
+  const [fault] = Object.values(faultsOf(fields, values.value)).flat()
+  if (fault) throw new Hindrance(fault)
+  return { ...bodyOf(form, values.value), version: props.version }
 }
 
 const read = () => run(async () => {
-  papers.value = await props.offer.preview!.send(body(), props.version) as Sheet[]
+  papers.value = await post(form.preview!, body()) as Sheet[]
   scrollTo(0, 0)
 })
 const take = () => run(async () => {
-  await props.offer.form!.send(body(), props.version)
+  await post(form.path, body())
   say(`已${props.offer.word}`)
   emit('done')
 })
@@ -46,14 +49,14 @@ const take = () => run(async () => {
       </template>
       <template v-else>
         <label v-for="field in shown" :key="field.key" class="field">
-          {{ field.label }}{{ field.empty === undefined ? '' : '（可不填）' }}
-          <textarea v-if="field.kind === 'area'" v-model="values[field.key]" rows="4" maxlength="8000" />
+          {{ field.label }}{{ field.required ? '' : '（可不填）' }}
+          <textarea v-if="field.kind === 'long'" v-model="values[field.key]" rows="4" :maxlength="field.most" />
           <input v-else-if="field.kind === 'money'" v-model.number="values[field.key]" data-number inputmode="decimal" min="0">
-          <input v-else v-model="values[field.key]" maxlength="200">
+          <input v-else v-model="values[field.key]" :maxlength="field.most">
           <span v-if="field.hint">{{ plainText(field.hint) }}</span>
         </label>
       </template>
-      <p class="hint">{{ offer.form!.next }}以您的名义记入办理记录。</p>
+      <p class="hint">{{ form.next }}以您的名义记入办理记录。</p>
       <p v-if="!online" class="note" role="alert">现在没有网络，联网后才能{{ offer.word }}。</p>
       <button type="button" class="button filled" :disabled="busy || !online" @click="reading ? read() : take()">
         {{ reading ? '先看文书' : `确认${offer.word}` }}

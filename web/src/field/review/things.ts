@@ -1,16 +1,16 @@
-import { call, get, take } from '@/api/client'
+import { get, pathOf } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
-import { drafting, formOf } from '@/features/cases/ordinary/acts'
+import { askingOf } from '@/features/cases/ordinary/asking'
 import { penaltyText } from '@/features/cases/ordinary/case'
-import { area, form, optional, type ActForm } from '@/features/cases/ordinary/fields'
 import { shareText, titled } from '@/features/cases/ordinary/violations'
+import { fieldsIn, ownField, reasonFor, type Asking } from '@/ui/asked'
 import { shortText } from '@/ui/words'
 
 export type Sheet = Schemas['ReadPaperPaperSheet']
 
-/** An act that the server offers. Without a `form` it does not fit a phone; with a `preview` it issues papers, which are read first. */
-export type Offer = Schemas['NextAct'] & { form?: ActForm, preview?: ActForm }
+/** An act that the server offers. Without a `form` it does not fit a phone; with a `preview` in that it issues papers, which are read first. */
+export type Offer = Schemas['NextAct'] & { form?: Asking }
 
 /** A task, a clue or a case as the phone shows it. */
 export interface Thing {
@@ -25,19 +25,14 @@ export interface Thing {
   offers: Offer[]
 }
 
-const asked = new Set(['text', 'area', 'money', 'given'])
-
 /** Only words and amounts are asked on the phone, and no act is taken whose papers cannot be shown before. */
-export function offerOf(next: Schemas['NextAct'], whole?: ActForm, preview?: ActForm): Offer {
-  const fits = whole && Object.values(whole.fields).every(field => asked.has(field.kind)) && (preview || !next.previews)
-  return fits ? { ...next, form: whole, preview: next.previews ? preview : undefined } : next
+export function offerOf(next: Schemas['NextAct'], form?: Asking): Offer {
+  const fits = form && fieldsIn(form).every(({ kind, picks, control }) => ['text', 'long', 'money'].includes(kind) && !picks && !control)
+  return fits && (form.preview || !next.previews) ? { ...next, form } : next
 }
 
-const plainForm = (path: string, { act, asks, word }: Schemas['NextAct']) => ({
-  nothing: () => form({}, ({ version }) => take(path, act, version)),
-  reason: () => form({ reason: area(`${word}的理由`) }, ({ version, reason }) => take(path, act, version, reason)),
-  form: () => undefined,
-})[asks]()
+const plainForm = (at: string, { act, asks, word }: Schemas['NextAct']): Asking | undefined =>
+  (asks === 'form' ? undefined : { path: pathOf(at, act), own: asks === 'reason' ? reasonFor(word) : [] })
 
 const paperOf = ({ id, title, number }: { id: string, title: string, number: string | null }) =>
   ({ id, title: `${title} ${number ?? ''}`, read: () => get(`/api/papers/${id}`) })
@@ -48,10 +43,7 @@ const recordsOf = (records: readonly { id: string, number: string, state: string
 async function task(id: string): Promise<Thing> {
   const at = `/api/tasks/${id}` as const
   const it = await get(at)
-  const remark = { remark: optional(area('意见')) }
-  const own: Record<string, ActForm> = {
-    verify: form(remark, body => call('POST', `${at}/verify`, body)), close: form(remark, body => call('POST', `${at}/close`, body)),
-  }
+  const own = [ownField('remark', '意见', 'long', { required: false, most: 8000 })]
   return {
     title: it.title, head: `${it.number} · ${words.TaskState[it.state].word}`, version: it.version, steps: it.steps,
     facts: [
@@ -65,7 +57,7 @@ async function task(id: string): Promise<Thing> {
       ...it.clues.map(clue => ({ word: `线索 ${clue.number}`, to: `/review/clues/${clue.id}` })),
       ...it.caseId ? [{ word: '案件', to: `/review/cases/${it.caseId}` }] : [],
     ],
-    offers: it.next.map(next => offerOf(next, own[next.act] ?? plainForm(at, next))),
+    offers: it.next.map(next => offerOf(next, ['verify', 'close'].includes(next.act) ? { path: pathOf(at, next.act), own } : plainForm(at, next))),
   }
 }
 
@@ -108,7 +100,7 @@ async function penalty(id: string): Promise<Thing> {
       { word: `线索 ${it.clueNumber}`, to: `/review/clues/${it.clueId}` },
       ...file.evidence.flatMap(({ evidence: { name, fileId } }) => (fileId ? [{ word: `证据 ${name}`, href: `/api/files/${fileId}` }] : [])),
     ],
-    offers: file.next.map(next => offerOf(next, formOf(next.act, file, choices), formOf(next.act, file, choices, drafting(id, next.act)))),
+    offers: file.next.map(next => offerOf(next, askingOf(next, file, choices))),
   }
 }
 

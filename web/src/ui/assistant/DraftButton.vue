@@ -4,13 +4,10 @@ import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import AssistantProgress from './AssistantProgress.vue'
 import CheckedDraft from './CheckedDraft.vue'
-import { useAssistant, useAssistantOn } from './useAssistant'
+import { useAssistant, useAssistantOn, type DraftOf } from './useAssistant'
 
 /** Stands under a field and has the assistant draft it. Typed text is replaced only when the person says so, and can be brought back. */
-const props = defineProps<{
-  label: string
-  of: { complaintId: string } | { caseId: string, field: Schemas['DraftedField'], violation?: number, argument?: string, accepted?: boolean }
-}>()
+const props = defineProps<{ label: string, of: DraftOf }>()
 const text = defineModel<string>()
 const [on, asking] = [useAssistantOn(), useAssistant()]
 const draft = shallowRef<Schemas['CheckedDraft']>()

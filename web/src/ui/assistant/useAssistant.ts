@@ -2,8 +2,11 @@ import { computed, onScopeDispose, shallowRef } from 'vue'
 import { postWithProgress } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
 import type { Progress } from '@/api/progress'
-import type { Answer, BodyOf, Given, Served } from '@/api/served'
+import type { Answer, BodyOf, Given, Schemas, Served } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
+
+/** What a draft is of. */
+export type DraftOf = { complaintId: string } | { caseId: string, field: Schemas['DraftedField'], violation?: number, argument?: string, accepted?: boolean }
 
 /** Whether an administrator has switched the assistant on. While it is off, a page shows nothing of it. */
 export function useAssistantOn() {

@@ -10,14 +10,10 @@ export type Offer = Schemas['CheckManyOffer'] & { key: string, fields?: readonly
 /** Forms that the server does not describe, by act. One that must fetch its choices is a function, called once a ticked thing can take the act. */
 export type OwnForms = Readonly<Record<string, readonly AskedField[] | (() => Promise<readonly AskedField[]>)>>
 
-/** A field of such a form. */
-export const ownField = (key: string, label: string, kind: AskedField['kind'], more: Partial<AskedField> = {}): AskedField =>
-  ({ key, label, kind, required: true, most: 500, hint: '', example: '', ...more })
-
 const SINGLY = 'taken-singly'
 
 // Files, ticks and what only the thing's own page can offer to choose from belong to one thing.
-const isOfOne = ({ kind, key }: AskedField) => kind === 'files' || kind === 'ticks' || (kind === 'text' && /(Id|Code)$/.test(key))
+const isOfOne = ({ kind, key }: AskedField) => ['file', 'files', 'ticks', 'rows'].includes(kind) || (kind === 'text' && /(Id|Code)$/.test(key))
 
 function formOf({ path }: Schemas['CheckManyOffer'], own?: readonly AskedField[]) {
   const fields = own ?? (path ? fieldsOf(path.replace('{id}', '{}')) : undefined)

@@ -1,12 +1,10 @@
-import { call } from '@/api/client'
 import type { OnCase } from '../ordinary/beside'
-import { form } from '../ordinary/fields'
 
 export default {
   aside: ['confirmAddress', 'inviteToConfirm'],
   asks: {
-    inviteToConfirm: file => ({
-      ...form({}, body => call('POST', `/api/cases/${file.case.id}/invite-to-confirm`, body), '当事人同意后，盖章的文书可以网上送达。'),
+    inviteToConfirm: () => ({
+      next: '当事人同意后，盖章的文书可以网上送达。',
       about: [['请注意', '当事人将在企业账号的待办中收到请求，并从此看到本案的名称、进展和办案人员。']],
     }),
   },

@@ -4,34 +4,28 @@ import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import type { LifeFile, Schemas } from '@/api/served'
 import { words } from '@/api/words'
+import AskForm from '@/ui/AskForm.vue'
 import FileLinks from '@/ui/FileLinks.vue'
 import LifePage from '@/ui/LifePage.vue'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, today } from '@/ui/words'
-import ActDrawer from '../ordinary/ActDrawer.vue'
-import type { ActForm } from '../ordinary/fields'
 import TrackParts from '../ordinary/TrackParts.vue'
 import DayStrip from './DayStrip.vue'
 import ReleasePart from './ReleasePart.vue'
-import { refusalFit, seizeForm, spansOf, type Seizure } from './seizure'
+import { refusalFit, seizeAsking, spansOf, type Seizure } from './seizure'
 import ThingsTable from './ThingsTable.vue'
 
 const id = String(useRoute().params.id)
 const page = ref<{ reload: () => Promise<void> }>()
 const rules = useLoad(() => get('/api/measures/rules'))
 const open = ref(false)
-const asked = shallowRef<{ version: number, form: ActForm }>()
 const releasing = ref(false)
 const shown = shallowRef<LifeFile<Seizure>>()
 
 function ask(act: string, file: LifeFile<Seizure>) {
-  if (act === 'releasePart') {
-    shown.value = file
-    releasing.value = true
-    return
-  }
-  asked.value = { version: file.version, form: seizeForm(file.thing) }
-  open.value = true
+  shown.value = file
+  if (act === 'releasePart') releasing.value = true
+  else open.value = true
 }
 const given = (one: Seizure, act: string) =>
   (act === 'release' && one.state === 'overdue' ? { ground: 'expired' }
@@ -43,7 +37,7 @@ const stand = (part: Schemas['PartRelease'], { kind }: Seizure) =>
 <template>
   <LifePage ref="page" :path="`/api/seizures/${id}`" topic="seizures" own-papers :title="one => `${words.SeizureKind[one.kind].word} ${one.number}`"
     :subtitle="one => one.partyName" :state="one => words.SeizureState[one.state]" :due="one => one.dueAt ?? undefined" :given="given"
-    :own-forms="['releasePart']" :fit="act => (act === 'refuse' ? refusalFit(rules.data.value) : {})"
+    :own-forms="['releasePart', 'seize']" :fit="act => (act === 'refuse' ? refusalFit(rules.data.value) : {})"
     :facts="one => [['法定情形', `${one.ground}（${one.required ? '应当' : '可以'}实施）`], ['依据', one.basis], ['理由', one.reason],
       ['批准', one.approvedAt && minuteText(one.approvedAt)], ['实施', one.inEffectAt && minuteText(one.inEffectAt)], ['期限至', one.endsOn],
       ['批准延长', one.extendedOn], ['停止排污', one.haltedOn], ['解除申请', one.application], ['承办人报告', one.report], ['解除', one.endedOn]]" @act="ask">
@@ -59,5 +53,6 @@ const stand = (part: Schemas['PartRelease'], { kind }: Seizure) =>
     </template>
   </LifePage>
   <ReleasePart v-if="shown" v-model:open="releasing" :file="shown" @done="page?.reload()" />
-  <ActDrawer v-model="open" title="实施查封扣押" :version="asked?.version ?? 0" :form="asked?.form" @done="page?.reload()" />
+  <AskForm v-if="shown" v-model:open="open" v-bind="seizeAsking(shown.thing)" title="实施查封扣押" :along="{ version: shown.version }" tells
+    @done="page?.reload()" />
 </template>

@@ -1,8 +1,7 @@
-import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import type { Fit } from '@/ui/asked'
+import { ownField, type Asking, type Fit } from '@/ui/asked'
 import { dateText, isoText, today } from '@/ui/words'
-import { area, check, choice, form, optional, text, time, type ActForm } from '../ordinary/fields'
+import { tick } from '../ordinary/fits'
 import { later, type Span } from './days'
 import { groundsFor } from './grounds'
 import { thingsText } from './things'
@@ -24,27 +23,13 @@ export function spansOf({ inEffectAt, endsOn, endedOn, warnOn, tests }: Seizure)
 }
 
 /** Each thing of the list is asked for its seal. */
-export function seizeForm(seizure: Seizure): ActForm {
-  const seals = seizure.things.map((thing, at) => [`seal${at}`, text(`封条编号：${thing.name}${thing.quantity}`)] as const)
-  const { fields } = form({
-    at: time('开始时间', { start: isoText() }),
-    until: time('结束时间', { start: isoText() }),
-    urgency: seizure.approvedAt ? optional(area('紧急情况', { hint: '批准以前就已实施的才填' })) : area('紧急情况', { hint: '尚未批准：情况紧急的才可以当场实施，之后须补办审批' }),
-    presence: choice('签名情况', { signed: '当事人到场并签名', refused: '当事人到场，拒绝签名', absent: '当事人未到场' }, { start: 'signed' }),
-    attendee: optional(text('到场的当事人')),
-    witness: optional(text('见证人', { hint: '当事人不到场或者拒绝签名的必填' })),
-    rightsTold: check('已出示证件，告知理由、依据、权利和救济途径'),
-    statement: optional(area('当事人的陈述申辩')),
-    haltsDischarge: check('违法排污已因此停止（自当日起不再按日计罚）'),
-  }, () => Promise.resolve())
+export function seizeAsking({ id, things, approvedAt }: Seizure): Asking {
+  const adds = things.map((thing, at) => ownField(`seal${at}`, `封条编号：${thing.name}${thing.quantity}`, 'text'))
   return {
-    fields: { ...fields, ...Object.fromEntries(seals) },
-    next: '制作决定书、清单和现场笔录，期限开始计算。',
-    send: (values, version) => call('POST', `/api/seizures/${seizure.id}/seize`, {
-      ...(Object.fromEntries(Object.keys(fields).map(key => [key, values[key]])) as Omit<Schemas['SeizeRequest'], 'seals' | 'version'>),
-      seals: seals.map(([key]) => String(values[key])),
-      version,
-    }),
+    path: `/api/seizures/${id}/seize`, given: { at: isoText(), until: isoText(), presence: 'signed' }, next: '制作决定书、清单和现场笔录，期限开始计算。',
+    fit: { urgency: approvedAt ? {} : { required: true, hint: '尚未批准：情况紧急的才可以当场实施，之后须补办审批' }, rightsTold: tick, haltsDischarge: tick },
+    order: ['at', 'until', 'urgency', 'presence', 'attendee', 'witness', 'rightsTold', 'statement'],
+    adds, more: entered => ({ seals: adds.map(({ key }) => entered[key]) }),
   }
 }
 

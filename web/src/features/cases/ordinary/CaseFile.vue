@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, nextTick, provide, ref, shallowRef, watch, type Component } from 'vue'
 import { useRouter } from 'vue-router'
-import { get, pathOf, post, take as send, type call } from '@/api/client'
+import { get } from '@/api/client'
 import UnfitInRecords from '@/features/matters/inspections/UnfitInRecords.vue'
 import ImportedNote from '@/features/matters/past/ImportedNote.vue'
 import { usePage } from '@/frame/usePage'
-import { fieldsOf } from '@/ui/asked'
+import type { Asking } from '@/ui/asked'
 import AskForm from '@/ui/AskForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TimeLine from '@/ui/TimeLine.vue'
@@ -14,7 +14,6 @@ import { useLive, useLiveFor } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, plainText, shortText } from '@/ui/words'
 import DossierButton from '../binding/DossierButton.vue'
-import ActDrawer from './ActDrawer.vue'
 import BasisDrawer from './BasisDrawer.vue'
 import CaseFacts from './CaseFacts.vue'
 import CaseHead from './CaseHead.vue'
@@ -30,11 +29,11 @@ import ProofList from './ProofList.vue'
 import TrackList from './TrackList.vue'
 import ViolationList from './ViolationList.vue'
 import VisitList from './VisitList.vue'
-import { drafting, formOf, paperForm, tellResultForm } from './acts'
+import { askingOf } from './asking'
 import { cards, leads, ownForms, showPart } from './beside'
 import { closedElsewhere, decidedElsewhere, type CaseFileView } from './case'
-import { area, form as formWith, type ActForm } from './fields'
 import { offersOf, type Offer } from './next'
+import { paperAsking } from './paperAsking'
 import { ordinalOf, several } from './violations'
 
 /** The file of a case: where it stands, what comes next and what is missing; below it everything in full. */
@@ -48,17 +47,13 @@ const choices = useLoad(() => get(`/api/cases/${id}/choices`))
 useLiveFor(load, 'cases', () => void reload())
 useLive('stamp-requests', () => { if (load.data.value?.papers.some(paper => paper.portalWarning)) void load.reload() })
 
-const drawer = ref(false)
+const open = ref(false)
 const title = ref('')
-const form = shallowRef<ActForm>()
-const preview = shallowRef<ActForm>()
-/** The form of a neighbouring feature, or the address of one that the server describes. */
+const asking = shallowRef<Asking>()
+/** The form of a neighbouring feature. */
 const own = shallowRef<Component>()
 const ownOpen = ref(false)
 const violation = ref<number>()
-const described = ref('')
-const describedOpen = ref(false)
-const describedPreview = ref<string | null>()
 /** What this person just did. */
 const done = ref<string>()
 let taken = ''
@@ -87,13 +82,6 @@ const entries = computed(() =>
 )
 const newest = (file: CaseFileView) => [...file.papers].filter(paper => paper.code !== 'DOC36').reverse()
 
-function show(word: string, next: ActForm | undefined, papers?: ActForm) {
-  title.value = word
-  form.value = next
-  preview.value = papers
-  drawer.value = next !== undefined
-}
-
 // After an act the page still shows the old version for a moment. A press waits for the new one, or its form would begin from the old.
 const stale = computed(() => load.loading.value || choices.loading.value)
 let waiting: Offer | undefined
@@ -107,26 +95,12 @@ function take(offer: Offer) {
   title.value = offer.word
   taken = offer.act
   violation.value = offer.violation
-  const plain = (send?: typeof call) => formOf(offer.act, file, choices.data.value!, send, offer.violation)
-  if (offer.paper) show(offer.word, paperForm(offer.act, id, offer.paper, file.papers))
-  else if (offer.evidenceId) show(offer.word, tellResultForm(id, offer.evidenceId))
-  else if (ownForms.has(offer.act)) [own.value, ownOpen.value] = [ownForms.get(offer.act), true]
-  else if (offer.act === 'chooseBasis') [own.value, ownOpen.value] = [BasisDrawer, true]
-  else if (!plain()) ask(offer)
-  else show(offer.word, plain(), offer.previews ? plain(drafting(id, offer.act)) : undefined)
-}
-
-function ask(offer: Offer) {
-  const at = `/api/cases/${id}`
-  const { previewPath } = offer
-  const fields = { reason: area('理由') }
-  if (fieldsOf(pathOf(at, offer.act))) [described.value, describedPreview.value, describedOpen.value] = [pathOf(at, offer.act), previewPath, true]
-  else if (offer.asks === 'reason') {
-    show(offer.word, formWith(fields, body => send(at, offer.act, body.version, body.reason), ''),
-      previewPath ? formWith(fields, body => post(previewPath, body), '') : undefined)
+  const form = offer.act === 'chooseBasis' ? BasisDrawer : ownForms.get(offer.act)
+  if (form) [own.value, ownOpen.value] = [form, true]
+  else {
+    asking.value = offer.paper ? paperAsking(offer, `/api/cases/${id}`, offer.paper, file.papers) : askingOf(offer, file, choices.data.value)
+    open.value = true
   }
-  else show(offer.word, formWith({}, body => send(at, offer.act, body.version), ''),
-    previewPath ? formWith({}, body => post(previewPath, body), '') : undefined)
 }
 
 /** The file in full, one part at a time; all of them in print. */
@@ -246,10 +220,9 @@ const linking = (file: CaseFileView) => offersOf(file).find(one => one.act === '
           </div>
         </section>
       </article>
-      <ActDrawer v-model="drawer" :title="title" :version="file.case.version" :form="form" :preview="preview" @done="finish()" />
       <component :is="own" v-if="own" v-model:open="ownOpen" v-bind="violation ? { violation } : {}" :file="file" @done="finish()" />
-      <AskForm v-model:open="describedOpen" :path="described" :title="title" :verb="title" :along="{ version: file.case.version }" @done="finish()"
-        :preview="describedPreview" @stale="reload()" />
+      <AskForm v-if="asking" v-model:open="open" v-bind="asking" :title="title" :along="{ version: file.case.version }" tells
+        @done="finish()" @stale="reload()" />
     </template>
   </LoadState>
 </template>

@@ -2,6 +2,8 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { usePage } from '@/frame/usePage'
+import type { Asking } from '@/ui/asked'
+import AskForm from '@/ui/AskForm.vue'
 import FilePage from '@/ui/FilePage.vue'
 import LoadState from '@/ui/LoadState.vue'
 import type { FileAct } from '@/ui/next'
@@ -10,11 +12,10 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, minuteText, plainText } from '@/ui/words'
 import PartyAccount from '../collection/PartyAccount.vue'
-import ActDrawer from './ActDrawer.vue'
 import ClockTable from './ClockTable.vue'
 import PaperTable from './PaperTable.vue'
 import { caseStates, lapsed, onlyHearingLeft, yuan } from './case'
-import { area, check, choice, confirm, files, form, given, optional, radio, text, type ActForm } from './fields'
+import { among, tick } from './fits'
 
 /** A case as the party sees it: papers served, what may be answered and until when. */
 const tabTitle = ref<string>()
@@ -23,51 +24,37 @@ const base = `/api/my/cases/${page.param('id')}` as const
 const load = useLoad(() => get(base))
 watch(load.data, () => { tabTitle.value = load.data.value?.title })
 useLive('cases', () => void load.reload())
-const drawer = ref(false)
-const title = ref('')
-const shown = shallowRef<ActForm>()
-const forms: Record<string, () => { word: string, form: ActForm }> = {
+const open = ref(false)
+const asking = shallowRef<Asking & { title: string }>()
+const waives = (right: string) => ({ ...tick, label: `已收到并知悉告知书的内容，自愿放弃${right}的权利` })
+const forms: Record<string, () => Asking & { title: string }> = {
   state: () => ({
-    word: '提交陈述申辩',
-    form: form({ text: area('陈述申辩的内容'), fileIds: files('证据材料') }, body => call('POST', `${base}/statement`, body), '办案机关将逐条复核并说明是否采纳；不会因陈述申辩加重处罚。'),
+    title: '提交陈述申辩', path: `${base}/statement`, fit: { fileIds: { label: '证据材料' }, on: null }, next: '办案机关将逐条复核并说明是否采纳；不会因陈述申辩加重处罚。',
   }),
   waive: () => ({
-    word: '放弃陈述申辩',
-    form: form({ hearing: check('一并放弃听证的权利'), confirmed: confirm('已收到并知悉告知书的内容，自愿放弃陈述申辩的权利'), fileId: given(null) },
-      body => call('POST', `${base}/waiver`, body), '放弃后办案机关可以不再等待期满即作出决定。'),
+    title: '放弃陈述申辩', path: `${base}/waiver`, fit: { hearing: tick, confirmed: waives('陈述申辩'), fileId: null }, order: ['hearing'],
+    next: '放弃后办案机关可以不再等待期满即作出决定。',
   }),
   waiveHearing: () => ({
-    word: '放弃听证',
-    form: form({ hearing: given(true), confirmed: confirm('已收到并知悉告知书的内容，自愿放弃听证的权利'), fileId: given(null) },
-      body => call('POST', `${base}/waiver`, body), '放弃后不能再申请听证。'),
+    title: '放弃听证', path: `${base}/waiver`, fit: { hearing: null, confirmed: waives('听证'), fileId: null }, more: () => ({ hearing: true }), next: '放弃后不能再申请听证。',
   }),
   recuse: () => ({
-    word: '申请回避',
-    form: form({ name: choice('申请回避的人员', Object.fromEntries((load.data.value?.mayRecuse ?? []).map(name => [name, name]))), reason: area('理由') },
-      body => call('POST', `${base}/request-recusal`, { ...body, own: false }), '由机关负责人决定并书面通知您；决定以前不停止调查。'),
+    title: '申请回避', path: `${base}/request-recusal`, fit: { name: among(load.data.value?.mayRecuse ?? []), own: null }, next: '由机关负责人决定并书面通知您；决定以前不停止调查。',
   }),
   agent: () => ({
-    word: '委托听证代理人',
-    form: form({
-      name: text('代理人姓名'), post: text('工作单位和职务'), powers: text('代理权限'), fileIds: { ...files('授权委托书'), empty: undefined },
-      replaces: optional(choice('不再委托', Object.fromEntries((load.data.value?.defence?.agents ?? []).map(({ name }) => [name, name])), { hint: '更换代理人的选择。' })),
-    }, body => call('POST', `${base}/name-agent`, body), '可以委托一至二人，每次登记一人。'),
+    title: '委托听证代理人', path: `${base}/name-agent`, next: '可以委托一至二人，每次登记一人。',
+    fit: { replaces: { ...among(load.data.value?.defence?.agents.map(one => one.name) ?? []), hint: '更换代理人的选择。' } },
   }),
   confirm: () => ({
-    word: '确认送达方式',
-    form: {
-      ...form({
-        address: text('送达地址'), receiver: text('收件人'), phone: text('电话'), way: radio('是否同意网上送达', { yes: '同意', no: '不同意' }),
-      }, ({ way, ...body }) => call('POST', `${base}/confirm-online`, { ...body, agrees: way === 'yes' }), '提交即签订送达地址确认书。'),
-      about: [
-        ['告知事项', '请如实提供确切的送达地址；地址、收件人或者电话变更的，请及时重新确认。'],
-        ['网上送达', '同意的，本案文书（包括行政处罚决定书）送到本账号，到达之日就是送达日期，不论是否打开。可以不同意，也可以随时改为不同意。'],
-      ],
-    },
+    title: '确认送达方式', path: `${base}/confirm-online`, fit: { agrees: { kind: 'radio', choices: { yes: '同意', no: '不同意' } } },
+    more: ({ agrees }) => ({ agrees: agrees === 'yes' }), next: '提交即签订送达地址确认书。',
+    about: [
+      ['告知事项', '请如实提供确切的送达地址；地址、收件人或者电话变更的，请及时重新确认。'],
+      ['网上送达', '同意的，本案文书（包括行政处罚决定书）送到本账号，到达之日就是送达日期，不论是否打开。可以不同意，也可以随时改为不同意。'],
+    ],
   }),
   ask: () => ({
-    word: '申请听证',
-    form: form({ reason: area('申请听证的理由') }, body => call('POST', `${base}/hearing-request`, body), `办案机关将在听证${load.data.value?.hearingNotice}前通知时间、地点。`),
+    title: '申请听证', path: `${base}/hearing-request`, fit: { on: null, fileId: null }, next: `办案机关将在听证${load.data.value?.hearingNotice}前通知时间、地点。`,
   }),
 }
 const acts = computed<FileAct[]>(() => [
@@ -86,10 +73,8 @@ async function acknowledge(paper: string, version: number) {
   await load.reload()
 }
 function start(key: string) {
-  const asked = forms[key]?.()
-  title.value = asked?.word ?? ''
-  shown.value = asked?.form
-  drawer.value = asked !== undefined
+  asking.value = forms[key]?.()
+  open.value = true
 }
 </script>
 
@@ -167,7 +152,7 @@ function start(key: string) {
         </template>
         <template #section-clocks><ClockTable :clocks="file.clocks" /></template>
       </FilePage>
-      <ActDrawer v-model="drawer" :title="title" :version="file.version" :form="shown" @done="load.reload()" />
+      <AskForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: file.version }" tells @done="load.reload()" @stale="load.reload()" />
     </template>
   </LoadState>
 </template>

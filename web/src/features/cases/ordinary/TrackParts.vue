@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
+import type { Asking } from '@/ui/asked'
+import AskForm from '@/ui/AskForm.vue'
 import type { NextAct } from '@/ui/next'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
-import ActDrawer from './ActDrawer.vue'
-import { paperForm } from './acts'
 import type { PaperRow } from './case'
 import ClockTable from './ClockTable.vue'
 import EvidenceTable from './EvidenceTable.vue'
-import type { ActForm } from './fields'
+import { paperAsking } from './paperAsking'
 import PaperTable from './PaperTable.vue'
 
 /** On the page of a side track: its case with the facts and evidence that an approval rests on, its papers with their service, and its clocks. */
@@ -21,9 +21,9 @@ watch(() => props.track.version, () => void load.reload())
 useLive('cases', () => void load.reload())
 
 const open = ref(false)
-const asked = shallowRef<{ word: string, form?: ActForm }>()
+const asking = shallowRef<Asking & { title: string }>()
 function take(next: NextAct, paper: PaperRow) {
-  asked.value = { word: next.word, form: paperForm(next.act, props.track.caseId, paper, load.data.value?.papers ?? []) }
+  asking.value = { title: next.word, ...paperAsking(next, `/api/cases/${props.track.caseId}`, paper, load.data.value?.papers ?? []) }
   open.value = true
 }
 async function finish() {
@@ -43,7 +43,7 @@ async function finish() {
     </details>
     <template v-if="load.data.value.papers.length"><h3>文书和送达</h3><PaperTable :papers="load.data.value.papers" @act="take" /></template>
     <template v-if="load.data.value.clocks.length"><h3>期限</h3><ClockTable :clocks="load.data.value.clocks" /></template>
-    <ActDrawer v-model="open" :title="asked?.word ?? ''" :version="load.data.value.caseVersion" :form="asked?.form" @done="finish()" />
+    <AskForm v-if="asking" v-model:open="open" v-bind="asking" :along="{ version: load.data.value.caseVersion }" tells @done="finish()" @stale="finish()" />
   </div>
 </template>
 

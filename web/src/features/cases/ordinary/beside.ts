@@ -1,6 +1,9 @@
 import type { Component, InjectionKey } from 'vue'
+import type { Asking } from '@/ui/asked'
 import type { CaseFileView } from './case'
-import type { ActForm } from './fields'
+
+/** What the page knows of the form of an act, beyond what the server describes. */
+export type Known = Partial<Asking>
 
 /** What a neighbouring feature adds to the page of a case, as the default export of its `onCase.ts`. */
 export interface OnCase {
@@ -10,8 +13,8 @@ export interface OnCase {
   prompts?: readonly string[]
   /** Acts on the case that are rarely taken: offered as links. */
   aside?: readonly string[]
-  /** Forms of acts that are made of plain fields and of what the file says, by act. */
-  asks?: Readonly<Record<string, (file: CaseFileView) => ActForm>>
+  /** What the file adds to the generated forms, by act. */
+  asks?: Readonly<Record<string, (file: CaseFileView) => Known>>
   /** Forms of acts that `[Asks]` cannot describe, by act. Each takes `file` and `v-model:open`, and says `done`. */
   forms?: Readonly<Record<string, Component>>
   /** Lines among the next steps, for what is done elsewhere. Each takes `file`. */

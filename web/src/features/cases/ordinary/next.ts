@@ -1,8 +1,8 @@
 import type { NextAct } from '@/ui/next'
 import { dayText } from '@/ui/words'
+import { askingOf } from './asking'
 import { beginning, prompted, rare } from './beside'
 import { onlyHearingLeft, type CaseFileView, type Choices, type PaperRow } from './case'
-import { formOf } from './acts'
 import { ofOneViolation, several, titled } from './violations'
 
 /** An act that the server offers on the case, one of its papers or a piece of its evidence. */
@@ -93,8 +93,8 @@ export function thenOf({ lacks: [lack], by, word }: NonNullable<CaseFileView['go
 }
 
 /** One line below the button: what there is to do, or what it leads to. */
-export function hintOf({ act, paper, violation }: Offer, file: CaseFileView, choices: Choices): string {
-  const it = file.case
+export function hintOf(offer: Offer, file: CaseFileView, choices: Choices): string {
+  const [{ act, paper, violation }, it] = [offer, file.case]
   if (violation) return file.violations[violation - 1]?.causeName ?? ''
   if (act === file.goal?.act && file.goal.why) return file.goal.why
   if (act === 'answerStatement' && it.defence?.statedAt) return `申辩 ${dayText(it.defence.statedOn ?? it.defence.statedAt)}提出，待逐条答复`
@@ -109,5 +109,5 @@ export function hintOf({ act, paper, violation }: Offer, file: CaseFileView, cho
   if (act === 'chooseBasis') return '对照条文，选定条款和档次'
   if (act === 'assessFine') return it.assessment ? '已确认，可重新裁量' : '按裁量表计算，确认罚款数额'
   if (paper) return `${paper.number ?? paper.title}，登记送达后期限开始计算`
-  return formOf(act, file, choices)?.next ?? ''
+  return askingOf(offer, file, choices)?.next ?? ''
 }

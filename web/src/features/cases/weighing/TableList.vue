@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/frame/session'
+import { ownField } from '@/ui/asked'
 import ListPage from '@/ui/ListPage.vue'
-import { ownField } from '@/ui/many/offers'
 import { keepsTables } from './tables'
 
 const session = useSession()

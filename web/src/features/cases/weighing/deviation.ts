@@ -1,12 +1,11 @@
-import { call } from '@/api/client'
 import { numberText } from '@/ui/words'
+import type { Known } from '../ordinary/beside'
 import { yuan, type CaseFileView } from '../ordinary/case'
-import { area, form, type ActForm } from '../ordinary/fields'
 import { rangeText } from '../ordinary/range'
 import { ordinalOf, several, type Violation } from '../ordinary/violations'
 
 /** What a head has to know of a deviation before he answers it. */
-export function aboutDeviation({ assessment, law }: Violation): NonNullable<ActForm['about']> {
+export function aboutDeviation({ assessment, law }: Violation): NonNullable<Known['about']> {
   const { suggested, confirmed, tableTitle, paragraph, deviation, byName } = assessment!
   const apart = confirmed - (suggested ?? 0)
   const share = suggested ? `（${numberText(Math.abs(apart) / suggested * 100, 1)}%）` : ''
@@ -26,13 +25,10 @@ function awaited(file: CaseFileView) {
   return { assessment: one.assessment!, about: [...which, ...aboutDeviation(one)] }
 }
 
-export function approveDeviation(file: CaseFileView): ActForm {
+export function approveDeviation(file: CaseFileView): Known {
   const { assessment, about } = awaited(file)
   const next = `按拟定的 ${yuan(assessment.confirmed)}办理，不按裁量表的 ${yuan(assessment.suggested ?? 0)}。`
-  return { ...form({ reason: area('审批意见') }, body => call('POST', `/api/cases/${file.case.id}/approve-deviation`, body), next), about }
+  return { fit: { reason: { label: '审批意见' } }, next, about }
 }
 
-export const refuseDeviation = (file: CaseFileView): ActForm => ({
-  ...form({ reason: area('不批准的理由') }, body => call('POST', `/api/cases/${file.case.id}/refuse-deviation`, body), '承办人须重新裁量。'),
-  about: awaited(file).about,
-})
+export const refuseDeviation = (file: CaseFileView): Known => ({ fit: { reason: { label: '不批准的理由' } }, next: '承办人须重新裁量。', about: awaited(file).about })

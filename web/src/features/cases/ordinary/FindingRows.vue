@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import type { Schemas } from '@/api/served'
+import DraftButton from '@/ui/assistant/DraftButton.vue'
+
+/** The arguments of the party, each with its answer. With `caseId` the assistant can draft the reasons. */
+defineProps<{ caseId?: string }>()
+const findings = defineModel<Schemas['ArgumentFinding'][]>({ required: true })
+</script>
+
+<template>
+  <div>
+    <div v-for="(finding, at) in findings" :key="at" class="finding">
+      <el-input v-model="finding.argument" type="textarea" :rows="2" placeholder="当事人的意见" :aria-label="`第${at + 1}条意见`" />
+      <el-checkbox v-model="finding.accepted">采纳</el-checkbox>
+      <el-input v-model="finding.reason" type="textarea" :rows="2" placeholder="采纳或者不采纳的理由" :aria-label="`第${at + 1}条的理由`" />
+      <DraftButton v-if="caseId" v-model="finding.reason" :label="finding.accepted ? '采纳的理由' : '不采纳的理由'"
+        :of="{ caseId, field: 'finding', argument: finding.argument, accepted: finding.accepted }" />
+    </div>
+    <el-button size="small" @click="findings = [...findings, { argument: '', accepted: false, reason: '' }]">增加一条</el-button>
+  </div>
+</template>
+
+<style scoped>
+.finding { display: flex; flex-direction: column; gap: 4px; margin-bottom: var(--gap-2); padding-bottom: var(--gap-2); border-bottom: 1px solid var(--line); }
+</style>

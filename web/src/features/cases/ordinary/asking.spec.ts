@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { blank, bodyOf, faultsOf, fieldsIn, type Asking, type Filled } from '@/ui/asked'
+import type { NextAct } from '@/ui/next'
+import { askingOf } from './asking'
+import type { CaseFileView, Choices, PaperRow } from './case'
+import { paperAsking } from './paperAsking'
+
+const view = {
+  case: { id: '7', roles: [], filing: {}, notice: { penalty: { parts: [{ fine: null }, { fine: 500 }] } } }, clocks: [], responsiblePersons: [],
+  violations: [{}, { number: 2, law: { chosen: { fineMin: 100, fineMax: 900, fineBasis: 'yuan' } } }], allowedKinds: [],
+  ordered: [{ step: '没收违法所得', kinds: ['没收违法所得'] }], elements: [{ element: { id: 'subject', name: '违法主体' }, evidenceIds: [] }],
+} as unknown as CaseFileView
+const next = (act: string) => ({ act, word: act, asks: 'form' }) as NextAct
+const formOf = (act: string) => askingOf(next(act), view, { limits: {}, penaltyKinds: [] } as unknown as Choices)!
+const filled = (asking: Asking, entered: Filled) => ({ ...blank(fieldsIn(asking), asking.given), ...entered })
+
+it('sends the reasons of a report as lists, and an empty list of other kinds', () => {
+  const report = formOf('submitReport')
+  const body = bodyOf(report, filled(report, { 'withFine': true, 'forgone 没收违法所得': '没有所得', 'goods': '未选没收，不发送' }))
+  expect(body).toMatchObject({ other: [], forgone: [{ of: '没收违法所得', reason: '没有所得' }], unproven: [] })
+  expect(Object.keys(body).filter(key => key === 'goods' || key.includes(' '))).toEqual([])
+})
+
+it('asks a fine for each violation that has one, and a reason once one is changed', () => {
+  const decide = formOf('decide')
+  expect(bodyOf(decide, filled(decide, {}))).toEqual({ fines: [null, 500] })
+  expect(Object.keys(faultsOf(fieldsIn(decide), filled(decide, { fine1: 400 })))).toEqual(['reason'])
+})
+
+it('names the way of a service even where it is empty, and its proof by the id', () => {
+  const serve = paperAsking(next('servePaper'), '/api/cases/7', { id: 'p' } as PaperRow, [])
+  expect(bodyOf(serve, filled(serve, { proofFileId: [{ id: 'f' }] }))).toMatchObject({ method: 'direct', through: '', proofFileId: 'f' })
+})

@@ -1,0 +1,189 @@
+import { pathOf } from '@/api/client'
+import type { paths } from '@/api/schema'
+import { fieldsOf, reasonFor, type Asking, type Fit } from '@/ui/asked'
+import type { NextAct } from '@/ui/next'
+import { today } from '@/ui/words'
+import { causeBody, pickedOf, TYPED, type Picked } from '../choosing/pick'
+import { ownAsks, ownForms, type Known } from './beside'
+import { harms, onlyHearingLeft, type CaseFileView, type Choices } from './case'
+import { among, cause, findings, firstFinding, oneOf, tick, votes } from './fits'
+import { decision, report } from './penaltyAsking'
+import { rangeText } from './range'
+import { violationOf, type Violation } from './violations'
+
+type RouteOf<Path> = Path extends `/api/cases/{id}/${infer Route}` ? Route : never
+
+/** The acts whose route is not their name. */
+const routesIn = (state: CaseFileView['case']['state']): Partial<Record<string, RouteOf<keyof paths>>> => ({
+  addEvidence: 'evidence', recordFacts: 'facts', recordReinspection: 'reinspection', passReview: 'review', issueNotice: 'notice', recordStatement: 'statement',
+  waiveStatement: 'waiver', requestHearing: 'hearing-request', noticeHearing: 'hearing/notice', recordHearing: 'hearing/record', applyToCourt: 'court',
+  submitToLegalReview: 'legal-review/submit', submitToDiscussion: 'discussion/submit', discuss: 'discussion', requestExtension: 'extension',
+  refuseExtension: 'extension/refuse', recordPayment: 'payments', passLegalReview: 'legal-review',
+  returnToInvestigation: state === 'underReview' ? 'review/return' : state === 'legalReview' ? 'legal-review/return' : 'return',
+})
+
+/** An act on the case, with the violation or the piece of evidence that it is done for. */
+type Act = NextAct & { violation?: number, evidenceId?: string }
+
+/** The form of an act on a case; none where the act has a page part of its own. */
+export function askingOf(next: Act, view: CaseFileView, offered: Choices): Asking | undefined {
+  const { act, asks, word, previewPath } = next
+  const path = pathOf(`/api/cases/${view.case.id}`, routesIn(view.case.state)[act] ?? act)
+  if (ownForms.has(act) || (asks === 'form' && !fieldsOf(path))) return undefined
+  const known = knownOf(next, view, offered)[act]?.() ?? ownAsks.get(act)?.(view)
+  const warning = view.goal?.act === act ? view.goal.warning ?? view.goal.lacks.find(lack => lack.act === 'linkEvidence')?.why : null
+  return {
+    path, preview: previewPath, own: asks === 'reason' ? reasonFor(word) : undefined, ...known,
+    about: [...warning ? [['请注意', warning] as const] : [], ...known?.about ?? []],
+  }
+}
+
+const factKeys = ['facts', 'place', 'actFrom', 'actTo', 'causeCode', 'harm']
+const meetingKeys = ['on', 'place', 'votes', 'recorderName', 'conclusion']
+const each = (keys: readonly string[], fit: Fit[string]): Fit => Object.fromEntries(keys.map(key => [key, fit]))
+
+function factsOf(one: Partial<Violation>, given = {}, fit: Fit = {}, violation?: number): Known {
+  return {
+    given: { facts: one.facts, place: one.place, actFrom: one.actFrom, actTo: one.actTo, causeCode: pickedOf(one), harm: one.harm, ...given },
+    fit: { ...fit, causeCode: { required: true, control: cause }, harm: { ...oneOf(Object.entries(harms)), required: true } },
+    order: factKeys, wide: true, more: ({ causeCode }) => ({ ...causeBody(causeCode as Picked), violation }),
+  }
+}
+
+/** What only the page knows of each form. */
+function knownOf({ violation, evidenceId }: Act, view: CaseFileView, offered: Choices): Partial<Record<string, () => Known>> {
+  const { case: it, clocks, debt } = view
+  const limit = (key: string) => offered.limits[key]?.limit ?? '法定期限'
+  const extended = clocks.find(clock => clock.key === 'decision' && !clock.doneOn)?.extensions.length ?? 0
+  const longer = offered.limits.decision?.extensions[extended] ?? ''
+  const officers = it.roles.filter(role => role.role === 'investigator')
+  const persons = view.responsiblePersons.length ? [['责任人员', `${view.responsiblePersons.join('、')}，另案提请立案，各编文号`] as const] : []
+  const linked = persons.length ? tick : null
+  const proposal = [['案情', it.facts], ['立案理由', it.filing.reason], ['处罚依据', it.law?.chosen.penaltyLaw ?? '调查中选定'], ...persons] as const
+  const meeting = (conclusion: string) => ({ on: today(), place: '局会议室', conclusion })
+  return {
+    endorseFiling: () => ({ given: { opinion: '同意承办人意见，报请审批。', linked: true }, fit: { linked }, about: proposal, next: '写入立案审批表，送局领导审批。' }),
+    returnFiling: () => ({ fit: { reason: { label: '退回的理由' } }, about: proposal, next: '承办人修改后重新提请；立案期限照常计算。' }),
+    resubmitFiling: () => ({
+      ...view.daily
+        ? { given: { reason: it.filing.reason }, fit: each(factKeys, null) }
+        : factsOf(violationOf(view), { reason: it.filing.reason }, each(factKeys, { required: true })),
+      about: [['退回的理由', it.filing.unit?.text ?? '']], next: '再送承办机构负责人签意见。',
+    }),
+    approveFiling: () => ({
+      given: { opinion: '同意立案。', linked: true }, fit: { linked }, about: persons, next: `编立案文号，制作立案审批表，${limit('decision')}办案期限开始计算。`,
+    }),
+    refuseFiling: () => ({ next: '制作不予立案审批表，线索办结。' }),
+    revokeFiling: () => ({ fit: { reason: { label: '撤销立案的新情况和理由' } }, next: '制作撤销立案审批表，案件终结。' }),
+    beginInvestigation: () => ({ fit: { noConflict: tick }, next: '核对两人执法证当日有效后进入调查。' }),
+    addEvidence: () => ({
+      given: { kind: 'documentary', takenOn: today() }, fit: { monitoringReport: tick },
+      order: ['kind', 'name', 'fileId', 'takenOn', 'provider', 'proves', 'point'],
+    }),
+    tellResult: () => ({ more: () => ({ evidenceId }), preview: null, next: '制作监测结果告知书；在“文书”中登记送达后即为已告知。' }),
+    recordFacts: () => factsOf(violationOf(view, violation), {}, { facts: { draft: { caseId: it.id, field: 'facts', violation } } }, violation),
+    addViolation: () => ({
+      ...factsOf({ place: it.place }, { foundOn: it.foundOn }),
+      next: '同一当事人的另一项违法行为：单独选定依据、裁量，与本案一并告知、决定。同一个行为违反多个条款的不是多项。',
+    }),
+    dropViolation: () => ({
+      more: () => ({ violation }), about: [['违法行为', violationOf(view, violation).facts]], next: '它的依据、裁量和清单事项一并撤回，证据留在案卷中。',
+    }),
+    orderRectification: () => ({
+      fit: { reportOn: { hint: `凭监测报告认定违法排污的填写：须在其后${limit('daily_order_after_report')}内送达` } },
+      next: `制作责令改正决定书（不是处罚）；送达后${limit('daily_reinspection')}内复查。`,
+    }),
+    recordReinspection: () => ({ given: { on: today() } }),
+    excludeEvidence: () => ({
+      fit: { evidenceId: oneOf(view.evidence.filter(one => !one.excluded).map(one => [one.evidence.id, one.evidence.name])) },
+      next: '证据留在案卷中并注明理由，此后的文书不再引用。',
+    }),
+    requestRecusal: () => {
+      const bench = it.hearing && !it.hearing.recordedAt ? [{ name: it.hearing.chairName }, ...it.hearing.assessors] : []
+      return { fit: { name: among([...officers, ...bench].map(one => one.name)), own: tick }, next: '送负责人决定；决定以前不停止调查。' }
+    },
+    decideRecusal: () => {
+      const asked = view.recusal!
+      const handles = officers.some(one => one.personId === asked.personId)
+      return {
+        fit: {
+          granted: { kind: 'radio', choices: { yes: '同意回避', no: '驳回申请' } },
+          successorId: { required: true, when: ({ granted }) => handles && granted === 'yes' },
+        },
+        order: ['granted', 'successorId'], more: ({ granted }) => ({ granted: granted === 'yes' }), next: '制作回避决定书，请随后送达。',
+        about: [['被申请回避', `${asked.name}（${handles ? '承办人' : '听证主持人'}）`], ['申请人', `${asked.byName}，${asked.on}`], ['申请的理由', asked.reason]],
+      }
+    },
+    replaceOfficer: () => {
+      const leaver = officers.find(one => view.goal?.lacks.some(lack => lack.personId === one.personId))
+      return {
+        given: leaver && { personId: leaver.personId, reason: `${leaver.name}离岗。` }, fit: { personId: oneOf(officers.map(one => [one.personId, one.name])) },
+        next: '原承办人仍不得审查、审核本案。',
+      }
+    },
+    suspend: () => ({ next: '办案期限停止计算。' }),
+    resume: () => ({ next: '办案期限继续计算。' }),
+    submitReport: () => report(view, offered),
+    forgoPenalty: () => ({
+      fit: { step: { ...oneOf(view.ordered.map(one => [one.step, `${one.step}（${one.article}）`])), kind: 'radio' } }, next: '理由记入案卷，写入结案审批表。',
+    }),
+    passReview: () => ({ fit: { items: { ticksOf: `${it.id}/pass-review` } }, next: '制作案件审查意见表。' }),
+    returnToInvestigation: () => ({ next: '回到调查阶段，审查、告知等后续步骤须重新办理，已制作的文书留存。' }),
+    issueNotice: () => ({ next: '按审查通过的调查报告制作事先告知书，达到听证门槛的一并告知听证权利；请随后登记送达。' }),
+    recordStatement: () => ({ given: { on: today() }, order: ['on'] }),
+    waiveStatement: () => ({
+      fit: { fileId: { required: true }, hearing: { ...tick, when: () => !onlyHearingLeft(it.defence), empty: true }, confirmed: tick },
+      order: ['fileId', 'hearing'],
+    }),
+    requestHearing: () => ({ given: { on: today() }, order: ['on'] }),
+    noticeHearing: () => ({
+      fit: { at: { hint: `须在${limit('hearing_notify')}前送达通知。` }, secretReason: { when: ({ secret }) => !!secret } },
+      order: ['at', 'place', 'chairId', 'assessorIds'], next: '制作听证通知书；听证期间不计入办案期限。',
+    }),
+    recordHearing: () => ({
+      fit: { partyAbsent: tick },
+      about: [['代理人', it.defence?.agents?.map(one => one.name).join('、') || '未登记。有代理人到场的，请承办人先“登记听证代理人”，再登记笔录。']],
+    }),
+    answerStatement: () => ({
+      given: { findings: firstFinding() }, fit: { findings: { control: findings('findings', it.id) } }, about: [['当事人的陈述申辩', it.defence?.statement ?? '']],
+      next: '制作复核意见；不得因陈述申辩加重处罚。',
+    }),
+    submitToLegalReview: () => ({ next: '提交法制审核人员。' }),
+    passLegalReview: () => {
+      const typed = view.violations.flatMap(({ causeCode, law }) => (causeCode === TYPED && law ? [law.chosen] : []))
+      return {
+        fit: { items: { ticksOf: `${it.id}/pass-legal-review` }, confirmsTypedBasis: typed.length ? { ...tick, required: true } : null },
+        order: ['confirmsTypedBasis'], next: '制作法制审核意见书。',
+        about: [
+          ...typed.map(one => ['自填依据', `违反${one.violatedLaw}，依据${one.penaltyLaw}：${[rangeText(one), one.aggravated].filter(Boolean).join('；')}`] as const),
+          ...view.violations.flatMap(({ law }) => (law?.dutyReason ? [['改写的条款', `违反${law.chosen.violatedLaw}。理由：${law.dutyReason}`] as const] : [])),
+        ],
+      }
+    },
+    submitToDiscussion: () => ({ next: '提交负责人集体讨论。' }),
+    discuss: () => ({ given: meeting('同意拟处罚意见。'), fit: { votes: { control: votes } }, next: '制作集体讨论笔录。' }),
+    decide: () => ({ ...decision(view), next: `编决定书文号，制作决定书；${limit('service')}内送达，${limit('disclosure')}内公开。` }),
+    decideNoPenalty: () => ({ next: '制作不予行政处罚决定书。' }),
+    requestExtension: () => ({ next: `送负责人审批；批准后办案期限延长${longer}，原届满日留在期限表中。` }),
+    extendDecision: () => {
+      const reason = it.extension?.answer === null ? { hint: `${it.extension.byName} ${it.extension.on} 申请：${it.extension.reason}` } : {}
+      if (extended !== 1) return { fit: { reason, ...each(meetingKeys, null) }, next: `延长${longer}，原届满日留在期限表中。` }
+      return {
+        given: meeting(`同意再延长${longer}。`), fit: { reason, ...each(meetingKeys, { required: true }), votes: { required: true, control: votes } },
+        next: `第二次延长须经负责人集体讨论，制作集体讨论笔录；最长${offered.limits.decision?.longest}。`,
+      }
+    },
+    recordPayment: () => ({
+      given: { on: today(), principal: debt?.expected ?? 0, lateFee: debt?.lateFee ?? 0, channel: '银行', confiscated: debt?.confiscated },
+      fit: { confiscated: debt?.confiscated ? {} : null },
+    }),
+    demand: () => ({
+      next: view.courtBy && view.courtBy < today()
+        ? '制作催告书。申请强制执行的期限已过，催告不会使它重新起算。'
+        : `制作催告书；送达${limit('demand')}后仍不履行的，可以申请强制执行。`,
+    }),
+    applyToCourt: () => ({ given: { court: it.agency.court }, next: '制作强制执行申请书。' }),
+    proposeClosing: () => ({ given: { ground: view.closingGrounds[0] }, fit: { ground: among(view.closingGrounds) } }),
+    close: () => ({ next: '制作结案审批表，案件办结；已经反馈的检查任务随之办结。' }),
+  }
+}

@@ -1,0 +1,33 @@
+import { defineAsyncComponent } from 'vue'
+import type { Schemas } from '@/api/served'
+import type { FittedField } from '@/ui/asked'
+import { today } from '@/ui/words'
+import { pickFault, type Picked } from '../choosing/pick'
+
+type Fitted = Partial<FittedField>
+
+export const tick: Fitted = { kind: 'tick' }
+/** One of these, each by the word that is sent. */
+export const oneOf = (choices: readonly (readonly [key: string, word: string])[]): Fitted => ({ kind: 'choice', choices: Object.fromEntries(choices) })
+export const among = (words: readonly string[]) => oneOf(words.map(word => [word, word]))
+
+// The phone reads the forms too, and must not load these controls.
+const FindingRows = defineAsyncComponent(() => import('./FindingRows.vue'))
+
+export const cause: Fitted['control'] = {
+  is: defineAsyncComponent(() => import('../choosing/CausePicker.vue')),
+  takes: ({ facts, actTo }) => ({ facts, actDay: actTo ?? today() }),
+  fault: ({ causeCode }) => pickFault(causeCode as Picked),
+}
+
+export const votes: Fitted['control'] = {
+  is: defineAsyncComponent(() => import('./VoteRows.vue')),
+  fault: filled => ((filled.votes as Schemas['DiscussCaseVoteGiven'][]).some(vote => !vote.personId) ? '请选择参加人' : undefined),
+}
+
+export const firstFinding = (): Schemas['ArgumentFinding'][] => [{ argument: '', accepted: false, reason: '' }]
+export const findings = (key: string, caseId?: string): Fitted['control'] => ({
+  is: FindingRows,
+  takes: () => ({ caseId }),
+  fault: filled => ((filled[key] as Schemas['ArgumentFinding'][]).some(one => !one.argument.trim() || !one.reason.trim()) ? '每条意见都要写明内容和理由' : undefined),
+})

@@ -1,0 +1,57 @@
+import { post } from '@/api/client'
+import type { Schemas } from '@/api/served'
+import { ownField, reasonFor, type Asking } from '@/ui/asked'
+import type { NextAct } from '@/ui/next'
+import { today } from '@/ui/words'
+import type { PaperRow } from './case'
+
+const methods: Record<Schemas['ServiceMethod'], string> = {
+  direct: '直接送达', left: '留置送达', post: '邮寄送达', entrusted: '委托送达', forwarded: '转交送达', electronic: '电子送达（须已签订确认书）',
+  publicNotice: '公告送达（期满后登记，填刊登日期）',
+}
+const nameOf = (paper: PaperRow) => `${paper.title} ${paper.number ?? ''}`
+
+/** The form of an act on a paper; `owner` is the address of its case, or of its penalty on the spot. */
+export function paperAsking({ act }: NextAct, owner: string, paper: PaperRow, papers: readonly PaperRow[]): Asking {
+  const at = `${owner}/papers/${paper.id}`
+  if (act === 'proveService') {
+    const hint = paper.unproved ? `请上传${paper.unproved}。` : '新的凭证取代原来的，原来的仍留在案卷中。'
+    return { path: `${at}/prove`, fit: { fileId: { hint }, reason: paper.service?.proofFileId ? { required: true } : null }, next: '凭证存证后装入案卷，排在送达回证之后。' }
+  }
+  if (act === 'announcePaper') {
+    return { path: `${at}/announce`, given: { publishedOn: today() }, next: '制作送达公告，公告期自刊登之日起算，不计入办案期限；期满后请登记送达。' }
+  }
+  if (act === 'cancelPaper') return { path: `${at}/cancel`, own: reasonFor('作废'), next: '文号保留并注明理由，可以重新制作。' }
+  if (act === 'correctPaper') {
+    const isDecision = ['DOC25', 'DOC26', 'DOC28'].includes(paper.code)
+    return { path: `${at}/${isDecision ? 'correct-decision' : 'correct'}`, next: '制作补正书，写明被补正的文书；原文书不作改动，两份文书互相指明。须送达的请随后送达。' }
+  }
+  if (!paper.byPortal) return service(owner, paper, papers)
+  const way = '当事人已同意网上送达：盖章的文书送到它的企业账号。不用这种方式的，请在文书旁点“其他方式送达”。'
+  return {
+    path: `${at}/deliver`, about: [['文书', nameOf(paper)], paper.portalWarning ? ['请注意', paper.portalWarning] : ['方式', way]],
+    next: '今天即为送达日期，送达回证由系统生成。送出后不能收回。',
+  }
+}
+
+function service(owner: string, paper: PaperRow, papers: readonly PaperRow[]): Asking {
+  // Who took the last paper takes this one too, until somebody says otherwise.
+  const last = papers.filter(one => one.service && !one.service.refusalReason).sort((a, b) => b.issuedAt.localeCompare(a.issuedAt))[0]?.service
+  const waiting = papers.filter(one => one.id !== paper.id && one.next.some(next => next.act.startsWith('serve')))
+  const choices = Object.fromEntries(waiting.map(one => [one.id, nameOf(one)]))
+  return {
+    path: `${owner}/papers/${paper.id}/serve`, next: '记下送达，期限开始计算。送达后的文书不得更改。',
+    given: { method: 'direct', receivedOn: today(), receiver: last?.receiver, receiverRelation: last?.receiverRelation, place: last?.place },
+    // A request without `through` is taken for that of a program which does not know the field.
+    fit: { method: { kind: 'choice', choices: methods }, through: { empty: '' } },
+    adds: [ownField('along', '一并送达', 'several', { required: false, choices, when: () => waiting.length > 0 })],
+    order: ['along', 'method', 'receivedOn', 'receiver', 'receiverRelation', 'place', 'through'],
+    // One after the other, each with a receipt of its own. A refusal leaves those served that were.
+    async send(body, { along }) {
+      let { version } = body
+      for (const id of [paper.id, ...along as string[]]) {
+        version = (await post(`${owner}/papers/${id}/serve`, { ...body, version }) as { version?: number } | undefined)?.version
+      }
+    },
+  }
+}
