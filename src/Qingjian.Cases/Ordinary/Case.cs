@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Qingjian.Cases.Ordinary.Accounts;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Beside;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Matters.Deadlines;
@@ -269,6 +268,7 @@ internal sealed class Case : ILiving<CaseState>, IOfEnterprise
     Standing ILiving.Standing() =>
         new("case", "案件", Number.Length > 0 ? $"{Number} {Title}" : Title, Agency.ShortName, State.InChinese(), $"/cases/{Id}", [.. CaseTurns.Of(this)])
         {
+            Group = WorkGroup.Cases,
             Matter = CaseTurns.Matter(this),
         };
 }

@@ -18,6 +18,7 @@ internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationSt
     public DateOnly ReceivedOn { get; init; }
 
     /// <summary>What the party asks, and why.</summary>
+    [Asks("复议请求和理由", Most = 2000)]
     public required string Claim { get; init; }
     public List<string> FileIds { get; init; } = [];
     public DateOnly? EndedOn { get; set; }
@@ -33,7 +34,10 @@ internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationSt
             State.InChinese(),
             $"/review-applications/{Id}",
             State == ReviewApplicationState.Received ? [By(Duty.LegalReview, "转送复议机关或者自行纠正")] : []
-        );
+        )
+        {
+            Group = WorkGroup.Cases,
+        };
 }
 
 internal enum ReviewApplicationState

@@ -6,6 +6,7 @@ namespace Qingjian.Cases.Transfers;
 internal abstract class Transfer : Correspondence
 {
     /// <summary>What the other authority is told of the case.</summary>
+    [Asks("核实情况", Most = 4000)]
     public required string Facts { get; init; }
 
     /// <summary>Name of the authority; empty until it is known.</summary>
@@ -30,7 +31,7 @@ internal abstract class Transfer : Correspondence
             : [];
 
     protected Standing Standing(string type, string kind, string state, IEnumerable<Turn> turns) =>
-        new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. turns]);
+        new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. turns]) { Group = WorkGroup.Cases };
 
     /// <summary>A turn of the authority that got it. The officers find it too, for its answer may come on paper.</summary>
     protected IEnumerable<Turn> ByOutside(Role role, string step) =>

@@ -20,19 +20,20 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         it.By(Duty.RegisterClues, Duty.TriageClues);
         it.NotWhen(clue => clue.CaseId is not null || clue.State == ClueState.Punished, "线索已经提请立案或当场处罚，当事人和事实请在案件里更正。");
         it.NotFor((clue, caller) => caller.OnlyReports && IsInHand(clue), "线索已经在办理。有错的请告诉承办机构，由它更正。");
-        it.Firm(clue => clue.EnterpriseId, clue => clue.Target, "被反映方", optional: true).While(IsOpenToChange);
-        it.Field(clue => clue.Target, "被反映的单位或个人", 200, optional: false).Guarded().While(clue => IsOpenToChange(clue) && clue.EnterpriseId is null);
+        it.Firm(clue => clue.EnterpriseId, clue => clue.Target).While(IsOpenToChange);
+        it.Field(clue => clue.Target).Guarded().While(clue => IsOpenToChange(clue) && clue.EnterpriseId is null);
         it.County(clue => clue.Division).While(clue => IsOpenToChange(clue) && clue.EnterpriseId is null);
-        it.Field(clue => clue.Place, "地点", 200, optional: false).Guarded().While(IsTyped);
-        it.Field(clue => clue.Content, "反映事项", 4000, optional: false).Guarded().While(IsTyped);
-        it.Field(clue => clue.Element, "环境要素", optional: false).Among((all, _, _) => CorrectTask.Elements(all)).While(IsOpenToChange);
-        it.Field(clue => clue.FoundAt, "发现时间").While(clue => IsTyped(clue) && clue.FilingDone is null);
-        it.Field(clue => clue.SourceCode, "线索来源", optional: false).Among((all, _, _) => Sources(all)).Only(Duty.ReadClues);
+        it.Field(clue => clue.Place).Guarded().While(IsTyped);
+        it.Field(clue => clue.Content).Guarded().While(IsTyped);
+        it.Field(clue => clue.Element).Among((all, _, _) => CorrectTask.Elements(all)).While(IsOpenToChange);
+        it.Field(clue => clue.FoundAt).While(clue => IsTyped(clue) && clue.FilingDone is null);
+        it.Field(clue => clue.SourceCode).Among((all, _, _) => Sources(all)).Only(Duty.ReadClues);
         it.While(clue => IsTyped(clue) && clue.SourceCode != FromPublic && clue.PatrolId is null);
         // It says how a planned visit is to be made, and the time line of the clue would show it.
-        it.Later(clue => clue.Opinion, "初核意见", 10_000).Guarded().Only(Duty.TriageClues).While(clue => clue.State != ClueState.Inspecting);
-        it.Later(clue => clue.Reply, "给来源方的答复", 10_000).Guarded().Only(Duty.ReadClues);
-        it.Later(clue => clue.TransferOutcome, "对方的办理结果", 2000).Only(Duty.ReadClues);
+        it.Later(clue => clue.Opinion).Guarded().Only(Duty.TriageClues).While(clue => clue.State != ClueState.Inspecting);
+        it.Later(clue => clue.Reply).Guarded().Only(Duty.ReadClues);
+        it.Later(clue => clue.TransferOutcome).Only(Duty.ReadClues);
+        it.Meets<ClueRules>((rules, clue) => rules.Stored(clue));
         it.ReliedOn(clue => clue.FindingsAt is not null, "线索已经核查");
         it.Then(slip => slip.Get<CorrectClue>().Correct(slip));
         it.Withdraws(slip => slip.Get<CorrectClue>().Withdraw(slip));
@@ -81,11 +82,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         if (slip.Changed(nameof(clue.SourceCode)))
             slip.Set(each => each.SourceSubcode, null);
         if (slip.Changed(nameof(clue.FoundAt)))
-        {
-            if (clue.FoundAt > clue.RegisteredAt)
-                return Refusal.OfField("clue-incomplete", "foundAt", "发现时间不能晚于登记时间。");
             Recount(slip);
-        }
         var moves = slip.Changed(nameof(clue.EnterpriseId), nameof(clue.Division));
         if (moves && await Fixed(clue, stop) is { } why)
             return Refusal.OfField("correction-visited", "enterpriseId", $"这条线索{why}，不能再改对象。请先撤回任务，或者另行登记线索。");

@@ -11,7 +11,6 @@ namespace Qingjian.Matters.Corrections;
 internal sealed class CorrectTask(
     MattersDb db,
     ISources sources,
-    IListings listings,
     InquiryLaw law,
     VisitBudget budget,
     TaskClock clock,
@@ -22,16 +21,17 @@ internal sealed class CorrectTask(
     public static void Declare(CorrectionRules<FieldTask> it)
     {
         it.By(Duty.HandleTasks, Duty.TriageClues);
-        it.Firm(task => task.EnterpriseId, task => task.Target, "检查对象").While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
-        it.Field(task => task.Place, "检查地点", 200, optional: false).Guarded().While(IsComing);
-        it.Field(task => task.Facts, "检查事项", 4000, optional: false).Guarded().While(IsComing);
-        it.Field(task => task.Element, "环境要素", optional: false).Among((all, _, _) => Elements(all)).While(task => IsComing(task) && task.ClueId is null);
-        it.Later(task => task.VisitOn, "检查日期").While(IsSent);
-        it.Later(task => task.LeadPersonId, "主办人").Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.Later(task => task.SecondPersonId, "协办人").Among(Officers).While(task => IsSent(task) && task.DrawId is null);
-        it.Later(task => task.Instruction, "检查要求", 1000).Guarded().While(IsComing);
-        it.Field(task => task.Priority, "紧急程度").While(task => IsComing(task) && task.State != TaskState.Initiated);
-        it.Later(task => task.DueAt, "办结期限").While(task => !TaskLife.Ended.Contains(task.State) && task.DrawId is null);
+        it.Firm(task => task.EnterpriseId, task => task.Target).While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
+        it.Field(task => task.Place).Guarded().While(IsComing);
+        it.Field(task => task.Facts).Guarded().While(IsComing);
+        it.Field(task => task.Element).Among((all, _, _) => Elements(all)).While(task => IsComing(task) && task.ClueId is null);
+        it.Later(task => task.VisitOn).While(IsSent);
+        it.Later(task => task.LeadPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
+        it.Later(task => task.SecondPersonId).Among(Officers).While(task => IsSent(task) && task.DrawId is null);
+        it.Later(task => task.Instruction).Guarded().While(IsComing);
+        it.Field(task => task.Priority).While(task => IsComing(task) && task.State != TaskState.Initiated);
+        it.Later(task => task.DueAt).While(task => !TaskLife.Ended.Contains(task.State) && task.DrawId is null);
+        it.Meets<TaskRules>((rules, _) => rules.Stored);
         it.ReliedOn(IsSent, "任务已经派发");
         it.Then(slip => slip.Get<CorrectTask>().Correct(slip));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");
@@ -78,10 +78,7 @@ internal sealed class CorrectTask(
             slip.Set(each => each.Title, task.Target + task.Title[old.Length..]);
         if (slip.Changed(nameof(task.EnterpriseId)) && await Move(slip) is { } unfit)
             return unfit;
-        if (slip.Changed(nameof(task.DueAt)) && task.DueAt <= work.Now)
-            return Refusal.OfField("task-due", "dueAt", "办结期限应晚于现在。");
-        if (slip.Changed(nameof(task.VisitOn)) && task.VisitOn < work.Today)
-            return Refusal.OfField("visit-past", "visitOn", "检查日期不能早于今天。");
+
         if (slip.Changed(nameof(task.DueAt), nameof(task.Priority)))
         {
             var (roles, form) = (task.StepRoles, task.StepForm);
@@ -161,10 +158,7 @@ internal sealed class CorrectTask(
             slip.Stays("今年入企检查次数", "核查线索的检查不计入年度频次");
             return null;
         }
-        if (firm.State == EnterpriseState.Closed)
-            return Refusal.OfField("check-closed", "enterpriseId", $"{firm.Name}已关闭，不安排日常检查；有线索的请登记线索。");
-        if (await listings.ExemptsFromVisit(firm.Id, work.Stop) is { } list)
-            return Refusal.OfField("visit-exempt", "enterpriseId", $"{firm.Name}在{list}内，没有线索的不安排现场检查。请撤回任务，另行安排非现场检查。");
+
         var day = task.VisitOn ?? work.Today;
         if (!IsSent(task) || await budget.Of(task, day, work.Stop) is not { } visits)
             return null;

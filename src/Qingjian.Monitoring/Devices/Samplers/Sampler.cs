@@ -112,9 +112,17 @@ internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
     /// <summary>Automatic value that led to it.</summary>
     public decimal? Value { get; init; }
     public string? Unit { get; init; }
+
+    [Asks("封条号")]
     public string? SealNo { get; set; }
+
+    [Asks("检测结果")]
     public decimal? ResultValue { get; set; }
+
+    [Asks("单位")]
     public string? ResultUnit { get; set; }
+
+    [Asks("检测报告编号")]
     public string? ReportNo { get; set; }
 
     /// <summary>Who held it, as the laboratory's papers want it.</summary>
@@ -124,6 +132,7 @@ internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
     Standing ILiving.Standing() =>
         new("sample", "留样", $"{Number} {EnterpriseName}", $"{OutletName} {VaseNo}号瓶", State.InChinese(), $"/samplers/{SamplerId}", [.. Turns()])
         {
+            Group = WorkGroup.Monitoring,
             Matter = State == SampleState.Full ? "自动留下的水样还没有取走" : $"自动留下的水样{State.InChinese()}",
         };
 

@@ -28,7 +28,10 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
     public decimal? RelativeError { get; init; }
 
     /// <summary>Who made it.</summary>
+    [Asks("操作人员", Most = 100)]
     public required string Worker { get; init; }
+
+    [Asks("说明", Most = 1000, Optional = true)]
     public string Note { get; init; } = "";
     public IReadOnlyList<string> FileIds { get; init; } = [];
     public InstrumentCheckResult Result { get; init; }
@@ -66,6 +69,7 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
             [.. State == QualityState.Waiting ? [new Turn("审核", MadeAt) { Of = Duty.ReviewData }] : Array.Empty<Turn>()]
         )
         {
+            Group = WorkGroup.Monitoring,
             Matter = Headline.Of($"{FactorName}{Say}"),
         };
 

@@ -2,6 +2,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Masking;
 using Qingjian.Platform.Papers;
+using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Corrections;
@@ -125,9 +126,10 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     {
         var desk = services.GetRequiredService<Desk<T>>();
         var (db, caller) = (desk.Db, desk.Db.Caller);
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, stop) is not { } thing)
+        // Whoever corrects nothing of this kind may not be allowed to read it either, so he does not learn what the id names.
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, stop) is not { } thing || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
-        if (!approved && !(Suits(caller) && IsOwn(thing, caller)))
+        if (!approved && !IsOwn(thing, caller))
             return Refusal.OfCaller("correction-others", $"这个{life!.Word}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
         // What depends on the person was asked of whoever made the request.
         var asker = approved ? Caller.System : caller;
@@ -199,12 +201,18 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
                 return unfit;
             asked.Add((field, choices, value, await Shown(field, thing, choices, lookups, run.Stop), field.ValueOf(thing)));
         }
+        var binding = new List<Rule<T>>();
+        foreach (var rule in Rules.RuleLists.SelectMany(list => list(slip)))
+            if (asked.Exists(each => each.Field.Key == rule.Field) || await rule.Why(thing) is null)
+                binding.Add(rule);
         // The enterprise comes last: its name and county replace what was typed.
         foreach (var each in asked.OrderBy(each => each.Field.Control == "firm"))
             if (await Put(slip, run, each.Field, each.Value, lookups) is { } why)
                 return why;
         // Compared before masking: "nothing has changed" would confirm a name that was typed in place of its mask.
         asked.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(thing) == each.OldValue);
+        if (await slip.Work.Check(binding, thing) is { } broken)
+            return broken;
         await Screen(slip, run);
         foreach (var field in asked.Select(each => each.Field).Where(each => each.Part is not null))
             slip.Entered[field.Key] = field.Part!.Value;

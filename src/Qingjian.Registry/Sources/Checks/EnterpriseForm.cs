@@ -27,15 +27,15 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Kind">Kind of source; null leaves the stored one, and is an enterprise for a new one.</param>
 /// <param name="LegalName">Name on the business licence where it is not <paramref name="Name"/>; null leaves the stored one.</param>
 internal sealed record EnterpriseForm(
-    string Name,
+    [Asks<Enterprise>] string Name,
     string? CreditCode,
     bool NoCreditCode,
     string? PermitNo,
     string Division,
     string Industry,
-    string? Address,
-    string? LegalRepresentative,
-    string? ContactName,
+    [Asks<Enterprise>(Optional = true)] string? Address,
+    [Asks<Enterprise>(Optional = true)] string? LegalRepresentative,
+    [Asks<Enterprise>(Optional = true)] string? ContactName,
     string? ContactPhone,
     double? Longitude,
     double? Latitude,
@@ -43,10 +43,10 @@ internal sealed record EnterpriseForm(
     bool CoordinateConfirmed,
     IReadOnlyList<string>? Tags,
     EnterpriseState State,
-    string? Note,
+    [Asks<Enterprise>(Optional = true)] string? Note,
     long Version,
     string? Kind = null,
-    string? LegalName = null
+    [Asks<Enterprise>(Optional = true)] string? LegalName = null
 ) : IPlant;
 
 /// <summary>Checks and normalises what was entered about an enterprise.</summary>
@@ -68,10 +68,9 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         }
         // Only whoever must have a code says that it has none.
         form = form with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
-        var name = check.Required("name", "企业名称", form.Name, 100);
-        if (name.Length == 1)
-            check.Fault("name", "请填写企业全称。");
-        var division = places.Division(check, form.Division, callerScope, fromList);
+        var name = check.Of<Enterprise>(nameof(form.Name), form.Name);
+        var mayWait = fromList || stored is { CreditCodeUnknown: true };
+        var division = places.Division(check, form.Division, callerScope, fromList || form.Division == stored?.Division);
         var at = places.Coordinates(
             check,
             form.Longitude,
@@ -80,22 +79,36 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             check.Faults.ContainsKey("division") ? "" : division,
             form.CoordinateConfirmed
         );
+        var industry = kind.HasIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, check) : "";
+        var known = check.Faults.ContainsKey("industry") ? null : divisions.Industries.Find(industry);
+        var entry = new EnterpriseRules.Entry(
+            form with
+            {
+                Name = name,
+            },
+            known is null ? null : (known.Name, known.Level),
+            mayWait,
+            fromList || industry == stored?.Industry
+        );
+        foreach (var rule in EnterpriseRules.All)
+            if (rule.WhyNow(entry) is { } why)
+                check.Fault(rule.Field!, why.Message);
         return form with
         {
             Name = name,
-            LegalName = form.LegalName is null ? null : check.Optional("legalName", "营业执照名称", form.LegalName, 100),
-            CreditCode = ReadCreditCode(form, fromList || stored is { CreditCodeUnknown: true }, check),
+            LegalName = form.LegalName is null ? null : check.Of<Enterprise>(nameof(form.LegalName), form.LegalName),
+            CreditCode = ReadCreditCode(form, mayWait, check),
             PermitNo = ReadPermit(form, fromList, stored?.PermitNo, check),
             Division = division,
-            Industry = kind.HasIndustry || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, fromList, check) : "",
-            Address = check.Optional("address", "地址", form.Address),
-            LegalRepresentative = check.Optional("legalRepresentative", "法定代表人", form.LegalRepresentative, 50),
-            ContactName = check.Optional("contactName", "联系人", form.ContactName, 50),
+            Industry = industry,
+            Address = check.Of<Enterprise>(nameof(form.Address), form.Address),
+            LegalRepresentative = check.Of<Enterprise>(nameof(form.LegalRepresentative), form.LegalRepresentative),
+            ContactName = check.Of<Enterprise>(nameof(form.ContactName), form.ContactName),
             ContactPhone = form.ContactPhone is null ? null : check.Phone("contactPhone", "联系电话", form.ContactPhone),
             Longitude = at?.Longitude,
             Latitude = at?.Latitude,
             Tags = [.. (form.Tags ?? []).Select(t => check.Optional("tags", "标签", t, 20)).Where(t => t.Length > 0).Distinct().Take(20)],
-            Note = check.Lines("note", "备注", form.Note, 1000),
+            Note = check.Of<Enterprise>(nameof(form.Note), form.Note),
         };
     }
 
@@ -105,8 +118,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         {
             if (!form.NoCreditCode && mayWait)
                 check.Note("creditCode", "没有信用代码，列入“信息待补全”；确无代码的单位请注明“无代码”。");
-            else if (!form.NoCreditCode)
-                check.Fault("creditCode", "请填写统一社会信用代码；确无代码的单位请注明“无代码”。");
+
             return null;
         }
         if (!CreditCode.Read(form.CreditCode, form.PermitNo).Try(out var read, out var why))
@@ -142,7 +154,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         return value;
     }
 
-    private string ReadIndustry(string? typed, bool classWillDo, FormCheck check)
+    private string ReadIndustry(string? typed, FormCheck check)
     {
         var text = Typed.Narrow(typed ?? "");
         var code = LeadingCode().Match(text) is { Success: true } found
@@ -161,10 +173,9 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             );
         else if (divisions.Industries.Find(code) is not { } industry)
             check.Fault("industry", $"没有“{typed}”这个行业，请填写GB/T 4754-2017的4位小类代码或者名称。");
-        else if (industry.Level != "小类" && classWillDo)
-            check.Note("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。");
         else if (industry.Level != "小类")
-            check.Fault("industry", $"“{industry.Name}”是{industry.Level}，请填写到4位小类。");
+            check.Note("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。");
+
         return code;
     }
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Rivers;
@@ -220,6 +220,7 @@ public abstract class CasePaperTests(HostFixture host)
                 complex = false,
                 publicInterest = false,
                 otherBasis,
+                forgone = new[] { new { of = "罚款", reason = "依法减轻处罚" } },
             };
         // The article provides for closing, not for a warning.
         await story.Refused(story.Officer, "submit-report", Report([], null), "penalty-basis");

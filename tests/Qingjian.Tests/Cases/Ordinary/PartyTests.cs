@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Responsible;
 using Qingjian.Insight.Disclosure;
 using Qingjian.Matters.Contract;
@@ -57,7 +56,7 @@ public abstract class PartyTests(HostFixture host)
         });
         await story.ToInvestigation();
         await story.AssessAndReport(150_000);
-        await story.ReviewAndNotify();
+        await story.Officer.AsReleasedProgram(() => story.ReviewAndNotify());
         (await story.Read(story.Leader))["case"]!["notice"]!["hearingOffered"]!.GetValue<bool>().ShouldBeFalse();
         (await story.Leader.GetStringAsync($"/api/cases/{story.Case}/quality")).ShouldContain("当事人的类别没有确认");
 

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Ordinary.Acts;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
@@ -69,6 +69,7 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
             other,
             otherBasis = "行政处罚法第28条第2款",
             confiscated,
+            gainsFound = "销售台账记载的货款",
             complex = false,
             publicInterest = false,
             strict,

@@ -2,7 +2,6 @@ using System.Net;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
-using Qingjian.Cases.Ordinary.Acts;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Past;
 using Qingjian.Cases.Weighing;
@@ -46,7 +45,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         weighed["choices"]![0]!["source"].Word().ShouldBe("超标0.76倍");
         weighed["choices"]![0]!["evidenceIds"]!.AsArray().ShouldNotBeEmpty();
         weighed["paragraph"].Word().ShouldContain("废水类别、排放去向或区域、区域影响未查明，按最轻档计");
-        await story.RefusedBy(story.Officer, "submit-report", ReportOf(), "deviation-unapproved", "第四十一条");
+        await story.RefusedBy(story.Officer, "submit-report", ReportOf(), "deviation-unapproved", "负责人批准");
         (await story.Leader.Get("/api/inbox?size=100"))["items"].With("id", story.Case)["step"].Word().ShouldBe("批准偏离");
         (await story.Try(story.Officer, "approve-deviation", new { reason = "自己批准自己" })).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
 
@@ -62,7 +61,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         await story.Act(story.Officer, "submit-report", ReportOf());
         await story.ReviewAndNotify();
         story.Day(10, 23);
-        await story.RefusedBy(story.Leader, "decide", new { fine = 99999, reason = "再减一些" }, "fine-under", "行政处罚法第32条");
+        await story.RefusedBy(story.Leader, "decide", new { fine = 99999, reason = "再减一些" }, "fine-under", "行政处罚法第三十二条");
         await story.DecideAndClose(150000);
         var decision = await story.TextOf("DOC25");
         decision.ShouldContain("另考虑：进水异常系上游偷排所致");
@@ -153,6 +152,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
             .Select(step => step.GetProperty("yuan").GetInt32())
             .ShouldBe([600000, 650000, 720000]);
         await story.Act(story.Officer, "assess", request);
+        await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
         await story.Act(story.Officer, "submit-report", ReportOf());
         await story.ReviewAndNotify();
         await story.Discuss();
