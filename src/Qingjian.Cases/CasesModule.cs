@@ -3,6 +3,8 @@ using Qingjian.Cases.Assistant;
 using Qingjian.Cases.Binding;
 using Qingjian.Cases.Catalogue;
 using Qingjian.Cases.Collection;
+using Qingjian.Cases.Corrections;
+using Qingjian.Cases.Discretion;
 using Qingjian.Cases.Guide;
 using Qingjian.Cases.Measures;
 using Qingjian.Cases.Mobile;
@@ -11,12 +13,9 @@ using Qingjian.Cases.Oversight;
 using Qingjian.Cases.Past;
 using Qingjian.Cases.Quality;
 using Qingjian.Cases.Redress;
-using Qingjian.Cases.Slips;
 using Qingjian.Cases.Special;
 using Qingjian.Cases.Summary;
 using Qingjian.Cases.Transfers;
-using Qingjian.Cases.Weighing;
-using Qingjian.Platform.Corrections;
 
 namespace Qingjian.Cases;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Cases.Quality.Scoring;
 using Qingjian.Evidence.Draws;
 using Qingjian.Platform.Secrets;
@@ -79,7 +78,7 @@ internal static class PlanOversight
             work.Say($"{work.Act.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
                 .Fixed(draw.PoolDigest)
                 .Keep(new { draw.SecretDigest });
-        await desk.Keep(round, work);
+        await desk.Commit(round, work);
         return TypedResults.Ok(new Planned(round.Id));
     }
 

@@ -1,10 +1,8 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
-using Qingjian.Judgement;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Past;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Past;
@@ -123,8 +121,8 @@ internal sealed partial class ImportOpenCases(
             };
             file.Name(law, Db.Today);
             file.Retitle();
-            clues.Bear(ClueOf(file), "bring-in", $"随在办案件{number}导入");
-            await Resume(new CaseWork(caseOffice, file, desk.Happens(file, "bring-in", "", stop)), course);
+            clues.AddNew(ClueOf(file), "bring-in", $"随在办案件{number}导入");
+            await Resume(new CaseWork(caseOffice, file, desk.BeginChange(file, "bring-in", "", stop)), course);
             return (file, number);
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }

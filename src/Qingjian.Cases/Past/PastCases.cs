@@ -1,13 +1,11 @@
 using Qingjian.Cases.Collection.Ledger;
+using Qingjian.Cases.Discretion.Likeness;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Labels;
 using Qingjian.Cases.Quality.Tallies;
-using Qingjian.Cases.Weighing.Likeness;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Matters.Past;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Past;

@@ -1,7 +1,6 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
-using Qingjian.Judgement;
 using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Handbook;
 using Qingjian.Matters.Inquiry.Clues;
@@ -133,7 +132,7 @@ internal sealed class DecideOnSpot(
             await db.Forget();
             return refused.ToProblem();
         }
-        await desk.Keep(spot, work);
+        await desk.Commit(spot, work);
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 

@@ -1,15 +1,14 @@
+using Qingjian.Cases.Corrections;
 using Qingjian.Cases.Measures.Counts;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Ordinary.Beside;
-using Qingjian.Cases.Slips;
 using Qingjian.Cases.Transfers.Crime;
 using Qingjian.Cases.Transfers.Damage;
 using Qingjian.Cases.Transfers.Demands;
 using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Cases.Transfers.Referrals;
-using Qingjian.Platform.Corrections;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Transfers;

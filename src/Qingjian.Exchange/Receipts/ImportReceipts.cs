@@ -1,7 +1,5 @@
-using System.Text.RegularExpressions;
 using Qingjian.Exchange.Batches;
 using Qingjian.Exchange.Returns;
-using Qingjian.Platform.Sheets;
 using Qingjian.Platform.Upward;
 using Qingjian.Registry.Contract.Imports;
 
@@ -153,7 +151,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (known is not null)
             known.Reasons = [.. known.Reasons.Union([reason])];
         else
-            desk.Bear(
+            desk.AddNew(
                 new ReturnedRow
                 {
                     Id = NewId.Make(),

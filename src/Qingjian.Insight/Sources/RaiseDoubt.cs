@@ -1,6 +1,3 @@
-using Qingjian.Judgement;
-using Qingjian.Monitoring.Contract;
-
 namespace Qingjian.Insight.Sources;
 
 /// <summary>这个数据有误: anybody may say so, without a name, and learns the answer by the number he gets.</summary>
@@ -78,7 +75,7 @@ internal static class RaiseDoubt
         };
         SetDue(doubt, ask.GetRequiredService<Rulebook>());
         var desk = ask.GetRequiredService<Desk<FigureDoubt>>();
-        await desk.Keep(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", stop));
+        await desk.Commit(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", stop));
         return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));
     }
 

@@ -1,5 +1,4 @@
-using Qingjian.Matters.Mending;
-using Qingjian.Platform.Corrections;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Campaigns;
 

@@ -1,6 +1,4 @@
 using Qingjian.Matters.Inquiry.Clues;
-using Qingjian.Platform.Corrections;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;
@@ -125,7 +123,7 @@ internal sealed class ImportComplaints(
             };
             return cells.Close(new Dictionary<string, string>(), async () =>
             {
-                desk.Bear(await receive.Make(what, stop), "receive", $"收到举报：{what.Kind.InChinese()}");
+                desk.AddNew(await receive.Make(what, stop), "receive", $"收到举报：{what.Kind.InChinese()}");
                 return null;
             });
         };

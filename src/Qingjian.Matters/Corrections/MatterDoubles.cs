@@ -1,8 +1,7 @@
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Tasks;
-using Qingjian.Matters.Mending;
-using Qingjian.Platform.Corrections;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Corrections;
 

@@ -1,5 +1,4 @@
-using Qingjian.Matters.Mending;
-using Qingjian.Platform.Sheets;
+using Qingjian.Matters.Rectification;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Past;

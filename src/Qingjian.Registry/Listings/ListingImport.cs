@@ -1,4 +1,3 @@
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.Law;
@@ -220,7 +219,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     {
         var over = term?.Until < db.Today;
         foreach (var category in categories)
-            desk.Bear(
+            desk.AddNew(
                 new Listing
                 {
                     Id = NewId.Make(),

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Staff.Equipment.Models;
 using Qingjian.Staff.Standard;
@@ -129,7 +127,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, stop), db.Now);
                 device.State = state;
                 device.Keep(calibration is null ? [] : [calibration]);
-                desk.Bear(device, "register", "导入台账", calibration);
+                desk.AddNew(device, "register", "导入台账", calibration);
                 return null;
             }
         };

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>What a discretion table would say for some choices; keeps nothing.</summary>
@@ -63,7 +61,7 @@ internal static class SuggestFine
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
         if (
             !(await weighing.Table(file, one, request.TableId, stop)).Try(out var table, out why)
-            || !Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
+            || !Judgement.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
         )
             return why.ToProblem();
         var sways = Sensitivity.Of(table, choices, adjustment);

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Evidence.Draws;
@@ -78,7 +77,7 @@ internal static class SealRound
             SealedAt = db.Now,
         };
         db.Add(ReviewPool.Of(id, pool, secret, secrets));
-        await desk.Keep(
+        await desk.Commit(
             round,
             desk.Begin(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", stop).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
         );

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Qingjian.Insight.Evaluation.Concluding;
 
 /// <summary>Counts an area and period once more and keeps the figures, with their digest in the evidence log.</summary>
@@ -57,7 +54,7 @@ internal static class ConcludeEvaluation
             }
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, HouseJson.Options)));
-        await desk.Keep(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", stop).Fixed(digest));
+        await desk.Commit(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", stop).Fixed(digest));
         return TypedResults.Ok(new Concluded(evaluation.Id));
     }
 }

@@ -1,5 +1,3 @@
-using Qingjian.Judgement;
-
 namespace Qingjian.Matters.Help.Requests;
 
 /// <summary>提出咨询或者预约帮扶.</summary>
@@ -48,7 +46,7 @@ internal static class AskForHelp
             AskedAt = db.Now,
         };
         SetDue(help, book);
-        await desk.Keep(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", stop));
+        await desk.Commit(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", stop));
         return TypedResults.Ok(new Begun(help.Id, help.DueAt));
     }
 }

@@ -1,8 +1,6 @@
-using Qingjian.Judgement;
 using Qingjian.Matters.Complaints;
 using Qingjian.Matters.Inquiry.Inspections;
-using Qingjian.Matters.Mending;
-using Qingjian.Monitoring.Contract;
+using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Mobile.Packs;
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Qingjian.Staff.Examining.Exams;
 using Qingjian.Staff.Training;
 
@@ -53,7 +52,7 @@ internal static class BeginSitting
         };
         try
         {
-            await desk.Keep(sitting, desk.Begin(sitting, "begin", "开始答题", stop).Quietly());
+            await desk.Commit(sitting, desk.Begin(sitting, "begin", "开始答题", stop).Quietly());
             return TypedResults.Ok(new Begun(sitting.Id));
         }
         catch (DbUpdateException)

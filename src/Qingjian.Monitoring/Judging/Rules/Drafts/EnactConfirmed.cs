@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Platform.Facts;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
@@ -36,7 +35,7 @@ internal sealed class EnactConfirmed(ILawInForce law, Desk<RuleDraft> desk, Enac
             EndReason = fact.Confirmed.Reason,
         };
         var work = desk.Begin(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", stop).Because(draft.EndReason).Fixed(draft.Sha256);
-        await desk.Keep(draft, work.Keep(new { draft.Path, draft.Text }));
+        await desk.Commit(draft, work.Keep(new { draft.Path, draft.Text }));
         await enacted.Changed(CancellationToken.None);
         live.Raise("rules");
     }

@@ -3,7 +3,6 @@ using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Rules.Drafts;
 using Qingjian.Platform.Law;
-using Qingjian.Platform.Sheets;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Judging.Rules.Sheets;
@@ -79,7 +78,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             RuleDraft.Of(book.Rules.Single(rule => rule.Path == file.Path), Encoding.UTF8.GetString(file.Bytes.Span), $"由表格“{fileName}”导入", db)
         );
         foreach (var draft in drafts)
-            desk.Bear(
+            desk.AddNew(
                 draft,
                 "propose",
                 "导入",
