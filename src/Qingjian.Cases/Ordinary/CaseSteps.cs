@@ -137,20 +137,21 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             .Concat(openings.Select(each => (each.Kind, each.Word, each.Class)))
             .Distinct()
             .ToLookup(act => act.Kind);
-        var (broken, seen) = (new List<BrokenRule>(), new HashSet<string>());
-        foreach (var (line, (_, word, type)) in taken.SelectMany(line => acts[line.Kind], (line, act) => (line, act)))
-        {
-            if (services.GetRequiredService(type) is not ICaseStep step || !step.Stands(file))
-                continue;
-            foreach (var rule in step.Conditions)
-                if (rule is not Rule<CaseWork> { Lasts: true } lasting)
-                {
-                    if (rule.Class == AddedLater && line.Title.Contains(rule.SkippedNote, StringComparison.Ordinal) && seen.Add(word + rule.Condition))
-                        broken.Add(new(word, rule, $"办理时未满足“{rule.Condition}”"));
-                }
-                else if (seen.Add(rule.Condition) && await lasting.Why(work) is { } why)
-                    broken.Add(new(word, rule, why.Message.Split('。')[0]));
-        }
+        var rules = (
+            from line in taken
+            from act in acts[line.Kind]
+            let step = services.GetRequiredService(act.Class) as ICaseStep
+            where step?.Stands(file) == true
+            from rule in step.Conditions
+            select (act.Word, Rule: rule, Skipped: rule.Class == AddedLater && line.Title.Contains(rule.SkippedNote, StringComparison.Ordinal))
+        ).ToLookup(each => each.Rule.Condition);
+        var broken = new List<BrokenRule>();
+        // A condition that can be tested again is judged as the file stands now, whichever step skipped it.
+        foreach (var same in rules)
+            if (same.FirstOrDefault(each => each.Rule is Rule<CaseWork> { Lasts: true }) is not (var word, Rule<CaseWork> lasting, _))
+                broken.AddRange(same.Where(each => each.Skipped).Select(each => new BrokenRule(each.Word, each.Rule, $"办理时未满足“{same.Key}”")).Distinct());
+            else if (await lasting.Why(work) is { } why)
+                broken.Add(new(word, lasting, why.Message.Split('。')[0]));
         return broken;
     }
 

@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Text.Json;
 using Shouldly;
 
@@ -34,4 +35,12 @@ internal static class Answers
     /// <summary>One text of each element of a list in an answer.</summary>
     public static List<string> Each(this JsonElement answer, string list, string field) =>
         [.. answer.GetProperty(list).EnumerateArray().Select(item => item.Text(field))];
+
+    /// <summary>Adds a name to the register of departments, from which the pages let one choose.</summary>
+    public static async Task Registers(this HttpClient who, string name)
+    {
+        using var answer = await who.PostAsJsonAsync("/api/departments", new { name });
+        if (!answer.IsSuccessStatusCode)
+            (await Task.FromResult(answer).Code()).ShouldBe("department-known");
+    }
 }

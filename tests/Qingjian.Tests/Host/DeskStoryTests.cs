@@ -164,6 +164,7 @@ public sealed class DeskStoryTests(SqliteHost host) : IClassFixture<SqliteHost>
                 }
             )
         ).GetProperty("id").GetString()!;
+        await lead.Registers("市住房和城乡建设局");
         await MattersScene.Post(
             lead,
             $"/api/clues/{away}/transfer",

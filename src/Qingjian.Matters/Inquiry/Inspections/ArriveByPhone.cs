@@ -33,7 +33,7 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
             return Refusal.Of("task-moved-on", $"这项任务已经改派给{string.Join("、", task.Crew.Select(member => member.Name))}。");
         if (arrival.VisitOn > BeijingTime.DayOf(arrival.At) && task.VisitOn > BeijingTime.DayOf(arrival.At))
             return Refusal.Of("visit-early", $"到场早于批准的检查日期（{BeijingTime.InChinese(task.VisitOn.Value)}）。");
-        if (await VisitApproval.Unsigned(db, task.Id, stop) is { } unsigned)
+        if (VisitApproval.Rules.WhyNow(await VisitApproval.Unsigned(db, task.Id, stop)) is { } unsigned)
             return unsigned;
         return await Unfit(task, arrival, stop);
     }

@@ -33,7 +33,7 @@ internal sealed class BeginInspection(MattersDb db, IOfficers officers, ISources
             return Refusal.Of("correction-waiting", "这项任务有一份更正或撤回的申请在等待批准，办完以后才能开始检查。");
         if (thing.VisitOn > work.Today)
             return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(thing.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
-        if (await VisitApproval.Unsigned(db, thing.Id, work.Stop) is { } unsigned)
+        if (await work.Check(VisitApproval.Rules, await VisitApproval.Unsigned(db, thing.Id, work.Stop)) is { } unsigned)
             return unsigned with { Message = $"{unsigned.Message}签批以后才能开始检查；改在纸上签批的，请派发人在“文书签名”里点“取消网上签名”。" };
         if (!(await Fit(thing, work)).Try(out _, out var unfit))
             return unfit;

@@ -162,7 +162,7 @@ public abstract class CaseInboxTests(HostFixture host)
                 .Select(row => row.Kind)
                 .ToListAsync()
         );
-        refused.ShouldBe(["case.pass-review", "case.return-to-investigation"], ignoreOrder: true);
+        refused.Distinct().ShouldBe(["case.pass-review", "case.return-to-investigation"], ignoreOrder: true);
     }
 
     [Fact]

@@ -192,6 +192,9 @@ public abstract class CasePaperTests(HostFixture host)
         {
             reason = "仍需时间",
             on = "2026-09-19",
+            place = "局会议室",
+            recorderName = "李记",
+            conclusion = "同意再延长三十日",
             votes = new[] { Vote(story.LeaderId, true) },
         };
         await story.RefusedUnder("第一次延期", story.Leader, "extend-decision", early, "discussion-early");

@@ -15,6 +15,7 @@ using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
 using Qingjian.Registry.Sources;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 
@@ -60,7 +61,12 @@ internal sealed partial class CaseStory
                     }
                 );
             else
-                bureau = (await db.Organisations.FirstAsync(o => o.Kind == OrganisationKind.Bureau)).Id;
+            {
+                var known = await db.Organisations.FirstAsync(o => o.Kind == OrganisationKind.Bureau);
+                bureau = known.Id;
+                (known.Address, known.Phone) = (Typed.Optional(known.Address) ?? "演示市商州区环城路1号", Typed.Optional(known.Phone) ?? "0914-0000001");
+                (known.ReviewBody, known.Court, known.Bank) = (known.ReviewBody ?? "演示市人民政府", known.Court ?? "商州区人民法院", known.Bank ?? "演示银行");
+            }
             foreach (
                 var (id, name, title) in new[]
                 {

@@ -297,7 +297,7 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         var program = await Proposed(strict: false);
         (await program.Leader.Box("todo")).ShouldContain(program.Case);
         await program.Act(program.Leader, "approve-filing", approve);
-        (await Quality(program)).ShouldContain("承办机构负责人没有签署意见");
+        (await Quality(program)).ShouldContain("承办机构负责人还没有对立案签署意见");
 
         foreach (var proposer in new[] { true, false })
         {

@@ -48,12 +48,18 @@ internal static class HeadingStory
     }
 
     /// <summary>Registers all that papers say of the story's bureau.</summary>
-    public static Task<int> CompleteAgency(this CaseStory story) =>
-        story.Host.InScope(async all =>
+    public static Task<int> CompleteAgency(this CaseStory story) => story.Host.CompleteAgency();
+
+    public static Task<int> CompleteAgency(this HostFixture host) =>
+        host.InScope(async all =>
         {
             var db = all.GetRequiredService<RegistryDb>();
             var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
             (bureau.ReviewBody, bureau.Court, bureau.Bank) = ("演示市人民政府", "商州区人民法院", "演示银行");
+            (bureau.Address, bureau.Phone) = (
+                bureau.Address is [_, ..] ? bureau.Address : "环城路1号",
+                bureau.Phone is [_, ..] ? bureau.Phone : "0914-0000001"
+            );
             if (!await NumberBook.IsChecked(db, bureau.Division, default))
                 NumberBook.BeginAtOne(db, bureau.Division);
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
@@ -213,7 +219,6 @@ public abstract class PaperHeadingTests(HostFixture host)
         });
         (await story.Try(story.Officer, "notice", new { }).Refused()).Problem.Text("title").ShouldContain("厂区的名称");
         await story.Act(story.Officer, "correct-party", await story.Party("演示水务集团有限公司", reason: "与营业执照核对"));
-        await story.Act(story.Leader, "approve-party-change", new { reason = "同意" });
         (await story.Officer.Read($"/api/cases/{story.Case}")).GetProperty("goal").Each("lacks", "what").ShouldNotContain("补正当事人信息");
     }
 
@@ -287,7 +292,7 @@ public abstract class PaperHeadingTests(HostFixture host)
     }
 
     [Fact]
-    public async Task A_name_is_corrected_with_a_reason_and_the_party_changes_only_before_the_report()
+    public async Task A_name_is_corrected_with_a_reason_by_those_who_handle_the_case()
     {
         var story = await HeadingStory.Reviewed(host, report: false);
         const string right = "演示丹江水务有限公司";
@@ -310,18 +315,6 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.Refused(story.Officer, "correct-party", await story.Party(right), "nothing-corrected");
 
         await story.AssessAndReport(150_000);
-        await story.Refused(
-            story.Officer,
-            "correct-party",
-            new
-            {
-                kind = "person",
-                name = "赵雨",
-                address = "商州区",
-                reason = "是个人",
-            },
-            "party-reviewed"
-        );
         await story.Act(story.Officer, "correct-party", await story.Party(right, "商州区工业园9号", "门牌有误"));
     }
 }

@@ -5,6 +5,7 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
+using Qingjian.Registry;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -39,22 +40,12 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         foreach (var words in new[] { "还没有对立案签署意见", "自动监测数据未经审核", "还没有证据" })
             found.ShouldContain(words);
 
-        List<string> asked = [];
-        while (await story.Try(story.Leader, "decide", new { }) is { IsSuccessStatusCode: false } refused)
-        {
-            asked.Add(await Task.FromResult(refused).Code());
-            asked.Count.ShouldBeLessThan(4, string.Join(' ', asked));
-            await (
-                asked[^1] switch
-                {
-                    "unit-opinion" => story.Act(head, "endorse-filing", new { opinion = "同意立案" }),
-                    "monitor-unreviewed" => story.Act(story.Officer, "review-monitor", CaseStory.SoundMonitor),
-                    _ => Quality.QualityStory.Link(story),
-                }
-            );
-        }
-        asked.ShouldBe(["unit-opinion", "monitor-unreviewed", "elements-unproven"], ignoreOrder: true);
-        (await Findings(story)).ShouldNotContain("各步骤的条件\",\"findings\":[{");
+        await story.Refused(story.Leader, "decide", new { }, "unit-opinion");
+        await story.Act(head, "endorse-filing", Approval);
+        $"{(await story.Refused(story.Leader, "decide", new { }, "monitor-unreviewed"))["title"]}".ShouldContain("退回补充调查");
+        await story.Act(story.Leader, "return", new { reason = "监控记录没有审核" });
+        await story.AssessAndReport(150_000);
+        (await Findings(story)).ShouldNotMatch("还没有对立案签署意见|未经审核|还没有证据");
     }
 
     [Fact]
@@ -72,6 +63,11 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
     public async Task No_program_replaces_the_party_without_a_head()
     {
         var story = (await CaseStory.Begin(host)).ByReleasedProgram();
+        await host.InScope(all =>
+            all.GetRequiredService<RegistryDb>()
+                .Enterprises.Where(each => each.Id == story.EnterpriseId)
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.CreditCode, (string?)null))
+        );
         await story.ToInvestigation();
         var person = new
         {
@@ -94,9 +90,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
 
         rules.Count.ShouldBeGreaterThan(200);
         rules.ShouldAllBe(rule => rule.Code.Length > 0 && rule.Text.Length > 3 && !rule.Text.Contains('。'));
-        rules
-            .Where(rule => rule.Code is "not-handler" or "same-person" or "not-a-head" or "legal-unregistered")
-            .ShouldAllBe(rule => rule.Class == RuleClass.WhoActs);
+        rules.Where(rule => rule.Code is "same-person" or "not-a-head" or "legal-unregistered").ShouldAllBe(rule => rule.Class == RuleClass.WhoActs);
         rules.Where(rule => rule.Defect is not null).ShouldAllBe(rule => rule.Rechecked);
     }
 

@@ -93,7 +93,7 @@ public sealed partial class TierTests
         await story.Act(story.Officer, "forgo-detention", new { reason = "责任人已死亡" });
         await story.Act(story.Officer, "forgo-curb", new { reason = "企业已拆除生产线" });
         await story.Refused(story.Officer, "submit-report", Report("""{"instead":true}"""), "no-alternative");
-        await story.Act(story.Officer, "submit-report", Report());
+        await story.Act(story.Officer, "submit-report", Report("""{"forgone":[{"of":"吊销许可证件","reason":"没有排污许可证"}]}"""));
         await story.ReviewAndNotify();
         await story.Act(story.Officer, "forgo-penalty", new { step = ToGovernment, reason = "企业已自行关闭" });
         await Measured.Decided(story, discussed: true);
@@ -137,14 +137,13 @@ public sealed partial class TierTests
     }
 
     [Fact]
-    public async Task A_report_that_proposes_nothing_leads_to_no_notice_and_no_decision_of_a_penalty()
+    public async Task A_report_that_proposes_nothing_leads_to_no_notice()
     {
         var story = await Under("V218", "2026-07-08", "在禁用区使用高排放非道路移动机械。");
         await story.Basis("V218/pre_code", 1);
         await story.Act(story.Officer, "submit-report", Report("""{"withFine":false}"""));
-        await story.ReviewAndNotify();
-        story.Day(10, 23);
-        await story.Refused(story.Leader, "decide", new { }, "no-penalty-proposed");
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
+        await story.Refused(story.Officer, "notice", new { }, "no-penalty-proposed");
     }
 
     [Fact]

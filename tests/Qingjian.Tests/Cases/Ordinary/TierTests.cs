@@ -97,7 +97,8 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         await Decide(story);
 
         var defects = await Defects(story);
-        defects.ShouldContain("决定适用了旧法，没有写明理由");
+        defects.ShouldContain("适用了旧法，没有写明理由");
+        defects.ShouldNotContain("办理时未满足");
         defects.ShouldContain("应当没收违法所得");
         await story.Refused(story.Officer, "forgo-penalty", new { step = "警告", reason = "无" }, "not-ordered");
         await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
@@ -166,7 +167,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         );
         await Weigh(story, 150_000);
         await Scored.Link(story, "exceeded");
-        await story.ByReleasedProgram().Act(story.Officer, "submit-report", Report());
+        await story.Act(story.Officer.AsReleasedProgram(), "submit-report", Report());
         await story.ReviewAndNotify();
         var notice = await story.TextOf("DOC18H");
         notice.ShouldContain("的规定，我局还拟报请人民政府批准责令停业、关闭。");
@@ -174,7 +175,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         story.Day(10, 23);
         await story.Refused(story.Leader, "decide", new { }, "discussion-needed");
         await story.Discuss(23);
-        await Measured.Decided(story, discussed: false);
+        await Measured.Decided(story.ByReleasedProgram(), discussed: false);
 
         (await story.TextOf("DOC25")).ShouldContain("责令停业、关闭的事项，由我局另行办理");
         (await Defects(story)).ShouldBe("6 “排放超过限值”没有证据，也没有写明理由");

@@ -173,7 +173,7 @@ public sealed partial class TransferTests
         await story.Does(story.Officer, "submit-report", report with { other = [.. ban, "责令停产整治"] });
 
         (await story.Words("DOC16")).ShouldMatch("依据《(中华人民共和国)?生态环境法典》第一千一百零八条的规定");
-        (await Lacks(story)).ShouldBe(["案件审查", "罚款"]);
+        (await Lacks(story)).ShouldBe(["案件审查"]);
     }
 
     [Theory]

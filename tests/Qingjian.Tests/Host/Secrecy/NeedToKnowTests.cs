@@ -70,7 +70,7 @@ public abstract class NeedToKnowTests(HostFixture host)
     [Fact]
     public async Task A_grid_worker_reads_his_own_report_its_outcome_and_a_task_that_he_is_given()
     {
-        host.Clock.SetBeijing(2026, 12, 28);
+        host.Clock.SetBeijing(2026, 12, 21);
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王执法");

@@ -70,7 +70,7 @@ public abstract class CampaignTests(HostFixture host)
                 {
                     version = await Version(lead, at),
                     name = "夜间组",
-                    members = "王执法、李某（公安）",
+                    members = "王执法",
                 }
             )
             .Done();

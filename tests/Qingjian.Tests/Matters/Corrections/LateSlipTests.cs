@@ -94,6 +94,8 @@ public sealed class LateSlipTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         using var it = await SlipScene.Set(host);
         var (id, clue) = await it.Accepted("SL101");
+        await it.Lead.Registers("商州区水利局");
+        await it.Lead.Registers("商州区城市管理局");
         await it.Lead.Take($"/api/complaints/{id}", "forward", new { to = "商州区水利局", reply = "已转主管部门办理" }).Done();
 
         await it.Approve(await it.Lead.Correct(id, ("forwardedTo", "商州区城市管理局")).Done());

@@ -175,6 +175,8 @@ public abstract class SlipTests(HostFixture host)
             demand = "封闭料场",
             mendBy = "2026-11-19",
         };
+        await it.Lead.Registers(handed.owner);
+        await it.Lead.Registers("商州分局");
         await it.Lead.Take(path, "assign", handed).Done();
         using var county = await host.As(Role.EnforcementLead, "611002");
         (await county.Preview(id, ("mendBy", "2027-06-30")).Code()).ShouldBe("correction-barred");
@@ -217,6 +219,7 @@ public abstract class SlipTests(HostFixture host)
             demand = "张贴标识",
             mendBy = "2026-11-30",
         };
+        await it.Lead.Registers(handed.owner);
         await it.Lead.Take($"/api/problems/{id}", "assign", handed).Done();
         (await it.Lead.Take(second, "approve").Code()).ShouldBe("correction-stale");
         await it.Lead.Take(second, "refuse", new { reason = "已经交办" }).Done();

@@ -127,6 +127,7 @@ public abstract class DutyTests(HostFixture host)
         var problem =
             $"/api/problems/{(await lead.PostAsJsonAsync("/api/problems", new { source = "superior", matter = "渣堆", target = "河滩", division = "611021" }).Done()).Id()}";
         (await Now()).Text("progress").ShouldBe("2026年问题销号率：0/1");
+        await lead.Registers("镇政府");
         await lead.Take(
                 problem,
                 "assign",

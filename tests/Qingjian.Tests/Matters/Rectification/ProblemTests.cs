@@ -46,6 +46,7 @@ public abstract class ProblemTests(HostFixture host)
             .Single(each => each.Text("enterpriseId") == scene.EnterpriseId);
         problem.GetProperty("beforeIds").GetArrayLength().ShouldBe(1, "of the two photos, that of the officers shows no problem");
         var at = $"/api/problems/{problem.Id()}";
+        await lead.Registers("秦岭水泥");
         (await Assign(lead, at, "2026-11-01").Refused()).Problem.Text("code").ShouldBe("problem-due");
         await Assign(lead, at, "2026-11-25").Done();
         (await firm.GetStringAsync("/api/inbox?box=todo")).ShouldContain(problem.Id());
@@ -223,6 +224,7 @@ public abstract class ProblemTests(HostFixture host)
         using var other = await host.As(Role.Enterprise, "611002", neighbour.EnterpriseId);
         var at =
             $"/api/problems/{(await lead.PostAsJsonAsync("/api/problems", new { source = "superior", matter = "料场未封闭", enterpriseId = scene.EnterpriseId }).Done()).Id()}";
+        await lead.Registers("水泥厂");
         await lead.Take(
                 at,
                 "assign",

@@ -149,7 +149,7 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         var settings = new ChannelSettings(Url: web.Address, UserName: "id", Signature: "局", Template: "1", Parameters: "{类别}，{编号}", Application: "1");
         await Stored(ChannelKind.TencentSms, settings, "611042");
         await Tell(new OutsideNotice("order.overdue", "red", "督〔2026〕00023号", "611042", null, []));
-        using var released = await Host.As(Role.SystemAdministrator);
+        using var released = (await Host.As(Role.SystemAdministrator)).AsReleasedProgram();
         using var page = await Host.As(Role.SystemAdministrator);
         var path = $"/api/messages/channels/{(await Shown()).Id()}";
         (await Shown()).Text("tooLong").ShouldContain("{编号}可达13个字");

@@ -39,7 +39,7 @@ public sealed class WholeInstallationTests(SqliteHost host) : IClassFixture<Sqli
             codes.ShouldBeSubsetOf(["beyond-area", "no-duty"], $"{method} {path}");
             codes.ShouldContain("beyond-area", $"{method} {path}");
 
-            Task<string> Code(HttpClient who) => who.EitherWay(() => who.SendAsync(new(method, path))).Code();
+            Task<string> Code(HttpClient who) => who.EitherWay(() => who.SendAsync(new(method, path) { Content = JsonContent.Create(new { }) })).Code();
         }
     }
 
@@ -50,6 +50,6 @@ public sealed class WholeInstallationTests(SqliteHost host) : IClassFixture<Sqli
         using var legal = await host.As(Role.LegalReviewer, County);
         var draft = new { text = "{}", reason = "放宽颗粒物限值" };
 
-        (await legal.EitherWay(() => legal.PostAsJsonAsync("/api/rules/drafts", draft)).Code()).ShouldBe("rule-beyond-area");
+        (await legal.EitherWay(() => legal.PostAsJsonAsync("/api/rule-drafts", draft)).Code()).ShouldBe("rule-beyond-area");
     }
 }

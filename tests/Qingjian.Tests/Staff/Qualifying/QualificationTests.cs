@@ -46,22 +46,12 @@ public abstract class QualificationTests(HostFixture host)
             strict = true,
         };
         (await lead.Take(task, "dispatch", crew).Code()).ShouldBe("officer-barred");
-        // What he does with a certificate that holds stays valid, and a program that does not ask strictly is served as before.
+        // What he does with a certificate that holds stays valid.
         var later = host.Clock.GetUtcNow().AddDays(3);
         (await host.InScope(scope => scope.GetRequiredService<IOfficers>().MayEnforceAt(scene.Wang, later, "611002", default)))
             .Try(out _, out _)
             .ShouldBeTrue();
-        await lead.Take(
-                task,
-                "dispatch",
-                new
-                {
-                    crew.lead,
-                    crew.second,
-                    crew.visitOn,
-                }
-            )
-            .Done();
+        (await lead.EitherWay(() => lead.Take(task, "dispatch", crew with { strict = false })).Code()).ShouldBe("officer-barred");
 
         await Enter(lead, scene.Wang, "postTraining", "2026-11-10").Done();
         (await Offered(lead, $"{task}/officers?on=2026-11-21")).ShouldContain(scene.Wang);
@@ -86,7 +76,7 @@ public abstract class QualificationTests(HostFixture host)
         (await Certified()).ShouldBe(before - 1);
         await lead.PostAsJsonAsync($"/api/qualifications/{old}/withdraw", new { version = 1, reason = "登记有误" }).Done();
         (await Certified()).ShouldBe(before - 1);
-        (await Offered(lead, $"{task}/officers")).ShouldContain(scene.Wang, "a program that does not ask goes on");
+        (await lead.AsReleasedProgram(() => Offered(lead, $"{task}/officers"))).ShouldNotContain(scene.Wang);
         var refused = await page.Take(task, "dispatch", new { lead = scene.Wang, second = scene.Li }).Refused();
         refused.Problem.Text("title").ShouldContain("登记岗位培训");
 

@@ -52,7 +52,7 @@ internal static class ApiKeyEndpoints
         var keys = app.MapGroup("/api/api-keys").WithTags("accounts").WithMetadata(AskAgain.ByPolicy);
         keys.MapPost("/", IssueApiKey.Handle).Requires(Duty.ManagePeople).WithSummary("签发接口密钥，密钥由系统管理员另行领取");
         keys.MapGet("/rights", Rights).Requires(Duty.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
-        keys.MapGet("/{id}/use", ShowUse).Requires(Duty.ReadApiKeys).WithSummary("接口密钥近30天的调用次数");
+        keys.MapGet("/{id}/use", ShowUse).Requires(Duty.ReadApiKeys).WithSummary("接口密钥近期的调用次数");
         keys.MapLife(ApiKeyLife.Table, Register);
     }
 

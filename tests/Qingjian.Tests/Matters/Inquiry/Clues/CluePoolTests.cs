@@ -13,6 +13,7 @@ using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
+using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -150,9 +151,8 @@ public abstract class CluePoolTests(HostFixture host)
                 }
             )
             .Done();
-        var filed = await leader
-            .PostAsJsonAsync($"/api/cases/{made.Id()}/approve-filing", new { opinion = "同意", version = made.GetProperty("version").GetInt64() })
-            .Done();
+        await lead.Take($"/api/cases/{made.Id()}", "endorse-filing", new { opinion = "同意" }).Done();
+        var filed = await leader.Take($"/api/cases/{made.Id()}", "approve-filing", new { opinion = "同意" }).Done();
 
         (await lead.GetAsync($"/api/clues/{later}").Done()).Text("state").ShouldBe("filed");
         (await lead.GetAsync($"/api/clues/{earlier.Id()}").Done()).Text("state").ShouldBe(earlierState);
@@ -228,6 +228,7 @@ public abstract class CluePoolTests(HostFixture host)
             receiver = "吴某",
             refusedToSign = false,
         };
+        await host.CompleteAgency();
         var spot = (await wang.PostAsJsonAsync($"/api/clues/{own}/spot-penalty", warning).Done()).Id();
         if (!sealedFirst)
             await scene.Seal(wang, record).Done();
@@ -301,6 +302,7 @@ public abstract class CluePoolTests(HostFixture host)
             await Register(county, scene.EnterpriseId, "other", "界河上的排口"),
             await Register(county, scene.EnterpriseId, "other", "界河上的渣堆")
         );
+        await county.Registers("蓝田分局");
         await county.Take($"/api/clues/{back}", "transfer", new { to = "蓝田分局", reason = "在蓝田一侧" }).Done();
         foreach (var clue in new[] { back, away })
             await county.Take($"/api/clues/{clue}", "dispute", new { with = "蓝田分局", reason = "对方拒收" }).Done();

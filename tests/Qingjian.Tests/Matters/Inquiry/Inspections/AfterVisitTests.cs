@@ -21,6 +21,7 @@ public abstract class AfterVisitTests(HostFixture host)
     [Fact]
     public async Task A_sealed_record_fills_what_the_file_lacks_and_overwrites_nothing()
     {
+        host.Clock.SetBeijing(2026, 11, 18);
         var scene = await MattersScene.Set(host);
         await host.InScope(services =>
             services

@@ -49,7 +49,7 @@ public abstract class SealedRecordTests(HostFixture host)
         (await wang.GetStringAsync($"{path}/check")).ShouldContain("interviews.0");
         var refused = await wang.PostAsJsonAsync($"{path}/seal", new { version = await MattersScene.RecordVersion(wang, record), strict = true });
         (await MattersScene.CodeOf(refused)).ShouldBe("record-incomplete");
-        (await scene.Seal(wang, record)).StatusCode.ShouldBe(HttpStatusCode.OK);
+        (await scene.Seal(wang.AsReleasedProgram(), record)).StatusCode.ShouldBe(HttpStatusCode.OK);
     }
 
     [Fact]

@@ -129,6 +129,7 @@ public abstract class VisitTests(HostFixture host)
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         var clue = (await scene.ClueFromExceedance(lead)).Id();
+        await lead.Registers("西安市生态环境局");
         await lead.PostAsJsonAsync(
                 $"/api/clues/{clue}/transfer",
                 new
