@@ -127,7 +127,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
         return [.. steps.OrderBy(step => step.Stage)];
     }
 
-    /// <summary>The lasting rules of the steps in a history that the case breaks now, and the other rules that were skipped when a step was last taken.</summary>
+    /// <summary>The lasting rules of the steps taken that the case breaks now, and the others that were skipped when a step was last taken.</summary>
     public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken stop)
     {
         var work = new CaseWork(office, file, desk.BeginChange(file, "check", "案卷核查", stop));

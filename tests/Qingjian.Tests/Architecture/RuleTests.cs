@@ -8,7 +8,7 @@ namespace Qingjian.Tests.Architecture;
 /// <summary>Only <c>RuleChecks</c> lets a program of an earlier release pass a rule.</summary>
 public sealed partial class RuleTests
 {
-    private static readonly string[] Mechanism = ["RuleChecks.cs", "Strictness.cs", "Requiring.cs", "ModuleDb.cs", "Desk.cs"];
+    private static readonly string[] Mechanism = ["RuleChecks.cs", "Strictness.cs", "Requiring.cs", "Caller.cs", "ModuleDb.cs", "Desk.cs"];
 
     // These refuse nothing. A released program gets the default or the reading that it was written against.
     private static readonly (string File, int Lines, string Why)[] Exceptions =

@@ -7,7 +7,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Json.Schema;
-using Qingjian.Host.Interface;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.Facts;
@@ -134,7 +133,7 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
 
         string Of(string method, string path) => $"{calls.Single(call => (call.Method, call.Path) == (method, path)).Operation["summary"]}";
         Of("POST", "/api/api-keys/{id}/revoke").ShouldBe("接口密钥：吊销");
-        (Of("GET", "/api/api-keys/export"), Of("GET", "/api/orders/export")).ShouldBe(("导出接口密钥", "导出督办单"));
+        (Of("GET", "/api/api-keys/export"), Of("GET", "/api/orders/export")).ShouldBe(("导出接口密钥", "导出电子督办单"));
     }
 
     [Theory]

@@ -6,6 +6,7 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Files;
+using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Cameras;
@@ -170,8 +171,11 @@ public sealed partial class WholeCaseTests
                     Name = "演示市生态环境局商州分局",
                     ShortName = "商州分局",
                     DocumentPrefix = "演环(商州)",
+                    Address = "商州区北新街2号",
+                    Phone = "0914-0000002",
                 }
             );
+            NumberBook.BeginAtOne(db, CaseStory.County);
             await db.Commit(new Act("test.seed", "test", "branch", "测试数据"), default);
             var powers = all.GetRequiredService<IssuingPowers>();
             (powers.BranchMayPunish(new(2026, 8, 14)), powers.BranchMayPunish(new(2026, 8, 15))).ShouldBe((false, true));
@@ -272,7 +276,7 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("第四十一条", story.Officer, "submit-report", Report([], strict: true), "monitor-unreviewed");
         await story.Officer.AsReleasedProgram(() => story.Act(story.Officer, "submit-report", Report([])));
         (await story.Words("DOC16")).ShouldContain("尚未依照《中华人民共和国行政处罚法》第四十一条的规定审核");
-        (await Lacking(story)).ShouldContain("自动监测数据未经审核（行政处罚法第四十一条）");
+        (await Lacking(story)).ShouldContain("提交调查报告：自动监测数据未经审核，不得作为处罚的证据（行政处罚法第四十一条）");
 
         await story.Act(story.Reviewer, "review/return", new { reason = "监控记录没有审核" });
         await story.ReviewMonitor();

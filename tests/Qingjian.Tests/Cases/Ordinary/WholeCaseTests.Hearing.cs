@@ -52,7 +52,7 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("第六十四条", story.Officer, "name-agent", Agent("周律", power), "agents-too-many");
         await story.Act(story.Officer, "name-agent", Agent("周律", power, replaces: "孙律"));
 
-        await story.RefusedUnder("第四十七条", story.Officer, "hearing/notice", Sitting([story.SecondId]), "same-person");
+        await story.RefusedUnder("不得再担任听证员", story.Officer, "hearing/notice", Sitting([story.SecondId]), "same-person");
         await story.Refused(story.Officer, "hearing/notice", Sitting([chair]), "hearing-bench");
         await story.RefusedUnder("第六十四条", story.Officer, "hearing/notice", Sitting([first], secretReason: " "), "hearing-secret");
         await story.Act(story.Officer, "hearing/notice", Sitting([first]));

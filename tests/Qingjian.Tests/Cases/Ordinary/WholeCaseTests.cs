@@ -70,6 +70,7 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
             otherBasis = "行政处罚法第28条第2款",
             confiscated,
             gainsFound = "销售台账记载的货款",
+            forgone = new[] { new { of = "罚款", reason = "依法减轻处罚" } }.Where(_ => confiscated is not null && !withFine),
             complex = false,
             publicInterest = false,
             strict,
