@@ -164,7 +164,8 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             [.. act.From.Cast<CaseState>().Distinct().Order()],
             [
                 .. from rule in (services.GetRequiredService(act.Class) as ICaseStep)?.Conditions.DistinctBy(rule => rule.Condition) ?? []
-                select new Condition(rule.Code, rule.Condition, rule.Article, rule.Class, rule is Rule<CaseWork> { Lasts: true }, rule.Defect),
+                let rechecked = rule is Rule<CaseWork> { Lasts: true }
+                select new Condition(rule.Code, rule.Condition, rule.Article, rule.Class, rechecked, rechecked ? rule.Defect : null),
             ]
         );
 }

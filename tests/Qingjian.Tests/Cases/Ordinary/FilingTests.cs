@@ -303,7 +303,7 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         {
             var small = await Proposed(before: story => host.As(Role.EnforcementLead, personId: proposer ? story.OfficerId : story.LeaderId));
             (await small.Leader.Box("todo")).ShouldContain(small.Case);
-            await small.Act(small.Leader, "approve-filing", approve);
+            await small.Try(small.Leader, "approve-filing", approve).Done();
             (await Printed(small, "DOC12")).ShouldContain(proposer ? "本案由承办机构负责人提请" : "承办机构负责人即审批人");
         }
     }

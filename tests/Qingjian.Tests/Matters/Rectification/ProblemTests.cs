@@ -48,7 +48,7 @@ public abstract class ProblemTests(HostFixture host)
         var at = $"/api/problems/{problem.Id()}";
         await lead.Registers("秦岭水泥");
         (await Assign(lead, at, "2026-11-01").Refused()).Problem.Text("code").ShouldBe("problem-due");
-        await Assign(lead, at, "2026-11-25").Done();
+        await Assign(lead, at, "2026-11-25", problem.Text("target")).Done();
         (await firm.GetStringAsync("/api/inbox?box=todo")).ShouldContain(problem.Id());
 
         // Late: each step is proposed, and has its paper only once a person has signed.
@@ -332,13 +332,13 @@ public abstract class ProblemTests(HostFixture host)
         (await scene.Seal(wang, record)).StatusCode.ShouldBe(HttpStatusCode.OK);
     }
 
-    private static Task<HttpResponseMessage> Assign(HttpClient who, string at, string mendBy) =>
+    private static Task<HttpResponseMessage> Assign(HttpClient who, string at, string mendBy, string owner = "秦岭水泥") =>
         who.PostAsJsonAsync(
             $"{at}/assign",
             new
             {
                 version = 1,
-                owner = "秦岭水泥",
+                owner,
                 demand = "恢复脱硫设施运行",
                 mendBy,
             }

@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
@@ -28,18 +29,20 @@ public sealed class WholeInstallationTests(SqliteHost host) : IClassFixture<Sqli
             where endpoint.Metadata.GetMetadata<WholeInstallation>() is not null
             from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()!.HttpMethods
             where method != "GET"
-            select (Method: new HttpMethod(method), Path: Regex.Replace(endpoint.RoutePattern.RawText!, "{[^}]*}", "1"))
+            let form = endpoint.Metadata.GetMetadata<IAcceptsMetadata>()?.ContentTypes.Contains("multipart/form-data") == true
+            select (Method: new HttpMethod(method), Path: Regex.Replace(endpoint.RoutePattern.RawText!, "{[^}]*}", "1"), Form: form)
         ).ToList();
 
         foreach (var group in "jobs messages/channels messages/templates evidence/keys backups calendar settings".Split(' '))
             routes.ShouldContain(route => route.Path.StartsWith($"/api/{group}", StringComparison.Ordinal), group);
-        foreach (var (method, path) in routes)
+        foreach (var (method, path, form) in routes)
         {
             string[] codes = [await Code(system), await Code(security)];
             codes.ShouldBeSubsetOf(["beyond-area", "no-duty"], $"{method} {path}");
             codes.ShouldContain("beyond-area", $"{method} {path}");
 
-            Task<string> Code(HttpClient who) => who.EitherWay(() => who.SendAsync(new(method, path) { Content = JsonContent.Create(new { }) })).Code();
+            Task<string> Code(HttpClient who) =>
+                who.EitherWay(() => who.SendAsync(new(method, path) { Content = form ? new MultipartFormDataContent() : JsonContent.Create(new { }) })).Code();
         }
     }
 

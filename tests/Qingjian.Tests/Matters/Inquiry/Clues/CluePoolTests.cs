@@ -151,8 +151,11 @@ public abstract class CluePoolTests(HostFixture host)
                 }
             )
             .Done();
-        await lead.Take($"/api/cases/{made.Id()}", "endorse-filing", new { opinion = "同意" }).Done();
-        var filed = await leader.Take($"/api/cases/{made.Id()}", "approve-filing", new { opinion = "同意" }).Done();
+        var endorsed = await lead.PostAsJsonAsync($"/api/cases/{made.Id()}/endorse-filing", new { opinion = "同意", version = made.GetProperty("version") })
+            .Done();
+        var filed = await leader
+            .PostAsJsonAsync($"/api/cases/{made.Id()}/approve-filing", new { opinion = "同意", version = endorsed.GetProperty("version") })
+            .Done();
 
         (await lead.GetAsync($"/api/clues/{later}").Done()).Text("state").ShouldBe("filed");
         (await lead.GetAsync($"/api/clues/{earlier.Id()}").Done()).Text("state").ShouldBe(earlierState);
