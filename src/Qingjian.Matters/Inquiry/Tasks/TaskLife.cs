@@ -81,7 +81,11 @@ internal static class TaskLife
         .Act<ReassignTask, ReassignTask.Request>("reassign", "改派", Duty.DispatchTasks, From(Dispatched, TaskState.Accepted).To(Dispatched))
         .Act<AcceptTask, Plain>("accept", "接受", Duty.HandleTasks, From(Dispatched).To(TaskState.Accepted))
         .House<BeginInspection, BeginInspection.Request>("arrive", "到达现场", From(TaskState.Accepted, Rework).To(OnSite), Duty.Inspect)
-        .House<ApproveAfterwards, ApproveAfterwards.Form>("approve-afterwards", "补办审批", From(TaskState.Accepted, OnSite, Feedback, Rework, Verified, Closed))
+        .House<ApproveAfterwards, ApproveAfterwards.Form>(
+            "approve-afterwards",
+            "补办审批",
+            From(TaskState.Accepted, OnSite, Feedback, Rework, Verified, Closed)
+        )
         .House<ArriveByPhone, ArriveByPhone.Arrival>("arrive-by-phone", "到达现场", From(ArriveByPhone.Possible).To(OnSite))
         .Act<SupplementFeedback, SupplementFeedback.Request>("giveFeedback", "补充反馈", Duty.Inspect, From(Rework).To(Feedback), path: "feedback")
         .Act<VerifyTask, Remarked>("verify", "核验通过", Duty.TriageClues, From(Feedback).To(Verified))

@@ -105,7 +105,9 @@ public sealed record Rule<T> : RuleHeading
     /// <summary>The same for a rule that reads no database.</summary>
     /// <exception cref="InvalidOperationException">It does.</exception>
     public Refusal? WhyNow(T subject) =>
-        Why(subject) is { IsCompleted: true } done ? done.Result : throw new InvalidOperationException($"The rule {Code} has to be awaited.");
+        Why(subject).AsTask() is { IsCompleted: true } done
+            ? done.GetAwaiter().GetResult()
+            : throw new InvalidOperationException($"The rule {Code} has to be awaited.");
 
     /// <summary>The same rule in a list about something else, from which its own subject is taken.</summary>
     public Rule<TOuter> For<TOuter>(Func<TOuter, T> subject) => new(this, outer => test(subject(outer)));
