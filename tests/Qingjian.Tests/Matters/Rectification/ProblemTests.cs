@@ -47,6 +47,7 @@ public abstract class ProblemTests(HostFixture host)
         problem.GetProperty("beforeIds").GetArrayLength().ShouldBe(1, "of the two photos, that of the officers shows no problem");
         var at = $"/api/problems/{problem.Id()}";
         await lead.Registers("秦岭水泥");
+        await lead.Registers("演示市纪委监委");
         (await Assign(lead, at, "2026-11-01").Refused()).Problem.Text("code").ShouldBe("problem-due");
         await Assign(lead, at, "2026-11-25", problem.Text("target")).Done();
         (await firm.GetStringAsync("/api/inbox?box=todo")).ShouldContain(problem.Id());
