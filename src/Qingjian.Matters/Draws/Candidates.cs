@@ -16,6 +16,16 @@ internal sealed class Candidates(
     IPostHolders holders
 )
 {
+    private static readonly Rule<bool> CertifiedThroughout = new(
+        "draw-officers",
+        AddedLater,
+        "参加抽取的人员，执法证件到查完的期限都有效",
+        "",
+        tooFew => tooFew,
+        "证件到期限都有效的人员不足。"
+    );
+    private static readonly Rule<bool> AllWrite = new("draw-officers", AddedLater, "参加抽取的人员能够制作笔录", "", some => some, "有人不能制作笔录。");
+
     /// <summary>Class of the bodies that monitor and maintain for others. No ratio binds it.</summary>
     public const string Bodies = "body";
 
@@ -98,8 +108,7 @@ internal sealed class Candidates(
         if (!scope.IsTargeted)
             objects.AddRange((await bodies.NamesById(stop)).Select(body => new DrawObject(Bodies, body.Key, db.Caller.DivisionCode, body.Value)));
         var areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], lastVisit, leftOut, stop);
-        // A caller from before this rule keeps the draw that he could make then.
-        if (!db.Strict && areas.Count < ratios.Team && lastVisit > today)
+        if (areas.Count < ratios.Team && lastVisit > today && !db.MustMeet(CertifiedThroughout, true))
             areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], today, [], stop);
         var quotas = new List<Quota>();
         foreach (var ratio in ratios.Classes)
@@ -152,9 +161,10 @@ internal sealed class Candidates(
                 ending[officer.PersonId] = new(officer.Name, why!);
         }
         // Two heads who were drawn together could not begin their record. A team that needs its head to make a pair keeps him.
-        var unable = db.Strict ? await holders.UnableToWriteRecords(stop) : [];
+        var unable = await holders.UnableToWriteRecords(stop);
         var writers = fit.Where(each => !unable.Contains(each.Officer.PersonId)).ToLookup(each => each.Area);
-        foreach (var each in fit.FindAll(each => unable.Contains(each.Officer.PersonId) && writers[each.Area].Count() > 1))
+        var spared = fit.FindAll(each => unable.Contains(each.Officer.PersonId) && writers[each.Area].Count() > 1);
+        foreach (var each in db.MustMeet(AllWrite, spared.Count > 0) ? spared : [])
         {
             fit.Remove(each);
             ending[each.Officer.PersonId] = new(each.Officer.Name, RecordWriters.Lacking);

@@ -60,8 +60,17 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
 }
 
 /// <summary>录入监测结果 of a round, as laboratories read them out: a line for each value.</summary>
-internal sealed class EnterRound(EmergencyLimits limits, MattersDb db) : ActOn<Emergency, EnterRound.Request>
+internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, EnterRound.Request>
 {
+    private static readonly Rule<string> Readable = new(
+        "watch-line",
+        AddedLater,
+        "监测结果是数值或者未检出",
+        "",
+        value => !Typed.Reading(value).Try(out _, out _),
+        "数值看不懂。"
+    );
+
     internal sealed record Request(
         long Version,
         [Asks("采样时间")] DateTimeOffset At,
@@ -86,9 +95,9 @@ internal sealed class EnterRound(EmergencyLimits limits, MattersDb db) : ActOn<E
             var point = thing.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
             var cells = Cells(line[(point?.Name.Length ?? 0)..]);
             // The page offers a line for each factor of the plan; what was not measured stays without a value.
-            if (db.Strict && point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
+            if (point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
                 continue;
-            if (point is null || cells.Count < 2 || (db.Strict && !Typed.Reading(cells[1]).Try(out _, out _)))
+            if (point is null || cells.Count < 2 || work.CheckNow([Readable], cells[1]) is not null)
                 return Task.FromResult<Refusal?>(
                     Refusal.OfField(
                         "watch-line",

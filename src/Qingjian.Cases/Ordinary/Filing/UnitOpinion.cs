@@ -38,6 +38,15 @@ internal enum UnitStanding
 /// <summary>Knows whether a filing has a head of the unit to wait for. Whoever dispatches the tasks of a place is one.</summary>
 internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
 {
+    private static readonly Rule<bool> UnitFirst = new(
+        "unit-opinion",
+        AddedLater,
+        "先送承办机构负责人，再送审批人",
+        "",
+        samePerson => !samePerson,
+        "须先送承办机构负责人。"
+    );
+
     /// <summary>With a proposal, and with one that is made again.</summary>
     public async Task Ask(Case file, Caller proposer, CancellationToken stop)
     {
@@ -51,7 +60,10 @@ internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
                     ByName = proposer.Name,
                     At = file.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked) { Holds = db.Strict && !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop)) };
+            : new UnitOpinion(UnitStanding.Asked)
+            {
+                Holds = db.MustMeet(UnitFirst, heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop))),
+            };
         file.Filing = file.Filing with { Unit = unit };
     }
 

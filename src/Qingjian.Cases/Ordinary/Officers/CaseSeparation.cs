@@ -46,8 +46,10 @@ internal static class CaseSeparation
     /// <param name="role">The role in one case.</param>
     public static Rule<CaseWork> Rule(CaseRoleKind usual, Func<Case, CaseRoleKind?> role)
     {
-        var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => WordOf(pair.A == usual ? pair.B : pair.A));
-        return new("same-person", WhoActs, $"办理人不是本案的{string.Join('、', others)}", ArticleOf(usual) ?? "", it =>
+        var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => pair.A == usual ? pair.B : pair.A).ToList();
+        // Where several roles exclude it, the refusal cites the article only for the one that the law names.
+        var article = others is [Investigator] ? ArticleOf(usual) : null;
+        return new("same-person", WhoActs, $"办理人不是本案的{string.Join('、', others.Select(WordOf))}", article ?? "", it =>
             Check(it.Case.Roles, it.Caller, role(it.Case)!.Value)
         );
     }

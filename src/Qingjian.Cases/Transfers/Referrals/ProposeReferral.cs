@@ -14,6 +14,17 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         [Asks("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
     ) : IAsk;
 
+    private static readonly Rule<bool> PurposeSaid = new(
+        "not-ordered",
+        AddedLater,
+        "报送其他机关决定处罚的，选定报送事由",
+        "",
+        government => !government,
+        "没有选定报送事由的，是整案移送。"
+    );
+
+    protected override IEnumerable<RuleHeading> ResultRules => [PurposeSaid];
+
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
@@ -79,9 +90,8 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         var (government, owed) = (Referral.IsGovernment(request.Recipient.Trim()), await Owed(work));
         if (request.Decides is { } by)
             return owed.First(each => each.By == by).Referred.Step;
-        return work.Case.Decision is null || request.ToBureau || (work.Db.Strict && !government)
-            ? ""
-            : owed.Find(each => (each.By == ImposedBy.Government) == government)?.Referred.Step ?? "";
+        var step = work.Case.Decision is null || request.ToBureau ? null : owed.Find(each => (each.By == ImposedBy.Government) == government)?.Referred.Step;
+        return step is null || work.Db.MustMeet(PurposeSaid, government) ? "" : step;
     }
 
     private async Task<List<OwedReferral>> Owed(CaseWork work) =>

@@ -10,6 +10,8 @@ internal sealed class TriageTask(MattersDb db, TaskRules rules) : ActOn<FieldTas
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IAsk;
 
+    private static readonly Rule<FieldTask> KeepsAlert = new("alert-kept", AddedLater, "研判不把任务移出战时", "", task => task.Alert, "任务仍属战时。");
+
     public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(TaskRules.Step, (thing, work));
 
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
@@ -18,8 +20,7 @@ internal sealed class TriageTask(MattersDb db, TaskRules rules) : ActOn<FieldTas
         if (work.CheckNow([rules.DueAhead("due-past", "dueOn")], due) is { } why)
             return Task.FromResult<Refusal?>(why);
         work.Because(ask.Instruction);
-        // Triage does not take a task out of an alert that is in force.
-        var alert = ask.Alert || (db.Strict && thing.Alert);
+        var alert = ask.Alert || db.MustMeet(KeepsAlert, thing);
         (thing.Priority, thing.Alert, thing.TriagedBy, thing.Instruction) = (ask.Priority, alert, work.Caller.PersonId, work.Act.Reason);
         thing.DueAt = due;
         work.Say(

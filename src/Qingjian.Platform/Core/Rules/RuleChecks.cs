@@ -25,6 +25,9 @@ public static class RuleChecks
     public static List<Refusal> CheckEach<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) =>
         [.. rules.Select(rule => db.CheckNow([rule], subject)).OfType<Refusal>()];
 
+    /// <summary>For a rule that the program meets itself instead of refusing: whether it has to. If it is skipped, the next commit names it.</summary>
+    public static bool MustMeet<T>(this ModuleDb db, Rule<T> rule, T subject) => db.CheckNow([rule], subject) is not null;
+
     /// <summary>The first broken one of some rules that read no database, whoever asks; null when all hold.</summary>
     public static Rule<T>? FirstBroken<T>(this IEnumerable<Rule<T>> rules, T subject) => rules.FirstOrDefault(rule => rule.WhyNow(subject) is not null);
 

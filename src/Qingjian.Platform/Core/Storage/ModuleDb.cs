@@ -23,9 +23,6 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         internal set => caller.Current = value;
     }
 
-    /// <summary>Whether the request calls as the pages do. Only the few places that choose a value by it may ask; a refusal is a rule with its class.</summary>
-    public bool Strict => caller.Strict;
-
     internal CallerContext Context => caller;
 
     /// <summary>Whom new lines of time lines name instead of the caller.</summary>

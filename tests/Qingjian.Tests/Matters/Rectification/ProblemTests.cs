@@ -150,7 +150,7 @@ public abstract class ProblemTests(HostFixture host)
         await leader.PostAsJsonAsync($"{at}/close", new { version = version + 4, opinion = "属实" }).Done();
         (await lead.GetAsync("/api/problems/standing").Done())
             .EnumerateArray()
-            .Single(line => line.Text("owner") == "秦岭水泥")
+            .Single(line => line.Text("owner") == problem.Text("target"))
             .GetProperty("closed")
             .GetInt32()
             .ShouldBe(1);
