@@ -33,8 +33,6 @@ internal static class CrossBench
             await Import("vehicle-tests", "检验机构,报告编号,开始时间,结束时间,检测线,车架号,发动机型号,检测方法,结果,额定功率（kW）,CALID,CVN", tests, Test);
             await Import("manifests", "移出单位,接受单位,联单编号,废物代码,移出日期,移出量（吨）,接受日期,接受量（吨）", tests / 10, Manifest);
         });
-        // The rows of the last file count a moment after it is shown as taken.
-        await Task.Delay(3000);
         await Compare(tests);
         if (times < 2)
             return 0;

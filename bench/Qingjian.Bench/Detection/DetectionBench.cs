@@ -11,8 +11,6 @@ internal static class DetectionBench
 {
     public const string Usage = "detection [simulated outlets] | detection training [simulated outlets] [seed]";
 
-    private static readonly DateOnly Compared = new(2026, 12, 26);
-
     public static int Run(string[] args)
     {
         var training = args is [_, "training", ..];
@@ -37,16 +35,10 @@ internal static class DetectionBench
             Mornings(trials, newest);
             return 0;
         }
-        foreach (var (name, rule) in new[] { ($"version of {Compared:O}", book.PatternsOn(Compared)!), ("newest version", newest) })
-        {
-            Console.WriteLine($"held-out data, {name}");
-            List<Trial> trials = [.. HeldOutTrials.Real(rule), .. HeldOutTrials.Simulated(Number(args, 1, 300), rule)];
-            Tables.Figures(trials, rule);
-            if (rule.Scoring is not { } scoring)
-                continue;
-            Tables.Thresholds(trials, rule, scoring.Budgets);
-            Mornings(trials, rule);
-        }
+        List<Trial> heldOut = [.. HeldOutTrials.Real(newest), .. HeldOutTrials.Simulated(Number(args, 1, 300), newest)];
+        Tables.Figures(heldOut, newest);
+        Tables.Thresholds(heldOut, newest, newest.Scoring!.Budgets);
+        Mornings(heldOut, newest);
         return 0;
     }
 

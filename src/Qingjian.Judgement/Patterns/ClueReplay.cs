@@ -36,6 +36,9 @@ public sealed record PastHit(string Code, decimal Score, DateTimeOffset FoundAt,
     /// <inheritdoc cref="PatternHit.Nearness"/>
     public decimal? Nearness { get; init; }
 
+    /// <inheritdoc cref="PatternHit.Doubt"/>
+    public HitDoubt? Doubt { get; init; }
+
     /// <summary>The moments at which it was found and, day by day, grew.</summary>
     internal IEnumerable<DateTimeOffset> Moments() =>
         Enumerable.Range(0, 1 + Math.Max(0, (int)Math.Ceiling((To - FoundAt).TotalDays))).Select(days => FoundAt.AddDays(days));
@@ -45,7 +48,12 @@ public sealed record PastHit(string Code, decimal Score, DateTimeOffset FoundAt,
     {
         var to = To < at ? To : at;
         var from = From is { } first && first < to ? first : to.AddHours(-1);
-        return new(Code, Factor, BeijingTime.ClockOf(from), BeijingTime.ClockOf(to), 0m, 0m, Score, "") { Falls = Falls, Nearness = Nearness };
+        return new(Code, Factor, BeijingTime.ClockOf(from), BeijingTime.ClockOf(to), 0m, 0m, Score, "")
+        {
+            Falls = Falls,
+            Nearness = Nearness,
+            Doubt = Doubt,
+        };
     }
 }
 

@@ -11,13 +11,13 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
         WaterTemperature = "w01010";
 
     /// <summary>The factors of an outlet over the same hours, by code. An analysis that is carried on stands in its first hour alone.</summary>
-    internal static List<Course> Of(IReadOnlyList<FactorSeries> factors, PatternRule? rule = null)
+    internal static List<Course> Of(IReadOnlyList<FactorSeries> factors, PatternRule? rule = null, HashSet<DateTime>? stopped = null)
     {
         var some = factors.Where(series => series.Hours.Count > 0).OrderBy(series => series.Factor, StringComparer.Ordinal).ToList();
         if (some.Count == 0)
             return [];
         var (first, last) = (some.Min(series => series.Hours[0].Start).Date, some.Max(series => series.Hours[^1].Start));
-        var stopped = rule is { Learning.WithoutStops: true } ? Stops(some, rule.Patterns["P01"]) : [];
+        stopped ??= Standstill.Of(some, rule);
         return some.ConvertAll(series =>
         {
             var course = new Course(series, first, new double[(int)(last - first).TotalHours + 1])
@@ -34,19 +34,15 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
         });
     }
 
-    // No water flows, or the stack holds air that does not move.
-    private static HashSet<DateTime> Stops(List<FactorSeries> factors, Pattern zero)
-    {
-        var (air, still) = (zero["oxygen_below"], zero["velocity_above"]);
-        bool Stands(FactorSeries series, SeriesHour hour) => series.Factor == WaterFlow ? hour.Value <= 0m : hour.Oxygen >= air && hour.Velocity <= still;
-        return [.. factors.SelectMany(series => series.Hours.Where(hour => Stands(series, hour))).Select(hour => hour.Start)];
-    }
-
     /// <summary>Temperature, pressure and moisture tell how a source runs; nobody gains by them, and they jump or stand still by nature.</summary>
     internal static bool IsCondition(string factor) => factor == WaterTemperature || (factor != Velocity && factor.StartsWith("a01", StringComparison.Ordinal));
 
     /// <summary>Flows, oxygen and the conditions follow the production, so an honest plant changes them at will.</summary>
     internal static bool IsOperating(string factor) => IsCondition(factor) || factor is WaterFlow or GasFlow or Velocity or Oxygen;
+
+    /// <summary>A concentration. Codes that begin with w00 are flows.</summary>
+    internal static bool IsPollutant(string factor) =>
+        factor.Length > 0 && factor != Acidity && !IsOperating(factor) && !factor.StartsWith("w00", StringComparison.Ordinal);
 
     /// <summary>pH is a logarithm already: one unit of it counts as this difference of logarithms. Null for a factor that is judged by shares.</summary>
     internal double? PerUnit { get; private init; }

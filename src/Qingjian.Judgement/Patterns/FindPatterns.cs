@@ -9,7 +9,8 @@ public static class FindPatterns
     /// <param name="rule">The settings in force.</param>
     public static IReadOnlyList<PatternHit> In(IReadOnlyList<FactorSeries> factors, DateTime from, PatternRule rule)
     {
-        var courses = Course.Of(factors, rule);
+        var stopped = Standstill.Of(factors, rule);
+        var (courses, witnesses) = (Course.Of(factors, rule, stopped), new Witnesses(factors, stopped, rule));
         var hits = courses.SelectMany(course =>
             Level
                 .In(course, from, rule)
@@ -28,6 +29,7 @@ public static class FindPatterns
                 .Concat(Learned.In(courses, from, rule))
                 .Where(hit => hit.To > from)
                 .Select(hit => Circumstances.Of(hit, courses.Find(course => course.Factor == hit.Factor), rule))
+                .Select(hit => hit with { Doubt = witnesses.DoubtOf(hit) })
                 .OrderBy(hit => hit.Code, StringComparer.Ordinal)
                 .ThenBy(hit => hit.Factor, StringComparer.Ordinal)
                 .ThenBy(hit => hit.From),

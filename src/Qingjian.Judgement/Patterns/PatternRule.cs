@@ -105,6 +105,9 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
     /// <summary>Null in versions that weigh all hits of an outlet together.</summary>
     public MatterScoring? Scoring { get; init; }
 
+    /// <summary>Null in versions that judge a hit by its own curve alone.</summary>
+    public BesideCurve? Beside { get; init; }
+
     /// <summary>The cause that a check is a sign of.</summary>
     public AnomalyCause CauseOf(string code) => Scoring?.Causes.FirstOrDefault(cause => cause.Checks.Contains(code)) ?? AnomalyCause.Any;
 
@@ -157,6 +160,7 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
             ScoreDays = node.WholeOr("score_days") ?? 7,
             ClueAgainDays = node.WholeOr("clue_again_days") ?? 30,
             Scoring = node.Has("causes") ? MatterScoring.Read(node) : null,
+            Beside = node.Has("idle_share") ? BesideCurve.Read(node) : null,
             Learning = node.WholeOr("learn_days") is { } days
                 ? new(days, node.Whole("learn_hours"))
                 {
@@ -187,4 +191,7 @@ public sealed record PatternHit(string Code, string Factor, DateTime From, DateT
 
     /// <summary>The median level to which the values fell, in the unit of the factor; null where the hit is no fall.</summary>
     public decimal? FellTo { get; init; }
+
+    /// <summary>Why it does not count towards a clue; null where it does.</summary>
+    public HitDoubt? Doubt { get; init; }
 }

@@ -39,6 +39,7 @@ internal static class CrossChecksModule
             .AddSingleton<CrossLaw>()
             .AddScoped<CrossParties>()
             .AddScoped<HitRows>()
+            .AddScoped<Permits.IPermitsElsewhere, PermitsElsewhere>()
             .AddScoped<ReadCrossHits>()
             .AddScoped<ISourceDoubts, ReadCrossHits>()
             .AddRecurring<RunCrossChecks>(TimeSpan.FromSeconds(15))

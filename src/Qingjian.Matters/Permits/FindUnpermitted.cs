@@ -23,18 +23,39 @@ internal sealed record Unpermitted(PermitFile File, PermitLack Lack, string Why)
     public override string Request => "请提供排污许可证或者排污登记回执；都没有的，请说明生产规模、工艺和排污情况。";
 }
 
+/// <summary>What the tables of other systems say about the permits of registered sources.</summary>
+internal interface IPermitsElsewhere
+{
+    /// <summary>The numbers of the permits that hold today in an imported list, by source.</summary>
+    Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken stop);
+
+    /// <summary>The sources that were found to produce without a permit, each with the day on which that was decided; null while it is open.</summary>
+    Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken stop);
+}
+
 /// <summary>Holds the industries of sources against the 分类管理名录.</summary>
-internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources sources, PermitLaw law)
+internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources sources, PermitLaw law, IPermitsElsewhere elsewhere)
 {
     public async Task<List<Unpermitted>> Of(SomeSources which, CancellationToken stop)
     {
         var (today, classes, key) = (db.Today, law.Classes.On(db.Today).Body, await sources.KeyUnits(stop));
+        List<Unpermitted> lacks =
+        [
+            .. (await files.Of(which, stop)).Where(file => file.Firm.State != EnterpriseState.Closed).Select(Judge).OfType<Unpermitted>(),
+        ];
+        if (lacks.Count == 0)
+            return [];
+        var (listed, producing) = (await elsewhere.Listed(lacks.ConvertAll(each => each.Firm), stop), await elsewhere.Producing(which, stop));
+        // Where the tables show production the lack is a hit of the cross-checks, and is decided there. A later expiry is a new question.
         return
         [
-            .. (await files.Of(which, stop))
-                .Where(file => file.Firm.State != EnterpriseState.Closed)
-                .Select(Judge)
-                .OfType<Unpermitted>()
+            .. lacks
+                .Where(each => !producing[each.Firm.Id].Any(decided => !(decided <= each.File.ValidTo)))
+                .Select(each =>
+                    listed[each.Firm.Id].Min(StringComparer.Ordinal) is { } number
+                        ? new(each.File, PermitLack.Incomplete, $"导入的名单里有它的有效许可证{number}，请补入档案")
+                        : each
+                )
                 .OrderBy(each => each.Lack),
         ];
 

@@ -76,11 +76,12 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         if (judge && kind is IExportKind export)
             await export.Judge(id, stop);
+        // Some kinds make their rows count only here, so a batch that is shown as taken must have passed it.
+        await kind.Taken(stop);
         db.ChangeTracker.Clear();
         var kept = await db.Imports.SingleAsync(b => b.Id == id, stop);
         (kept.TakenAt, kept.WorkingUntil) = (db.Now, null);
         await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：{result}"), stop);
-        await kind.Taken(stop);
         live.Raise("sources");
         live.Raise("imports");
     }

@@ -3,7 +3,7 @@ namespace Qingjian.Judgement;
 /// <summary>The hits of one outlet and cause, weighed together.</summary>
 /// <param name="Cause">What they are signs of.</param>
 /// <param name="Score">0 to 1, with four decimals. It orders matters and is no probability.</param>
-/// <param name="MayBeClue">False for a question of maintenance, which no score makes a clue.</param>
+/// <param name="MayBeClue">False for a question of maintenance or one with a <see cref="HitDoubt"/>, which no score makes a clue.</param>
 /// <param name="Reasons">Why it has this score, in short Chinese phrases.</param>
 /// <param name="Hits">Those that count, as they were handed in.</param>
 public sealed record ScoredMatter(AnomalyCause Cause, decimal Score, bool MayBeClue, IReadOnlyList<string> Reasons, IReadOnlyList<PatternHit> Hits)
@@ -31,7 +31,7 @@ public static class ScoreMatters
                 .GroupBy(hit => rule.CauseOf(hit.Code))
                 .Select(same =>
                     rule.Scoring is { } scoring
-                        ? Matter(same.Key, [.. same], since, rule, scoring)
+                        ? Matter(same.Key, [.. same], since, rule, scoring, withDoubts: true)
                         : new(same.Key, Math.Round(rule.Combined(same), 4), true, [], [.. same])
                 )
                 .OrderByDescending(matter => matter.Score)
@@ -40,9 +40,12 @@ public static class ScoreMatters
     }
 
     // Evidence adds up within a factor. Of several factors the gravest counts, because one change of the process moves them all.
-    private static ScoredMatter Matter(AnomalyCause cause, List<PatternHit> hits, DateTime since, PatternRule rule, MatterScoring scoring)
+    private static ScoredMatter Matter(AnomalyCause cause, List<PatternHit> hits, DateTime since, PatternRule rule, MatterScoring scoring, bool withDoubts)
     {
-        var joined = FindPatterns.Joined(hits).ConvertAll(hit => hit.From < since ? hit with { From = since } : hit);
+        var joined = FindPatterns
+            .Joined(hits)
+            .FindAll(hit => withDoubts || hit.Doubt is null)
+            .ConvertAll(hit => hit.From < since ? hit with { From = since } : hit);
         var (gravest, evidence, mayBeClue) = joined
             .Select(hit => hit.Factor)
             .Distinct()
@@ -55,6 +58,15 @@ public static class ScoreMatters
                 )
             )
             .MaxBy(each => (each.MayBeClue, each.Evidence));
+        var doubt = gravest.Max(hit => hit.Doubt);
+        if (
+            doubt is not null
+            && joined.Exists(hit => hit.Doubt is null)
+            && Matter(cause, hits, since, rule, scoring, withDoubts: false) is var firm
+            && firm.IsClue(rule)
+        )
+            return firm;
+        mayBeClue &= doubt is null;
         var reasons = Reasons(cause, gravest, mayBeClue, scoring).ToList();
         // The duration leaves out what lies before the days of a score.
         if (hits.Exists(hit => hit.From < since))
@@ -101,7 +113,9 @@ public static class ScoreMatters
             yield return "数值是升高而不是降低，得分从低";
         if (hits.Where(hit => hit.Falls != false).Max(hit => hit.Nearness) is { } near && near > scoring.NearFrom)
             yield return near >= 1m ? "此前的高值已达到限值" : $"此前的高值已达限值的{FindPatterns.Percent(near)}";
-        if (cause.Kind == AnomalyKind.Maintenance)
+        if (hits.Max(hit => hit.Doubt) is { } doubt)
+            yield return $"{doubt.InChinese()}，先向企业核实，不自动转为线索";
+        else if (cause.Kind == AnomalyKind.Maintenance)
             yield return mayBeClue ? "时间过长，不能只按一般故障对待" : "先按运维问题向企业核实，不自动转为线索";
     }
 }

@@ -84,7 +84,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         if (step.Shape is CrossShape.Sums or CrossShape.Repeats or CrossShape.Peers)
             return await Grouped(step, left, fields);
         if (step.Shape == CrossShape.Places)
-            return (Followed(step, left, fields), [], fields);
+            return (await Followed(step, left, fields), [], fields);
         if (step.With is null)
             return ($"({left.Sql}) l", [], fields);
 
@@ -102,7 +102,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
     }
 
     // Each row beside an earlier one of the same thing. The first has none, and its fields of the other row are empty.
-    private string Followed(CrossStep step, Relation left, Fields fields)
+    private async Task<string> Followed(CrossStep step, Relation left, Fields fields)
     {
         var time = Formula.Sql(Read(step.Order ?? "日期", fields), CrossKind.Number);
         var keys = step.By.Select(name => Read(name, fields).Sql).ToList();
@@ -110,11 +110,19 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         foreach (var (name, kind) in earlier)
             fields[Partner + name] = new($"l.{Column(Partner + name)}", kind);
         fields["对照行"] = fields[$"{Partner}本行"];
-        var window = $"{(keys.Count > 0 ? $"PARTITION BY {string.Join(", ", keys)} " : "")}ORDER BY {time}, {fields["本行"].Sql}";
-        var back =
-            from depth in Enumerable.Range(1, step.Depth)
-            let lags = earlier.Select(each => $"LAG(l.{Column(each.Key)}, {depth}) OVER w AS {Column(Partner + each.Key)}")
-            select $"SELECT l.*, {string.Join(", ", lags)} FROM ({left.Sql}) l WHERE {string.Join(" AND ", keys.Append(time).Select(key => $"{key} IS NOT NULL"))} WINDOW w AS ({window})";
+        var known = string.Join(" AND ", keys.Append(time).Select(key => $"{key} IS NOT NULL"));
+        var sorted = await store.Numbered(
+            $"{string.Concat(keys.Select((key, at) => $"{key} AS k{at}, "))}l.*",
+            $"({left.Sql}) l WHERE {known}",
+            string.Join(", ", [.. keys, time, fields["本行"].Sql])
+        );
+        var (same, beside) = (
+            string.Concat(keys.Select((_, at) => $" AND o.k{at} = l.k{at}")),
+            string.Join(", ", earlier.Select(each => $"o.{Column(each.Key)} AS {Column(Partner + each.Key)}"))
+        );
+        var back = Enumerable
+            .Range(1, step.Depth)
+            .Select(depth => $"SELECT l.*, {beside} FROM {sorted} l LEFT JOIN {sorted} o ON o.rowid = l.rowid - {depth}{same}");
         return $"({string.Join(" UNION ALL ", back)}) l";
     }
 

@@ -55,6 +55,11 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
         return name;
     }
 
+    /// <summary>The same with the column <c>rowid</c>, which counts the rows in an order. SQLite numbers them so by itself, and several times quicker than
+    /// by a window function.</summary>
+    public Task<string> Numbered(string columns, string from, string order) =>
+        Keep(IsPostgres ? $"SELECT {columns}, row_number() OVER (ORDER BY {order}) AS rowid FROM {from}" : $"SELECT {columns} FROM {from} ORDER BY {order}");
+
     /// <summary>Does something, and drops the tables that it made, also where it fails.</summary>
     public async Task<T> Apart<T>(Func<Task<T>> work)
     {
@@ -92,6 +97,8 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
         // A table that was just imported has no statistics, and a loop within a loop would take hours.
         if (IsPostgres)
             await Run("SET LOCAL enable_nestloop = off; SET LOCAL jit = off; SET LOCAL work_mem = '64MB'; SET LOCAL statement_timeout = '30min'");
+        else
+            await Run("PRAGMA threads = 2");
         await Run(
             """
             CREATE TEMP TABLE cross_party (id BIGINT PRIMARY KEY, party BIGINT, division TEXT, industry TEXT, needs_permit DOUBLE PRECISION,

@@ -42,6 +42,9 @@ internal sealed class CheckFinding : IScoped, IOfEnterprise, IVersioned
     /// <summary>The lowest <see cref="PatternHit.FellTo"/> of its hits.</summary>
     public decimal? FellTo { get; set; }
 
+    /// <inheritdoc cref="PatternHit.Doubt"/>
+    public HitDoubt? Doubt { get; set; }
+
     /// <summary>Chinese, with numbers.</summary>
     public required string Say { get; set; }
 
@@ -65,6 +68,7 @@ internal sealed class CheckFinding : IScoped, IOfEnterprise, IVersioned
             Falls = Falls,
             Nearness = Nearness,
             FellTo = FellTo,
+            Doubt = Doubt,
         };
 }
 

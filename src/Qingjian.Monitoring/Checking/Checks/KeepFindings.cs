@@ -97,7 +97,7 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
             known.FellTo = Short(level);
         if (!graver)
             return true;
-        (known.Falls, known.Nearness) = (hit.Falls, hit.Nearness is { } near ? Short(near) : null);
+        (known.Falls, known.Doubt, known.Nearness) = (hit.Falls, hit.Doubt, hit.Nearness is { } near ? Short(near) : null);
         (known.Statistic, known.Threshold, known.Score, known.Say, known.RuleDigest) = (
             Short(hit.Statistic),
             Short(hit.Threshold),
@@ -131,6 +131,7 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
             Score = Short(hit.Score),
             Weight = check.Weight,
             Falls = hit.Falls,
+            Doubt = hit.Doubt,
             FellTo = hit.FellTo is { } level ? Short(level) : null,
             Nearness = hit.Nearness is { } near ? Short(near) : null,
             Say = hit.Say,

@@ -68,6 +68,7 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
                     Factor = f.Factor,
                     Falls = f.Falls,
                     Nearness = f.Nearness,
+                    Doubt = f.Doubt,
                 },
             })
             .ToListAsync(stop);

@@ -176,6 +176,32 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_missing_permit_is_asked_about_once()
+    {
+        using var engineer = await host.Engineer();
+        string[] firms = ["在产的缺证水泥厂", "名单里有证的水泥厂", "没有动静的缺证水泥厂"];
+        await engineer.Sources([.. firms.Select(name => $"{name},611002,北路1号")]);
+        (await Lacks()).ShouldBe(["needed", "needed", "needed"]);
+        await Bring("排污许可证", ["单位名称,许可证编号,有效期限", $"{firms[1]},P7,2024-01-01至2028-12-31", $"{firms[2]},P8,2019-01-01至2023-12-31"]);
+        var tax = await Bring("纳税和购进", ["纳税人名称,所属期,环保税额", $"{firms[0]},2026年第3季度,100"]);
+        await host.Compare();
+        (await Lacks()).ShouldBe(["", "incomplete", "needed"]);
+        var hit = (await lead.Hits("X02")).ShouldHaveSingleItem();
+        (await lead.Read($"/api/source-doubts/{hit.Text("enterpriseId")}")).ToString().ShouldNotContain("/permits/");
+        await Undo(tax);
+        await host.Compare();
+        (await Lacks()).ShouldBe(["needed", "incomplete", "needed"]);
+
+        async Task<IEnumerable<string>> Lacks()
+        {
+            var rows = (await lead.Read("/api/permit-missing?q=水泥厂&tab=all")).GetProperty("items").EnumerateArray().ToList();
+            var listed = rows.Single(row => row.Text("enterpriseName") == firms[1]);
+            (await lead.Read($"/api/permit-missing?enterpriseId={listed.Text("enterpriseId")}&tab=all")).Each("items", "lack").ShouldBe([listed.Text("lack")]);
+            return firms.Select(name => string.Concat(rows.Where(row => row.Text("enterpriseName") == name).Select(row => row.Text("lack"))));
+        }
+    }
+
+    [Fact]
     public async Task A_bureau_tries_and_changes_a_tolerance_and_makes_checks_of_its_own()
     {
         await Bring(Manifests, [Heads, Load("甲容差厂", 1, 9000, 6000), Load("乙容差厂", 2, 9000, 4000), Load("乙容差厂", 3, 30000, 30000)]);

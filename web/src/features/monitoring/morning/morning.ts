@@ -31,7 +31,7 @@ export function decisionsOf({ stage, draft, question, normal }: Matter): Decisio
 export function noteOf({ stage, question, normal, mayBeClue, score }: Matter, now: number) {
   if (stage === 'clue' || stage === 'settled') return ''
   if (normal && (normal.worse || stage === 'normal')) return normal.worse ? '变重，提前恢复' : `至 ${normal.lastDay.slice(5)}`
-  if (!question) return mayBeClue ? `得分 ${score.toFixed(2)}` : '运维问题'
+  if (!question) return mayBeClue ? `得分 ${score.toFixed(2)}` : '先向企业核实'
   if (question.answeredAt) return `称${question.cause}`
   const left = toMillis(question.dueAt) - now
   return `${left < 0 ? '已过' : '剩'} ${spanText(Math.abs(left))}`

@@ -1,0 +1,88 @@
+namespace Qingjian.Judgement;
+
+/// <summary>Why a hit is a question to the plant, and does not count towards a clue.</summary>
+public enum HitDoubt
+{
+    /// <summary>Most of its hours lie in a standstill that nobody marked.</summary>
+    [Says("像是没有标记的停产")]
+    Standstill = 1,
+
+    /// <summary>Its factor often falls by itself, and nothing else speaks against this fall.</summary>
+    [Says("该因子常会自行下降，负荷、氧含量、用电和其他因子都没有旁证")]
+    NoWitness = 2,
+}
+
+/// <summary>How a hit is held against what lies beside its curve.</summary>
+/// <param name="IdleShare">At this share of its usual load or less a source stands still.</param>
+/// <param name="DespiteStandstill">The checks that a standstill does not explain.</param>
+/// <param name="Wavering">Factors that often fall by themselves at every plant.</param>
+/// <param name="OwnFalls">A factor that has lain as low so many separate times in the days of learning counts as one of them.</param>
+/// <param name="WitnessChange">The share by which another pollutant or the power of the treatment has to fall.</param>
+/// <param name="OxygenRise">The points by which oxygen has to rise.</param>
+public sealed record BesideCurve(
+    decimal IdleShare,
+    IReadOnlyList<string> DespiteStandstill,
+    IReadOnlyList<string> Wavering,
+    int OwnFalls,
+    decimal WitnessChange,
+    decimal OxygenRise
+)
+{
+    internal static BesideCurve Read(LawNode node) =>
+        new(
+            node.Number("idle_share"),
+            [.. node.Texts("despite_standstill")],
+            [.. node.Texts("wavering_factors")],
+            node.Whole("own_falls"),
+            node.Number("witness_change"),
+            node.Number("witness_oxygen")
+        );
+}
+
+/// <summary>Holds the hits of one outlet against its load, oxygen, power and other factors.</summary>
+internal sealed class Witnesses(IReadOnlyList<FactorSeries> factors, HashSet<DateTime> stopped, PatternRule rule)
+{
+    private const int DaysBefore = 14,
+        LeastHours = 48;
+
+    private const double Low = 0.25,
+        Lowest = 0.02,
+        LikeLoad = 0.1;
+
+    internal HitDoubt? DoubtOf(PatternHit hit)
+    {
+        if (rule is not { Beside: { } beside, Learning.Days: var days })
+            return null;
+        if (!beside.DespiteStandstill.Contains(hit.Code) && 2 * stopped.Count(hour => hour >= hit.From && hour < hit.To) > (hit.To - hit.From).TotalHours)
+            return HitDoubt.Standstill;
+        if (hit.Falls != true || !Course.IsPollutant(hit.Factor) || Signal.Of(factors, hit.Factor).FirstOrDefault() is not { } own)
+            return null;
+        var (since, level) = (hit.From.AddDays(-days), Robust.Quantile(Running(own, hit.From, hit.To), Low));
+        var past = Running(own, since, hit.From);
+        var lows = past.Chunk(24).Select(day => Robust.Quantile(day, Low) <= level).ToList();
+        var wavers = beside.Wavering.Contains(hit.Factor) || lows.Where((low, day) => low && (day == 0 || !lows[day - 1])).Count() >= beside.OwnFalls;
+        return wavers && !IsWitnessed() ? HitDoubt.NoWitness : null;
+
+        bool IsWitnessed() =>
+            Signal.Of(factors, Course.Oxygen, hour => hour.Oxygen).Any(oxygen => During(oxygen) - Before(oxygen) >= (double)beside.OxygenRise)
+            || factors
+                .Where(series => series.Factor != hit.Factor && Course.IsPollutant(series.Factor))
+                .SelectMany(series => Signal.Of(factors, series.Factor))
+                .Concat(Signal.Of(factors, null, hour => hour.Power))
+                .Any(other => During(other) < (1 - (double)beside.WitnessChange) * Before(other))
+            || Standstill.Loads(factors).Exists(NeverAsLowAt);
+
+        bool NeverAsLowAt(Signal load)
+        {
+            var now = During(load);
+            double[] alike = [.. past.Zip(load.Between(since, hit.From), (value, then) => Math.Abs(then - now) <= LikeLoad * now ? value : double.NaN)];
+            return Robust.Known(alike) >= LeastHours && level < Robust.Quantile(alike, Lowest);
+        }
+
+        double During(Signal signal) => Robust.Median(Running(signal, hit.From, hit.To));
+        double Before(Signal signal) => Robust.Median(Running(signal, hit.From.AddDays(-DaysBefore), hit.From));
+    }
+
+    private double[] Running(Signal signal, DateTime from, DateTime until) =>
+        [.. signal.Between(from, until).Select((value, hour) => stopped.Contains(from.AddHours(hour)) ? double.NaN : value)];
+}

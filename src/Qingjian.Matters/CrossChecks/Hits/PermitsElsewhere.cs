@@ -1,0 +1,45 @@
+using Qingjian.Matters.CrossChecks.Tables;
+using Qingjian.Matters.Permits;
+
+namespace Qingjian.Matters.CrossChecks.Hits;
+
+/// <summary>Gives the list of missing permits the imported permits and the hits of X02, so that one lack is asked about once.</summary>
+internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
+{
+    public async Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken stop)
+    {
+        var (table, today, names) = (CrossTables.Permits.Key, db.Today.DayNumber, db.Set<CrossName>().AsQueryable());
+        var aliases = db.Set<CrossAlias>();
+        if (firms is [{ Id: var id, Name: var called, CreditCode: var code }])
+            names = names.Where(name => name.Code == code || name.Name == called || name.SourceId == id || aliases.Any(said => said.Id == name.Id));
+        // The number is the first text of its table.
+        var listed = await (
+            from name in names
+            join row in db.Set<CrossRow>() on new { name.ImportId, name.Id } equals new { row.ImportId, Id = row.Named }
+            where row.TableKey == table && !row.Outdated && row.LastDay >= today && !(row.FirstDay > today)
+            select new
+            {
+                Number = row.T0!,
+                name.Code,
+                name.Name,
+                SourceId = aliases.Where(said => said.Id == name.Id).Select(said => said.SourceId).FirstOrDefault() ?? name.SourceId,
+            }
+        ).ToListAsync(stop);
+        var numbers = listed.SelectMany(each => new[] { each.Code, each.Name, each.SourceId }, (each, key) => (key, each.Number)).ToLookup(each => each.key);
+        return firms
+            .SelectMany(
+                firm => new[] { firm.CreditCode, firm.Name, firm.Id }.Where(key => !string.IsNullOrEmpty(key)).SelectMany(key => numbers[key]),
+                (firm, found) => (firm.Id, found.Number)
+            )
+            .ToLookup(each => each.Id, each => each.Number);
+    }
+
+    public async Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken stop) =>
+        (
+            await db.Set<CrossHit>()
+                .Where(hit => hit.CheckCode == "X02" && hit.EnterpriseId != null && hit.State != CrossHitState.Lapsed)
+                .About(hit => hit.EnterpriseId!, which)
+                .Select(hit => new { hit.EnterpriseId, hit.DecidedAt })
+                .ToListAsync(stop)
+        ).ToLookup(hit => hit.EnterpriseId!, hit => hit.DecidedAt is { } at ? BeijingTime.DayOf(at) : (DateOnly?)null);
+}
