@@ -52,8 +52,8 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             ownJurisdiction = true,
             withinLimitation = true,
         };
-        // One act is fined once, so each case of the firm has a day of its own.
-        var day = BeijingTime.DayOf(registry.Now).AddDays(1 - Interlocked.Increment(ref cases));
+        // One act is fined once, so each case of the firm has a day of its own, before the days that the demo plays.
+        var day = BeijingTime.DayOf(registry.Now).AddDays(-20 - Interlocked.Increment(ref cases));
         var begun = await Read(
             await played.Officer.PostAsJsonAsync(
                 $"{clue}/case",
