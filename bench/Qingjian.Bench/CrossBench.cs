@@ -27,7 +27,7 @@ internal static class CrossBench
         page.Timeout = TimeSpan.FromMinutes(10);
         var (random, scopes) = (new Random(1), house.Services.GetRequiredService<IServiceScopeFactory>());
         var today = BeijingTime.DayOf(house.Services.GetRequiredService<TimeProvider>().GetUtcNow());
-        var (start, stated) = (today.AddDays(-365).ToDateTime(new(8, 0)), $"611000,{today.AddDays(-365):O},{today:O}");
+        var (start, stated) = (today.AddDays(-365).ToDateTime(new(8, 0)), $"611000,{today.AddDays(-365):O},{today:O},{today:O}");
         await ExportsBench.Phase($"{tests} tests and {tests / 10} manifests imported", async () =>
         {
             await Import("vehicle-tests", "检验机构,报告编号,开始时间,结束时间,检测线,车架号,发动机型号,检测方法,结果,额定功率（kW）,CALID,CVN", tests, Test);
@@ -77,7 +77,7 @@ internal static class CrossBench
             {
                 using var form = ExportsBench.Form(
                     "表.csv",
-                    string.Join('\n', some.Select(at => $"{row(at)},{stated}").Prepend($"{headings},覆盖地区,数据起日,导出日期"))
+                    string.Join('\n', some.Select(at => $"{row(at)},{stated}").Prepend($"{headings},覆盖地区,数据起日,数据止日,导出日期"))
                 );
                 var id = (await ImportBench.Read(await page.PostAsync($"/api/imports/cross-{table}", form))).GetProperty("id");
                 var batch = await ImportBench.Read(await page.PostAsync($"/api/imports/batches/{id}/take", null));

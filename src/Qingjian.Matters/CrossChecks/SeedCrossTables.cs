@@ -18,6 +18,7 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
         {
             [ImportCrossTable.Area] = area,
             [ImportCrossTable.From] = "2023-01-01",
+            [ImportCrossTable.Until] = $"{db.Today:O}",
             [ImportCrossTable.Exported] = $"{db.Today:O}",
         };
         foreach (var (name, lines) in law.On(db.Today).Where(file => Shown.Contains(file.Body.Id)).SelectMany(file => file.Body.Examples[0].Tables))
@@ -27,7 +28,7 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
             kind.ImportId = NewId.Make();
             kind.Reads($"演示{name}.xlsx");
             var check = await kind.Begin(columns, false, stop);
-            foreach (var (at, line) in lines.Index().Skip(1))
+            foreach (var (at, line) in lines.Index().Skip(1).Take(kind.Name == "图斑和航拍发现" ? 1 : lines.Count))
             {
                 var cells = headings.Zip(line.Split(',')).ToDictionary();
                 var row = new ImportRow(

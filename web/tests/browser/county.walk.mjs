@@ -134,6 +134,7 @@ async function crossCheck() {
   await page.getByRole('combobox', { name: '覆盖地区' }).click({ force: true })
   await page.getByRole('option', { name: new RegExp(county.name) }).click()
   await page.getByLabel('数据起日').fill('2026-01-01')
+  await page.getByLabel('数据止日').fill(today())
   await page.getByLabel('导出日期').fill(today())
   await page.keyboard.press('Tab')
   await picture(page, 'county/41-manifests')

@@ -58,6 +58,7 @@ async function bring() {
   await page.getByRole('combobox', { name: '覆盖地区' }).click({ force: true })
   await page.getByRole('option', { name: new RegExp(county.name) }).click()
   await page.getByLabel('数据起日').fill(`${months[0]}-01`)
+  await page.getByLabel('数据止日').fill(today())
   await page.getByLabel('导出日期').fill(today())
   await page.keyboard.press('Tab')
   await press(page, '按此读取并检查')
@@ -69,6 +70,10 @@ async function bring() {
   await expectText(page, '1 家对不上', '第3行', '8200', '第4行', '8650', '第5行', `${village}6组`)
   expect(await page.innerText('main')).not.toContain(workshop.owner)
   await picture(page, 'cross-check/01-hit')
+  await visit(page, '/')
+  await expectText(page, '今日核实', '还剩 1 件')
+  await picture(page, 'cross-check/01-workbench')
+  await visit(page, '/cross-checks')
 }
 
 async function raise() {
@@ -96,6 +101,7 @@ async function inspect() {
   const page = await desk(officer)
   const phone = await openFieldApp(page)
   await phone.see(sentence)
+  await phone.picture('cross-check-briefing')
   await inspectWorkshop(phone)
   await orderOnline(phone)
   await phone.page.close()
@@ -134,6 +140,7 @@ async function conclude() {
   await decide(page)
   await page.locator('.papers-short').getByRole('link', { name: '行政处罚决定书' }).click()
   await expectText(page, `${county.prefix}罚〔`, workshop.name, workshop.creditCode, '露天喷漆', '贰万', '证明案件的来源')
+  expect(await page.innerText('main')).not.toMatch(/网格员|用电偏高/)
   await picture(page, 'cross-check/05-decision')
   const lead = await desk(staff.lead)
   await visit(lead, '/cross-checks')

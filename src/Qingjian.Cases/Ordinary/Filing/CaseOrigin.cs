@@ -84,6 +84,7 @@ internal sealed partial class CaseOrigin(
 )
 {
     private const int MostSuggested = 5;
+    private static readonly Func<Clue, bool> IsHearsay = Clue.IsHearsay.Compile();
 
     public Task<CaseDraft> Draft(Clue clue, CancellationToken stop) => Draft(clue, [], stop);
 
@@ -113,7 +114,12 @@ internal sealed partial class CaseOrigin(
             .Where(each => ids.Contains(each.ClueId!) && (recorded || each.ByGridWorker))
             .Select(each => each.ClueId)
             .ToListAsync(stop);
-        var established = all.FindAll(each => each is { SourceCode: not "public_complaint", SourceSubcode: not "grid" } && !impressions.Contains(each.Id));
+        // The suspicion of a model or a tracing gives way to the record too, and tables that disagree establish nothing.
+        var established = all.FindAll(each =>
+            each is { SourceCode: not "public_complaint", SourceSubcode: not ("grid" or Clue.CrossChecked) }
+            && !(recorded && IsHearsay(each))
+            && !impressions.Contains(each.Id)
+        );
         var causes = law.Causes(to < first ? first : to);
         return new CaseDraft(
             clue.Id,
@@ -193,7 +199,7 @@ internal sealed partial class CaseOrigin(
                 (id, at) =>
                     new Piece(
                         EvidenceKind.Documentary,
-                        $"{CaseEvidence.OfClue}{at + 1}",
+                        Compared(at) ? CaseEvidence.ComparedSheet : $"{CaseEvidence.OfClue}{at + 1}",
                         "file",
                         id,
                         id,
@@ -201,11 +207,13 @@ internal sealed partial class CaseOrigin(
                         file.FoundOn,
                         // Papers print this, and whoever entered a clue may be a neighbour of the party.
                         file.Agency.Name,
-                        clue.Content
+                        Compared(at) ? "案件的来源" : clue.Content
                     )
             )
         );
         return Rows(pieces, file, 0, null);
+
+        bool Compared(int at) => at == 0 && clue is { SourceSubcode: Clue.CrossChecked, Origin: not null };
     }
 
     /// <summary>The record of a further visit and its photos, numbered on from the pieces that the file has.</summary>

@@ -9,6 +9,9 @@ internal sealed class CaseEvidence : IScoped, IHoldsFiles
     /// <summary>What the name of an attachment of the clue begins with.</summary>
     public const string OfClue = "线索材料";
 
+    /// <summary>The rows of other systems' tables that gave a suspicion. Only their originals prove an element.</summary>
+    public const string ComparedSheet = $"{OfClue}（比对表）";
+
     public required string Id { get; init; }
     public required string CaseId { get; init; }
     public required string Division { get; init; }

@@ -162,7 +162,9 @@ internal sealed record ViolationElement(string Id, string Name, string How)
         : null;
 
     /// <summary>Whether a piece of evidence can prove it.</summary>
-    public bool Fits(CaseEvidence piece) => Measured ? piece.MonitoringReport || piece.Origin == "verdict" : Kinds.Count == 0 || Kinds.Contains(piece.Kind);
+    public bool Fits(CaseEvidence piece) =>
+        piece.Name != CaseEvidence.ComparedSheet
+        && (Measured ? piece.MonitoringReport || piece.Origin == "verdict" : Kinds.Count == 0 || Kinds.Contains(piece.Kind));
 
     /// <summary>The id of an element of a violation: <c>conduct</c> of the first, <c>conduct/2</c> of the second.</summary>
     public static string IdOf(string code, int violation) => violation == 1 ? code : $"{code}/{violation}";

@@ -21,6 +21,11 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
         var (owners, firms) = (await sources.Owners(stop), await sources.AllEnterprises(stop));
         var names = (await db.Set<CrossName>().AsNoTracking().OrderByDescending(name => name.ImportId).ToListAsync(stop)).ToLookup(name => name.Id);
         var said = await db.Set<CrossAlias>().ToDictionaryAsync(alias => alias.Id, alias => alias.SourceId, stop);
+        var reach = (await db.Set<CrossBatch>().AsNoTracking().ToListAsync(stop)).ToLookup(
+            batch => batch.ImportId,
+            batch => DivisionScope.Prefix(batch.Area).Length
+        );
+        var placed = new Dictionary<long, CrossName>();
         var coded = names.SelectMany(same => same).Where(name => name.Code.Length > 0).ToLookup(name => Owners.Stem(name.Name), name => name.Code);
         var (byKey, byName, byId) = (new Dictionary<long, CrossParty>(), new Dictionary<long, CrossParty>(), firms.ToDictionary(firm => firm.Id));
         foreach (var firm in firms)
@@ -41,7 +46,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                 byKey[key] = party = party with
                 {
                     Industry = party.Industry ?? same.Select(each => each.Industry).FirstOrDefault(industry => industry is not null),
-                    Division = same.Select(each => each.Area).Prepend(party.Division).MaxBy(area => DivisionScope.Prefix(area).Length)!,
+                    Division = (placed[key] = same.Prepend(placed.GetValueOrDefault(key, name)).MinBy(Rank)!).Area,
                 };
             if (exact is null)
                 party.LooseNames.Add(name.Id);
@@ -49,6 +54,9 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
         }
         // What one table says of a party holds in all; and the rows of a company are about the plant that they name.
         return byName.ToDictionary(each => each.Key, each => each.Value.Source is null ? byKey[each.Value.Key] : each.Value);
+
+        // The table of the highest bureau says where a party is, so that no county takes over a hit by naming the party too.
+        (int, int) Rank(CrossName name) => (reach[name.ImportId].DefaultIfEmpty().Min(), -DivisionScope.Prefix(name.Area).Length);
 
         CrossParty Of(SourceEnterprise firm)
         {

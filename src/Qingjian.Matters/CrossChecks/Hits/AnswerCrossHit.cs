@@ -9,6 +9,8 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, ISources sources, FileStore files, EnterClue entry)
     : ActOn<CrossHit, RaiseCrossHit.Request>
 {
+    private const int LongestAddress = 60;
+
     internal sealed record Request(long Version, [Asks("补充情况", Optional = true, Most = 500)] string? Remark = null) : IAsk;
 
     public override async Task<Refusal?> Do(CrossHit thing, Request ask, Work work)
@@ -23,19 +25,31 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
         if (!(await files.Keep(content, $"比对表-{thing.Title}.xlsx", thing.Division, null, work.Stop)).Try(out var sheet, out var why))
             return why;
         var firm = thing.EnterpriseId is { } id ? await sources.Enterprise(id, work.Stop) : null;
+        var degrees = proof.Place is { } at ? $"东经{at.Longitude}°，北纬{at.Latitude}°" : null;
+        var address = proof.Address is { } written ? string.Concat(written.EnumerateRunes().Take(LongestAddress)) : null;
+        var place =
+            firm is not null ? Raised.Place(firm, null)
+            : address is not null && degrees is not null ? $"{address}（{degrees}）"
+            : address ?? degrees ?? "地址待查";
+        // The rows of a breach, or of the figures of a period, give the days of the act. A state that lasts, and what happens at a place, the visit dates.
+        var dated =
+            degrees is null
+            && thing is { FirstDay: not null, LastDay: not null }
+            && (check?.Reopens == true || (check?.Per is not null && thing.LastDay > thing.FirstDay));
         var clue = await entry.Make(
             new()
             {
                 SourceCode = "other",
-                SourceSubcode = "cross_check",
+                SourceSubcode = Clue.CrossChecked,
                 Origin = CrossHit.Pages + thing.Id,
                 FoundAt = work.Now,
                 EnterpriseId = firm?.Id,
-                Target = firm?.Name ?? thing.Party,
+                // Who works at a patch or behind the meter of a household is not known yet.
+                Target = firm?.Name ?? ((degrees is not null || CrossCells.IsMasked(thing.Party)) && (address ?? degrees) is not null ? place : thing.Party),
                 Division = thing.Division,
-                Place = firm is not null
-                    ? Raised.Place(firm, null)
-                    : proof.Address ?? (proof.Place is { } at ? $"东经{at.Longitude}°，北纬{at.Latitude}°" : "地址待查"),
+                Place = place,
+                FactFrom = dated ? BeijingTime.StartOf(thing.FirstDay!.Value) : null,
+                FactTo = dated ? BeijingTime.StartOf((thing.LastDay < db.Today ? thing.LastDay.Value : db.Today).AddDays(1)) : null,
                 Longitude = proof.Place?.Longitude,
                 Latitude = proof.Place?.Latitude,
                 Element = check?.Element ?? "other",

@@ -83,7 +83,7 @@ internal static class ListCrossChecks
         ).ToLookup(clue => clue.Origin![CrossHit.Pages.Length..].Split('-')[0], clue => clue.State);
         return TypedResults.Ok(
             new View(
-                open.SelectMany(same => same).DistinctBy(hit => hit.Party).Count(),
+                open.SelectMany(same => same).DistinctBy(hit => CrossCells.IsMasked(hit.Party) ? hit.Id : hit.Party).Count(),
                 await hits.CountAsync(hit => hit.State == CrossHitState.Usual, stop),
                 own.Batches.Count == 0 ? null : runs.Values.Max(run => (DateTimeOffset?)run.RanAt),
                 (await law.InForce(db, stop)).ConvertAll(Of)

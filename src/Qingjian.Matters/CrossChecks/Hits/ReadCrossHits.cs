@@ -140,15 +140,15 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
     {
         var (code, item) = (named.Split('/')[0], named.Split('/').ElementAtOrDefault(1));
         var all = book.Causes(db.Today).In(hit.Division).Of(code).ToList();
-        var holding = all.FindAll(row => row.HoldsOn(hit.LastDay ?? db.Today) && (row.Item is null || row.Item == item));
-        if (holding.Exists(row => row.Item is not null))
-            holding.RemoveAll(row => row.Item is null);
+        var holding = all.FindAll(row => row.HoldsOn(hit.LastDay ?? db.Today) && (row.Item is null || item is null || row.Item == item));
+        if (holding.Exists(row => row.Item == item))
+            holding.RemoveAll(row => row.Item != item);
         return holding.Count == 0
             ? all.Take(1).Select(row => new Offence(row.Name, null, null, null))
             : holding
                 .Take(3)
                 .Select(row => new Offence(
-                    row.ItemName ?? row.Name,
+                    row.ItemName is null ? row.Name : $"{row.Name}（{row.ItemName}）",
                     row.PenaltyArticle,
                     row.FineBasis == "yuan" ? row.FineMin : null,
                     row.FineBasis == "yuan" ? row.FineMax : null

@@ -16,6 +16,8 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
 
     public static string Masked(string name) => name.Length == 0 ? "" : $"{name.EnumerateRunes().First()}**";
 
+    public static bool IsMasked(string name) => name.EndsWith("**", StringComparison.Ordinal);
+
     public string Typed(string title) => Vocabulary.Typed.Narrow(cells.Text(title));
 
     public string? Text(string title) =>

@@ -81,6 +81,9 @@ internal static partial class CrossTables
         if (row.Values["交样时间"] is { } handed)
             foreach (var one in people)
                 yield return At(one, handed, handed, 1, row.Degrees("实验室经度"), row.Degrees("实验室纬度"));
+        // Without a time or a name it is counted among the rows that cannot be judged.
+        if (row.Values["采样开始"] is null || people.Count + instruments.Count() == 0)
+            yield return [];
 
         static Dictionary<string, object?> At((string Key, string Word) one, object from, object to, double atHome, object? east, object? north) =>
             new()

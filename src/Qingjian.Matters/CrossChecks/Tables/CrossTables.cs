@@ -410,7 +410,7 @@ internal static partial class CrossTables
         new("采样人员", CrossKind.Text, row => string.Join('、', row.People("采样人员").Select(CrossCells.Masked))) { Also = "采样人", Hint = "姓名不保存。" },
         Code("仪器编号", "采样仪器编号 设备编号"),
         Clock("交样时间", "样品交接时间 接样时间", "采样日期"),
-        Day("分析日期", "分析时间"),
+        Begins("分析日期", "分析时间"),
         Day("报告日期", "报告时间 签发日期"),
         Text("结果", "检测结果 监测结果") with
         {

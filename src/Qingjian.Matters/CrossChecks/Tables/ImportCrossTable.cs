@@ -52,7 +52,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                 Offers = [divisions.NameOf(db.Caller.DivisionCode)],
             },
             Column(From, "从哪天起是完整的，如2025-01-01", required: true),
-            Column(Until, "不填为导出日期。"),
+            Column(Until, "到哪天为止是完整的，如2026-12-31", required: true),
             Column(Exported, "哪天从对方系统导出，如2027-01-04", required: true),
         ]);
 
@@ -65,8 +65,11 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         var (owners, provinces, importedAt) = (await sources.Owners(stop), divisions.Below(null), db.Now.ToUnixTimeMilliseconds());
         var (seen, stated) = (new Dictionary<long, (long Content, string Place)>(), new Dictionary<string, CrossBatch>());
         var stored = new HashSet<long>();
+        var earlier = (
+            await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TableKey == table.Key && batch.ImportId != ImportId).ToListAsync(stop)
+        ).ToLookup(batch => batch.ImportId, batch => batch.Area);
         leftOut = 0;
-        return row =>
+        return async row =>
         {
             var cells = new Cells(columns, row);
             var said = string.Join('\n', new[] { Area, From, Until, Exported }.Select(cells.Text));
@@ -97,9 +100,17 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                     cells.Known(table.PartyTitle, $"与{seen[key].Place}相同，只算一次。");
                 else
                     cells.Fault(table.PartyTitle, $"{seen[key].Place}是同一条记录，内容却不同。请只留正确的一行。");
+            if (cells.Check.IsGood && earlier.Count > 0 && await Counting(key, stop) is { } old)
+            {
+                var same = (ignored is null) == (old.TableKey.Length > 0) && table.Fields.All(field => Equals(old.Value(field), read.Values[field.Name]));
+                if (same || earlier[old.ImportId].Any(area => area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
+                    cells.Effect = same ? "与以前导入的相同，只算一次" : "与以前导入的同一条记录不同，以导出较晚的为准";
+                else
+                    cells.Fault(table.PartyTitle, "上级或者别的区县导入过这条记录，内容不同。本局不能改它，请告诉导入的单位核对。");
+            }
             var closed = cells.Close(Titles, Take);
             leftOut += closed.IsGood || closed.IsKnown ? 0 : 1;
-            return ValueTask.FromResult(closed);
+            return closed;
 
             string Words(CrossField field) => CrossField.Words(read.Values[field.Name], field.Kind);
 
@@ -161,6 +172,9 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         await db.Commit(record(), stop);
     }
 
+    private Task<CrossRow?> Counting(long key, CancellationToken stop) =>
+        db.Set<CrossRow>().AsNoTracking().FirstOrDefaultAsync(row => row.RowKey == key && row.Part == 0 && !row.Outdated, stop);
+
     private IQueryable<CrossBatch> Batches(string importId) => db.Set<CrossBatch>().Where(batch => batch.ImportId == importId);
 
     // Of each key of an import, the newest row counts; those of an import that is going do not.
@@ -183,7 +197,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     private CrossBatch? Stated(Cells cells)
     {
         var (area, from, exported) = (cells.County(Area, divisions, db.Caller.Division), cells.Day(From), cells.Day(Exported));
-        var until = cells.Day(Until) ?? exported;
+        var until = cells.Day(Until);
         if (area.Length > 0 && cells.Check.IsGood && !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             cells.Fault(Area, "请填写本局管辖的地区。表里有外地的行也不要紧。");
         if (exported > db.Today)
@@ -248,7 +262,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     private CrossName NameOf(Cells cells, string title, string code, string account, string area, Owners? owners, string? industry = null)
     {
         var name = string.Concat(Typed.Line(cells.Text(title)).EnumerateRunes().Take(100));
-        var household = owners is not null && account.Length > 0 && Person().IsMatch(name) && owners.Named(name).Count == 0;
+        var household = owners is not null && account.Length > 0 && IsPerson(name, cells.Text("用电类别")) && owners.Named(name).Count == 0;
         if (household)
             cells.Stores(title, name = CrossCells.Masked(name), "个人的姓名不保存。");
         return new()
@@ -264,6 +278,14 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         };
     }
 
+    // A remark or a second name may follow. Four characters are more often a shop than a person, unless the tariff is that of a household.
+    private static bool IsPerson(string name, string tariff) =>
+        Person().Match(Typed.Narrow(name)).Groups["name"].Value is { Length: > 0 } first
+        && (first.Length < 4 || LongName().IsMatch(first) || tariff.Contains("居民", StringComparison.Ordinal));
+
+    [GeneratedRegex("^(欧阳|司马|诸葛|上官|司徒|皇甫|令狐|慕容|公孙|夏侯|尉迟|长孙|宇文|端木|南宫|申屠|闻人)|·")]
+    private static partial Regex LongName();
+
     [GeneratedRegex("^[0-9A-Z]{18}")]
     private static partial Regex Company();
 
@@ -273,6 +295,6 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     [GeneratedRegex("(?<![0-9])([0-9]{2,4})(?![0-9])")]
     private static partial Regex IndustryCode();
 
-    [GeneratedRegex(@"^(?!.*[厂场店站院校社部司所库园馆局矿业]$)\p{L}{2,4}$")]
+    [GeneratedRegex(@"^(?!.*[厂场店站院校社部司所库园馆局矿业]$)(?<name>\p{L}{2,4}|\p{L}+·[\p{L}·]+)(?![\p{L}·])")]
     private static partial Regex Person();
 }

@@ -176,6 +176,9 @@ internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
     /// <summary>The day the decision on filing (or dismissal) was taken; stops the clock.</summary>
     public DateOnly? FilingDone { get; set; }
 
+    /// <summary>The subcode of a clue that tables of other systems gave.</summary>
+    public const string CrossChecked = "cross_check";
+
     /// <summary>What an informant, a grid worker, a model or a tracing says is no finding, and may name others: it stays out of the record that the party
     /// signs.</summary>
     public static readonly Expression<Func<Clue, bool>> IsHearsay = clue =>

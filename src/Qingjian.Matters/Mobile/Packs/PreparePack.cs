@@ -115,6 +115,18 @@ internal sealed class PreparePack(
         var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MostTasks).ToListAsync(stop);
         var ids = tasks.ConvertAll(task => task.Id);
         var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], stop);
+        // A patch has a place and no file. The place of a complaint may be the home of its informant.
+        var patches = (
+            await db
+                .Clues.Where(clue => clue.SourceSubcode == Clue.CrossChecked && ids.Contains(clue.TaskId!))
+                .Select(clue => new
+                {
+                    clue.TaskId,
+                    clue.Longitude,
+                    clue.Latitude,
+                })
+                .ToListAsync(stop)
+        ).ToLookup(clue => clue.TaskId);
         var hearsay = await db.Clues.Where(Clue.IsHearsay).Where(clue => ids.Contains(clue.TaskId!)).Select(clue => clue.TaskId).ToListAsync(stop);
         var responses = (await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && ids.Contains(clue.TaskId!)).ToListAsync(stop)).ToLookup(clue =>
             clue.TaskId
@@ -147,8 +159,8 @@ internal sealed class PreparePack(
                     task.Instruction,
                     task.Target,
                     task.EnterpriseId,
-                    firm?.Longitude,
-                    firm?.Latitude,
+                    firm?.Longitude ?? patches[task.Id].FirstOrDefault()?.Longitude,
+                    firm?.Latitude ?? patches[task.Id].FirstOrDefault()?.Latitude,
                     task.VisitOn.Value,
                     task.StepDue ?? task.DueAt,
                     task.Priority.Raised(task.Alert),

@@ -75,6 +75,8 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
                     .EnumerateArray()
                     .Sum(sheet => sheet.GetProperty("lines").GetArrayLength())
                     .ShouldBe(detail.GetProperty("named").GetInt32());
+                if (check.Id == "X18")
+                    detail.Each("causes", "article").ShouldAllBe(article => article.Length > 0);
                 detail
                     .GetProperty("causes")
                     .GetArrayLength()
@@ -129,6 +131,7 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
         await lead.Take(at, "raise").Done();
         var clue = await lead.Read($"/api/clues/{(await lead.Read(at)).GetProperty("thing").Text("clueId")}");
         clue.Text("content").ShouldContain("2车336-064-17移出18.12吨");
+        clue.GetProperty("factTo").GetDateTimeOffset().Year.ShouldBe(2026);
         (await lead.Take(at, "reopen", new { reason = "点错了" }).Code()).ShouldBe("cross-clue");
         (await lead.Check("X14")).GetProperty("clues").GetInt32().ShouldBe(1);
         host.Clock.SetBeijing(2027, 6, 1);
@@ -173,6 +176,34 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
         Lists.Faults(await county.Offer("排污许可证", permits)).ShouldHaveSingleItem().ShouldContain("覆盖地区");
         Lists.Faults(await lead.Offer("排污许可证", permits, exported: "2027-02-01")).ShouldHaveSingleItem().ShouldContain("不能晚于今天");
         (await county.PostAsJsonAsync("/api/cross-checks", new { code = "X02", paused = true }).Code()).ShouldBe("cross-shared");
+    }
+
+    [Fact]
+    public async Task A_county_neither_changes_the_rows_of_the_city_nor_takes_over_its_hit()
+    {
+        string[] loads = [Heads, Load("市里查的厂", 1, 9240, 5120), Load("市里查的厂", 2, 9000, 5000)];
+        await Bring(Manifests, loads);
+        (await lead.Offer(Manifests, [Heads, loads[1], Load("市里查的厂", 2, 9000, 9000)])).Each("effects", "text").Count().ShouldBe(2);
+        using var county = await host.As(Role.EnforcementLead, "611021");
+        Lists.Faults(await county.Offer(Manifests, [Heads, Load("市里查的厂", 1, 9240, 9240)], area: "洛南县")).ShouldHaveSingleItem().ShouldContain("不能改");
+        imports.Add(await county.Bring(Manifests, [Heads, Load("市里查的厂", 3, 9000, 9000)], area: "洛南县"));
+        await host.Compare();
+        (await lead.Hits("X14")).ShouldHaveSingleItem().Text("division").ShouldBe("611000");
+        (await county.PostAsJsonAsync($"{imports[^1]}/undo", new { reason = "导错了" })).EnsureSuccessStatusCode();
+        imports.RemoveAt(imports.Count - 1);
+    }
+
+    [Fact]
+    public async Task A_sample_without_its_time_cannot_be_judged_and_a_patch_is_visited_as_a_place()
+    {
+        await Bring("检测机构记录", ["检测机构,受检单位,报告编号,采样日期,采样人员,分析日期", "某检测公司,某厂,1号,2026-10-11,甲一,2026.10.12-2026.10.17"]);
+        await Bring("图斑和航拍发现", ["图斑编号,经度,纬度,发现日期,地址", "T7,109.962,33.861,2026-11-20,河湾村"]);
+        await host.Compare();
+        (await lead.Check("X07")).GetProperty("unjudged").GetInt32().ShouldBe(1);
+        var at = $"/api/cross-hits/{(await lead.Hits("X18")).ShouldHaveSingleItem().Id()}";
+        await lead.Take(at, "raise").Done();
+        var clue = await lead.Read($"/api/clues/{(await lead.Read(at)).GetProperty("thing").Text("clueId")}");
+        new[] { clue.Text("target"), clue.Text("place") }.ShouldAllBe(text => text == "河湾村（东经109.962°，北纬33.861°）");
     }
 
     [Fact]
@@ -297,7 +328,15 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
     [Fact]
     public async Task Names_of_households_and_samplers_are_not_stored()
     {
-        await Bring("用电用水", ["户名,户号,年月,用电量（万千瓦时）,纳税人识别号", "欧阳保密,77,202603,1.5,61100219800101123X"]);
+        await Bring(
+            "用电用水",
+            [
+                "户名,户号,年月,用电量（万千瓦时）,纳税人识别号",
+                "欧阳保密,77,202603,1.5,61100219800101123X",
+                "王保密（出租）,78,202603,1.5,",
+                "宏达汽修,79,202603,1.5,",
+            ]
+        );
         await Bring("检测机构记录", ["检测机构,受检单位,报告编号,采样开始,采样人员", "某检测公司,某厂,1号,2026-03-01 09:00,司马保密、保密二"]);
         var (rows, names) = await host.InScope(all =>
         {
@@ -305,7 +344,8 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
             return Task.FromResult((db.Set<CrossRow>().ToList(), db.Set<CrossName>().ToList()));
         });
         JsonSerializer.Serialize(new { rows, names }, Qingjian.Platform.Law.OwnLaw.Json).ShouldNotMatch("保密|19800101");
-        rows.Single(row => row.TableKey == "usage").N0.ShouldBe(15_000);
+        rows.First(row => row.TableKey == "usage").N0.ShouldBe(15_000);
+        names.ShouldContain(name => name.Name == "宏达汽修");
     }
 
     private static JsonSerializerOptions Web { get; } =

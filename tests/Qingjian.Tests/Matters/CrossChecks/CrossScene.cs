@@ -33,6 +33,7 @@ internal static class CrossScene
                     {
                         ["覆盖地区"] = area,
                         ["数据起日"] = from,
+                        ["数据止日"] = exported,
                         ["导出日期"] = exported,
                     }
                 ),

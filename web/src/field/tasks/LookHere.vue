@@ -9,6 +9,7 @@ import { online } from '../link/link'
 import { findPlace } from '../link/place'
 import { beginNotebook } from '../notebook/notebook'
 import { isEnded, notebooks } from '../sending/held'
+import Directions from '../ui/Directions.vue'
 import Icon from '../ui/Icon.vue'
 import { useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
@@ -99,6 +100,10 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
             <span v-if="one.found && !job.look?.problems.some(open => one.violation.includes(open.matter))"
               class="hint written">{{ one.violation }}{{ one.measures }}</span>
           </span>
+        </li>
+        <li v-if="!job.enterpriseId" class="row">
+          <span class="grow">地点：{{ job.known.place }}</span>
+          <Directions :longitude="job.longitude" :latitude="job.latitude" :name="job.target" />
         </li>
         <li class="row">
           <span class="grow hint">{{ job.number }}，{{ job.crew.map(one => one.name).join('、') }}<br>{{ job.known.partyAddress }} {{ job.known.permits }}</span>

@@ -102,7 +102,7 @@ function showRule(check?: Check) {
         <HitDetail v-if="chosen" :id="chosen" :key="chosen" @done="next">
           <button v-if="unfolded" type="button" class="as-link" @click="showRule(unfolded)">比对规则 ›</button>
         </HitDetail>
-        <StateBox v-else kind="empty" :title="ran ? '没有待核实的结果' : '先导入表格'"
+        <StateBox v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : ran ? '没有待核实的结果' : '先导入表格'"
           detail="把固废平台、排污许可平台、供电公司等导出的表格原样导入，半分钟内开始比对。点左边的名称，可以看每项比对的规则。" />
       </section>
     </div>

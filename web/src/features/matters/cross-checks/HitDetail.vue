@@ -97,7 +97,7 @@ async function done() {
       <div class="below">
         <div v-if="points.length">
           <RegionMap class="map" :region="thing.division" :points="points" :base="bases.data.value?.[0]" fit-drawn label="图斑和周边的污染源" />
-          <p v-if="!data.around.length" class="hint">3 公里内没有已登记的污染源。</p>
+          <p v-if="!data.around.length" class="hint">3 公里内没有登记了坐标的污染源；档案里没有坐标的企业查不到。</p>
           <p v-for="one in data.around" :key="one.id" class="hint">
             {{ one.metres }} 米 <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink> {{ one.about }}
           </p>

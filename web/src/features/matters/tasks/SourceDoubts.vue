@@ -7,13 +7,13 @@ import { plainText } from '@/ui/words'
 /** What does not add up in the data of a source, for whoever plans or makes a visit. */
 const props = defineProps<{ enterpriseId: string }>()
 const { data, reload } = useLoad(() => get(`/api/source-doubts/${props.enterpriseId}`))
-useLive('permits', () => void reload())
+useLive(['permits', 'cross-hits'], () => void reload())
 </script>
 
 <template>
   <section v-if="data?.length" class="doubts" aria-label="数据疑点">
     <p v-for="one in data" :key="one.path + one.text" :title="plainText(one.text)">
-      <RouterLink :to="one.path">{{ plainText(one.title) }}</RouterLink> <span class="hint">{{ plainText(one.text) }}</span>
+      <b>疑点</b> <RouterLink :to="one.path">{{ plainText(one.title) }}</RouterLink> <span class="hint">{{ plainText(one.text) }}</span>
     </p>
   </section>
 </template>

@@ -20,6 +20,7 @@ import WorkPanel from './WorkPanel.vue'
 /** 工作台: at the left what waits for the post, at the right what that post has to keep in view. */
 const RoutePanel = defineAsyncComponent(() => import('./RoutePanel.vue'))
 const CrewsPanel = defineAsyncComponent(() => import('./CrewsPanel.vue'))
+const CrossPanel = defineAsyncComponent(() => import('@/features/matters/cross-checks/CrossPanel.vue'))
 const MorningPanel = defineAsyncComponent(() => import('@/features/monitoring/morning/MorningPanel.vue'))
 const NearLimits = defineAsyncComponent(() => import('@/features/platform/overview/NearLimits.vue'))
 
@@ -87,6 +88,7 @@ const partners = computed(() => [...new Set(todays.value.flatMap(trip => trip.pa
         <CasesPanel mine :trips="trips.data.value" />
       </template>
       <MorningPanel v-if="watches" />
+      <CrossPanel v-else-if="session.may('dispatchTasks') && choices.off.includes('monitoring')" />
       <NearLimits v-if="watches && !heads" class="near-limits" />
       <CasesPanel v-if="!watches && (heads || !inspects)" :most="heads ? 4 : 12" />
       <ProgressPanel v-if="heads" />
