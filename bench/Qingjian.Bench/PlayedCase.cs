@@ -61,6 +61,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
                 {
                     causeCode = "V003",
                     reason = "属实",
+                    anotherAct = "另一天的排放，前一次已经改正。",
                     actFrom = day,
                     actTo = day,
                     secondOfficerId = pair[1],
@@ -90,7 +91,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             legal = await house.As(Role.LegalReviewer);
         await Pay(150_000, "NO.1");
         JsonNode? prepared;
-        while ((prepared = (await Read(await legal.GetAsync("/api/publications?state=prepared")))["items"]!.AsArray().FirstOrDefault()) is null)
+        while ((prepared = (await Read(await legal.GetAsync("/api/publications?state=prepared")))["items"]!.AsArray().FirstOrDefault(row => $"{row!["caseId"]}" == Id)) is null)
             await Task.Delay(200);
         await Take(legal, $"/api/publications/{prepared["id"]}", "publish", new { compared = true });
         while ((await Read(await officer.GetAsync($"/api/cases/{Id}")))["case"]!["publishedOn"] is null)
@@ -230,7 +231,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             );
     }
 
-    /// <summary>Two new people with certificates.</summary>
+    /// <summary>Two new people with certificates, which are too young for a post training to be due.</summary>
     public static async Task<string[]> Officers(RegistryDb db)
     {
         string[] pair = [NewId.Make(), NewId.Make()];
@@ -255,7 +256,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
                     Number = id,
                     Issuer = "演示省司法厅",
                     Area = "611000",
-                    ValidFrom = new(2020, 1, 1),
+                    ValidFrom = db.Today.AddYears(-1),
                     ValidTo = new(2099, 1, 1),
                 }
             );

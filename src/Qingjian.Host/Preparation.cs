@@ -5,6 +5,7 @@ using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Search;
 
 namespace Qingjian.Host;
 
@@ -40,6 +41,7 @@ internal sealed class Preparation(IServiceProvider services) : IStartsEarly
             async () =>
             {
                 await services.CatchUpLives(stop);
+                await services.CatchUpSearch(stop);
                 await services.RecountWaitingDeadlines(stop);
             },
             stop

@@ -15,6 +15,9 @@ internal sealed class PastMatters(Copies copies, int count)
         var firms = await copies.Run("INSERT INTO firm SELECT row_number() OVER (ORDER BY id) - 1, id, division, name FROM registry_enterprise");
         var name = await copies.Value($"SELECT e.name FROM matters_case c JOIN registry_enterprise e ON e.id = c.enterprise_id WHERE c.id = '{seed.OpenCase}'");
 
+        // The demo has a year of complaints. The last one was sown to be copied.
+        var complaint = await copies.Value("SELECT id FROM matters_complaint ORDER BY received_at DESC LIMIT 1");
+
         await Case(seed.ClosedCase, Between(count, count / 20 + 1));
         await Case(seed.OpenCase, Between(count / 20, 1));
         foreach (var (series, old) in new[] { (Between(count, count / 100 + 1), true), (Between(count / 100, 1), false) })
@@ -23,12 +26,12 @@ internal sealed class PastMatters(Copies copies, int count)
             await copies.Rows("matters_inspection", $"task_id = '{seed.Visit}'", series, old ? [("state", "'Sealed'")] : []);
             await copies.Rows(
                 "matters_complaint",
-                "number NOT LIKE '%-%'",
+                $"id = '{complaint}'",
                 series,
                 [("code", "one.code || n.i"), .. old ? [("state", "'Replied'"), ("due_at", "NULL")] : Array.Empty<(string, string)>()]
             );
             await Traces(
-                $"'{seed.Visit}', '{await Id("matters_inspection", $"task_id = '{seed.Visit}'")}', '{await Id("matters_complaint", "number NOT LIKE '%-%'")}'",
+                $"'{seed.Visit}', '{await Id("matters_inspection", $"task_id = '{seed.Visit}'")}', '{complaint}'",
                 series,
                 old
             );

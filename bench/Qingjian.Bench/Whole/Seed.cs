@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.OfficialSeals;
 using Qingjian.Registry;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Simulator.People;
@@ -80,6 +81,11 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
         var enterpriseId = await registry.Enterprises.Select(each => each.Id).FirstAsync();
         var id = $"{(await Read(await lead.PostAsJsonAsync("/api/tasks", new { enterpriseId, element = "air", matter = "日常检查" })))["id"]}";
         await Take(lead, $"/api/tasks/{id}", "dispatch", new { lead = pair[0], second = pair[1] });
+        // The head is asked for his signature in the background.
+        string? asked;
+        while ((asked = await registry.Set<Countersignature>().Where(each => each.OwnerId == id).Select(each => each.Id).FirstOrDefaultAsync()) is null)
+            await Task.Delay(200);
+        await Take(lead, $"/api/countersignatures/{asked}", "take-back", new { reason = "已在纸上签批" });
         await Take(officer, $"/api/tasks/{id}", "accept", new { });
         await Take(
             officer,

@@ -8,7 +8,7 @@ internal sealed class CarryHouseTables(ICarrier carrier, SqliteConnection source
 {
     private const int Slices = 4096;
 
-    // The new database has run migrations of its own, and its programs report for themselves.
+    // The new database has run migrations of its own, its programs report for themselves, and it makes its own index of the searched words.
     private static readonly string[] LeftBehind = ["platform_migration", "platform_program", "platform_beat"];
 
     public static void Run(ICarrier carrier, HouseStore house)
@@ -23,7 +23,10 @@ internal sealed class CarryHouseTables(ICarrier carrier, SqliteConnection source
     // of tables, not even for a circle. All of it is one transaction.
     private void Carry()
     {
-        var tables = Texts(source, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*' ORDER BY name")
+        var tables = Texts(
+                source,
+                "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'platform_search_pairs*' ORDER BY name"
+            )
             .Except(LeftBehind)
             .ToList();
         var keys = Ask(

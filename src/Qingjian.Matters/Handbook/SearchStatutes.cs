@@ -43,8 +43,8 @@ internal static partial class SearchStatutes
     [GeneratedRegex($"(?:第(?<number>{Numeral})|(?<number>[0-9]{{1,4}}))条(?!例)(?:之{Numeral})?(?:、?第?[(]?{Numeral}[)]?[款项])*")]
     private static partial Regex Cited { get; }
 
-    // 法典1130
-    [GeneratedRegex("(?<=法典|法|条例|办法) ?第?([0-9]{1,4})$")]
+    // 法典1130, or the number alone.
+    [GeneratedRegex("(?<=^|法典|法|条例|办法) ?第?([0-9]{1,4})$")]
     private static partial Regex Bare { get; }
 
     [GeneratedRegex("[\u3400-\u9fff]+|[a-z]+|[0-9]+(?:[.][0-9]+)?")]

@@ -23,7 +23,7 @@ internal enum PastKind
 /// <summary>历史导入: the row of a table from which a case, task, complaint or problem was made. The thing itself lies among its like, where every reader
 /// finds it; this row knows it again in the next table, and lets it be corrected or taken back.</summary>
 [SearchIndex(nameof(Number), nameof(PaperNumbers), nameof(Name))]
-internal sealed class BroughtIn : IScoped, IVersioned
+internal sealed class BroughtIn : ISearched, IVersioned
 {
     /// <summary>That of the thing.</summary>
     [UnderSeal]

@@ -9,6 +9,7 @@ internal static class PastModule
     public static IServiceCollection AddPast(this IServiceCollection services) =>
         services
             .AddRows(Map)
+            .AddSingleton(new SearchedTable(typeof(BroughtIn), "at", scope => scope.GetRequiredService<MattersDb>()))
             .AddScoped<PastOffice>()
             .AddScoped<PastReader>()
             .AddScoped<PastNumbers>()

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Search;
 
-/// <summary>Enterprises by half a name, pinyin initials, credit code or permit number; loggers by MN; outlets by name.</summary>
+/// <summary>Enterprises by half a name, pinyin initials, credit code, permit or telephone number; loggers by MN; outlets by name.</summary>
 internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISourceSearch
 {
     public int Order => 10;
@@ -15,26 +15,20 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
         if (!db.Caller.May(Duty.ReadSources))
             return [];
         var lower = text.ToLowerInvariant();
-        var (pattern, typed) = (Listing.Contains(lower), Listing.ContainsAsTyped(lower));
-        var begins = pattern[1..];
-        // What begins with the text comes first; a search line begins with the name.
-        var enterprises = await db
-            .Enterprises.AsNoTracking()
-            .BySearchIndex(lower)
-            .Where(e =>
-                e.MergedInto == null && (EF.Functions.Like(e.SearchText, pattern, "\\") || (typed != pattern && EF.Functions.Like(e.SearchText, typed, "\\")))
-            )
-            .OrderByDescending(e => EF.Functions.Like(e.SearchText, begins, "\\"))
-            .ThenBy(e => e.Name)
-            .Take(most)
-            .Select(e => new
-            {
-                e.Id,
-                e.Name,
-                Code = e.CreditCode ?? (e.CreditCodeUnknown ? "代码未登记" : "无代码"),
-                e.Division,
-            })
-            .ToListAsync(stop);
+        var enterprises = await Enterprises(lower, most, stop);
+        // 山阳水泥 for 山阳县同济水泥有限公司.
+        if (enterprises.Count == 0 && lower.Length is >= 4 and <= 12 && lower.All(sign => sign is >= '\u3400' and <= '\u9fff'))
+            enterprises = await Enterprises($"{lower[..2]} {lower[2..^2]} {lower[^2..]}", most, stop);
+        if (
+            enterprises.Count == 0
+            && Typed.Narrow(text).Replace("-", "", StringComparison.Ordinal) is { Length: >= 7 and <= 12 } digits
+            && digits.All(char.IsAsciiDigit)
+        )
+            enterprises = await Named(
+                db.Enterprises.Where(e => e.MergedInto == null && e.ContactPhone.Replace("-", "").EndsWith(digits)).OrderBy(e => e.Name),
+                most,
+                stop
+            );
         var hits = enterprises.Select(e => new SearchHit("企业", e.Id, e.Name, $"{divisions.NameOf(e.Division)} {e.Code}", $"/sources/{e.Id}")).ToList();
         if (text.Length < 3)
             return hits;
@@ -81,4 +75,22 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
         hits.AddRange(outlets.Select(o => new SearchHit("排放口", o.Id, $"{o.Code} {o.Name}", o.Enterprise, $"/sources/{o.EnterpriseId}")));
         return hits;
     }
+
+    private sealed record Firm(string Id, string Name, string Code, string Division);
+
+    // What begins with the text comes first; a search line begins with the name.
+    private Task<List<Firm>> Enterprises(string lower, int most, CancellationToken stop)
+    {
+        var (pattern, typed) = (Listing.Contains(lower), Listing.ContainsAsTyped(lower));
+        var begins = pattern[1..];
+        var found = db
+            .Enterprises.BySearchIndex(lower)
+            .Where(e =>
+                e.MergedInto == null && (EF.Functions.Like(e.SearchText, pattern, "\\") || (typed != pattern && EF.Functions.Like(e.SearchText, typed, "\\")))
+            );
+        return Named(found.OrderByDescending(e => EF.Functions.Like(e.SearchText, begins, "\\")).ThenBy(e => e.Name), most, stop);
+    }
+
+    private static Task<List<Firm>> Named(IQueryable<Sources.Enterprise> found, int most, CancellationToken stop) =>
+        found.Take(most).Select(e => new Firm(e.Id, e.Name, e.CreditCode ?? (e.CreditCodeUnknown ? "代码未登记" : "无代码"), e.Division)).ToListAsync(stop);
 }

@@ -139,7 +139,7 @@ internal sealed class StoredRows
                 await Ask(
                     connection,
                     connection is SqliteConnection
-                        ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
+                        ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name NOT LIKE 'platform_search_pairs%'"
                         : "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
                 )
             ).Rows.Select(row => row[0]!),

@@ -70,12 +70,14 @@ public static class ListFilters
     /// the place of that condition.</summary>
     public static IQueryable<T> BySearchIndex<T>(this IQueryable<T> rows, string text)
     {
-        var readings = SearchedText.Readings(text).ConvertAll(reading => reading.Split((char[]?)null).SelectMany(Parts));
+        var readings = SearchedText.Readings(text);
         // Whichever reading a row fits, it has the pairs that all of them share.
-        return rows.WithPairsOf(readings is [var only] ? only : readings.Select(words => words.SelectMany(Pairs)).Aggregate(Enumerable.Intersect));
-
-        static IEnumerable<string> Pairs(string word) => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}");
+        return rows.WithPairsOf(readings.Select(PairsOf).Aggregate(Enumerable.Intersect));
     }
+
+    /// <summary>The pairs of neighbouring characters that whatever holds a text has too. None reaches over a blank or a bracket.</summary>
+    internal static IEnumerable<string> PairsOf(string text) =>
+        text.Split((char[]?)null).SelectMany(Parts).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
 
     /// <summary>Rows of a division and of all divisions below it.</summary>
     public static IQueryable<T> In<T>(this IQueryable<T> rows, string? division)

@@ -1,8 +1,8 @@
 using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore.Query;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lists;
 
@@ -23,7 +23,12 @@ public sealed partial class Register<T, TRow>
         return new(
             typeof(T),
             HasOtherNumbers,
-            sought => Search(word => Rows(new(new(word), filter, sought.Services, sought.Stop)), sought),
+            // A list without searched fields would let every row through.
+            async (ids, word, services, stop) =>
+                (word is null || FiltersItself || (searched ??= Searched).Length > 0) && await Rows(new(new(word), filter, services, stop)) is { } rows
+                    ? await rows.WithoutSearchIndex().Where(IdField.Is(id => ids.Contains(id))).Select(IdField).ToListAsync(stop)
+                    : [],
+            Searched,
             async (ids, services, stop) =>
             {
                 var call = new ListCall(new(), filter, services, stop);
@@ -32,35 +37,6 @@ public sealed partial class Register<T, TRow>
         );
 
         async Task<IQueryable<T>?> Rows(ListCall call) => (await Find(from, tabs, call)).Found is IQueryable<T> rows ? Narrowed(rows, call.Query) : null;
-    }
-
-    private async Task<FoundIds> Search(Func<string?, Task<IQueryable<T>?>> saying, Sought sought)
-    {
-        if (await saying(null) is not { } rows)
-            return new([], [], 0);
-        // A list without searched fields would let every row through.
-        var searches = FiltersItself || (searched ??= Searched).Length > 0;
-        var words = new List<ListSearch<T>.Word>();
-        foreach (var word in sought.Words)
-            words.Add(new(searches ? await saying(word) : null, sought.Named?.Invoke(word)));
-        var query = new ListQuery();
-        var known = OrdersOf(query);
-        var search = new ListSearch<T>(rows, words, some => known.Count > 0 ? some.Sorted(query, known) : some.OrderByDescending(IdField), sought);
-        return await search.Find(Numbers.Count > 0 && sought.Ending is { } end ? EndsIn(end) : null);
-    }
-
-    private Expression<Func<T, bool>> EndsIn(string end)
-    {
-        var (bare, written) = ($"%{Listing.Pattern(end)}", $"%{Listing.Pattern(end)}号");
-#pragma warning disable CA1304, CA1311, CA1862 // The database does it, and knows no cultures.
-        var each = Numbers.Select(number =>
-            number.Is(value => EF.Functions.Like(value!.ToLower(), bare, "\\") || EF.Functions.Like(value!.ToLower(), written, "\\"))
-        );
-#pragma warning restore CA1304, CA1311, CA1862
-        return Expression.Lambda<Func<T, bool>>(
-            each.Select(one => ReplacingExpressionVisitor.Replace(one.Parameters[0], Thing, one.Body)).Aggregate(Expression.OrElse),
-            Thing
-        );
     }
 
     private async Task<IReadOnlyList<DescribedRow>> Describe(IQueryable<T> rows, IReadOnlyList<string> ids, ListCall call, IServiceProvider services)

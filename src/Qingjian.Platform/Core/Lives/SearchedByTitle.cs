@@ -8,7 +8,7 @@ internal static class SearchedByTitle
     public static Searchable Of<T>()
         where T : class, ILiving =>
         new(() =>
-            new(typeof(T), OtherNumbers: false, Find<T>, async (ids, services, stop) =>
+            new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, stop) =>
                 await All<T>(services)
                     .Where(thing => ids.Contains(thing.Id))
                     .Select(thing => new DescribedRow(thing.Id, Array.Empty<string>(), Array.Empty<ListedFact>()))
@@ -19,13 +19,7 @@ internal static class SearchedByTitle
     private static IQueryable<T> All<T>(IServiceProvider services)
         where T : class, ILiving => services.GetRequiredService<Desk<T>>().All;
 
-    private static async Task<FoundIds> Find<T>(Sought sought)
-        where T : class, ILiving
-    {
-        if (sought.Named is not { } named)
-            return new([], [], 0);
-        var rows = sought.Words.Select(named).Aggregate(All<T>(sought.Services), (some, fitting) => some.Where(thing => fitting.Contains(thing.Id)));
-        var ids = await rows.OrderByDescending(thing => thing.Id).Select(thing => thing.Id).Take(sought.Most).ToListAsync(sought.Stop);
-        return new(ids, [], ids.Count < sought.Most ? ids.Count : await rows.CountAsync(sought.Stop));
-    }
+    private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken stop)
+        where T : class, ILiving =>
+        word is null ? await All<T>(services).Where(thing => ids.Contains(thing.Id)).Select(thing => thing.Id).ToListAsync(stop) : [];
 }

@@ -89,7 +89,6 @@ public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = 
 }
 
 /// <summary>One turn as it lies in the house, found by whoever opens his inbox. The row of <see cref="InboxBox.Done"/> stands for the thing itself.</summary>
-[SearchIndex(nameof(Title), nameof(Matter), nameof(FromWhom), nameof(Tag), nameof(Kind))]
 internal sealed class TurnRow : ITellsOfTask
 {
     public required string ObjectType { get; init; }
@@ -129,6 +128,9 @@ internal sealed class TurnRow : ITellsOfTask
     public DateTimeOffset? ShowsUntil { get; set; }
 
     public string? TaskTold() => ObjectType == "task" ? ObjectId : null;
+
+    /// <summary>What it is about, and then where it came from.</summary>
+    public string?[] Texts() => [Title, Matter, FromWhom, Tag, Kind];
 
     public static IEnumerable<TurnRow> Of(ILiving thing, DateTimeOffset now)
     {

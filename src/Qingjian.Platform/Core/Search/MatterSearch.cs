@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lists;
@@ -8,9 +7,10 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Search;
 
-/// <summary>Finds matters of every kind by asking their lists, so that nobody finds what his lists would not show him.</summary>
+/// <summary>Finds matters of every kind in the search index, and asks their lists about them, so that nobody finds what his lists would not show him.</summary>
 internal sealed class MatterSearch(
     PlatformDb db,
+    Candidates index,
     SearchedKinds kinds,
     IEnumerable<IRelatedMatters> relations,
     IEnterpriseNames names,
@@ -20,15 +20,8 @@ internal sealed class MatterSearch(
     private const int MostWords = 4,
         LongestText = 60,
         MostRelated = 20,
-        MostSources = 3;
-
-    // Leaps from one type to the next in the primary key. DISTINCT would read all of it.
-    private const string UsedTypes = """
-        WITH RECURSIVE used(name) AS (
-          SELECT min(object_type) FROM platform_turn
-          UNION ALL SELECT (SELECT min(object_type) FROM platform_turn WHERE object_type > used.name) FROM used WHERE name IS NOT NULL)
-        SELECT name AS "Value" FROM used WHERE name IS NOT NULL
-        """;
+        MostSources = 3,
+        MostCounted = 200;
 
     // The titles of the inbox, and what the bureau does next, are for its own people.
     private bool Official => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
@@ -40,57 +33,90 @@ internal sealed class MatterSearch(
         string[] words = [.. text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Distinct().Take(MostWords)];
         if (words.Sum(word => word.Length) < 2)
             return new([], 0, [], [], []);
-        var asked = new Sought(words, null, most, services, stop);
-        // Most bureaus use a third of the kinds.
-        var used = await db.Database.SqlQueryRaw<string>(UsedTypes).ToHashSetAsync(stop);
-        var found = new List<(SearchedKind Kind, FoundIds Ids)>();
-        foreach (var kind in kinds.For(db.Caller).Where(kind => kind.Life is null || used.Contains(kind.Life.Type)))
-            if (await kind.List.Find(asked with { Named = Named(kind, words.Length > 1) }) is { Total: > 0 } ids)
-                found.Add((kind, ids));
+        var ending = words is [var one] && one.Any(char.IsDigit) ? SearchedText.Ending(one) : null;
+        var readable = kinds.For(db.Caller).ToDictionary(kind => kind.List.Thing.Name);
+        var (candidates, cut) = await CandidatesFor(words, ending, [.. readable.Keys, nameof(Paper)], stop);
+        var byKind = candidates.ToLookup(each => each.Thing, each => each.Id);
+        var turns = await Turns([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], stop);
+        var found = new HashSet<string>();
+        foreach (var some in byKind.Where(some => readable.ContainsKey(some.Key)))
+            found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, turns, stop));
 
-        var byNumber = found.SelectMany(each => each.Ids.ByNumber).ToHashSet();
-        var turns = await Turns([.. found.SelectMany(each => each.Ids.Ids).Union(byNumber)], stop);
-        var first = turns
-            .OrderByDescending(rows => byNumber.Contains(rows.Key))
+        var fit = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => Fit(same.SelectMany(each => each.Words.Split('\n')), ending));
+        var things = turns.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
+        var first = things
+            .OrderByDescending(rows => fit[rows.Key])
             .ThenByDescending(rows => rows.Any(row => row.Box == InboxBox.Todo))
-            .ThenByDescending(rows => rows.Max(row => row.Since))
+            .ThenByDescending(rows => rows.FirstOrDefault(row => row.Ordinal == 0)?.Since)
+            .ThenBy(rows => rows.Key, StringComparer.Ordinal)
             .Take(most);
-        var matters = (await Hits(first, stop)).ConvertAll(hit => hit with { ByNumber = byNumber.Contains(hit.Id) });
-
-        var numbered = asked.Ending is null && words.Length == 1 ? [] : await PapersByNumber(asked);
+        var papers = await Papers([.. byKind[nameof(Paper)]], stop);
+        var numbered = byKind.Where(some => readable.GetValueOrDefault(some.Key)?.List.OtherNumbers == true).SelectMany(some => some).ToHashSet();
         List<MatterHit> hits =
         [
-            .. matters
-                .Concat(numbered.Select(paper => paper with { ByNumber = Fit(paper, asked.Ending) > 0 }))
-                .OrderByDescending(hit => hit.ByNumber ? 1 + Fit(hit, asked.Ending) : 0)
-                .Take(most),
+            .. (await Hits(first, stop))
+                .Concat(papers)
+                .Select(hit => (Hit: hit, Fit: numbered.Contains(hit.Id) ? fit[hit.Id] : Fit(hit.Numbers, ending)))
+                .OrderByDescending(each => each.Fit)
+                .Take(most)
+                .Select(each => each.Hit with { ByNumber = each.Fit > 0 }),
         ];
-
-        var own = found.FindAll(each => each.Kind.Life is not null);
-        var total = own.Sum(each => each.Ids.Total) + numbered.Count;
-        var related = await Related(hits, asked.Ending, stop);
+        var counted = things.CountBy(rows => readable.Values.First(kind => kind.Life?.Type == rows.First().ObjectType).Life!.Word);
+        var (total, related) = (things.Count + papers.Count, await Related(hits, ending, stop));
         return new(
             hits,
-            hits.Count < most ? hits.Count : Math.Max(total, hits.Count),
+            hits.Count < most ? hits.Count : total,
             related,
-            [.. own.OrderByDescending(each => each.Ids.Total).Select(each => new KindFound(each.Kind.Life!.Word, each.Ids.Total))],
+            [.. counted.OrderByDescending(each => each.Value).Select(each => new KindFound(each.Key, each.Value))],
             await Sources(hits.UnionBy(related, hit => hit.Id), stop)
         )
         {
-            More = own.Exists(each => each.Ids.More),
+            // That there are more is said only where he sees most of them.
+            More = cut && total >= MostCounted / 2,
         };
     }
 
-    private async Task<List<MatterHit>> PapersByNumber(Sought asked)
+    private async Task<(List<Candidate> All, bool Cut)> CandidatesFor(string[] words, string? ending, List<string> things, CancellationToken stop)
     {
-        if (!db.Caller.May(ReadPaper.Reads))
-            return [];
-        var papers = asked.Words.Aggregate(NumberedPapers(), (rows, word) => rows.Saying(new(word), paper => paper.Number));
-        // A case has about ten papers.
-        var many = asked.Top * 5;
-        var common = db.Database.IsNpgsql() && await papers.Take(many).CountAsync(asked.Stop) == many;
-        return await PaperHits(common ? papers.WithoutSearchIndex() : papers, asked.Most, asked.Stop);
+        var all = await index.Having(things, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), MostCounted, stop);
+        var cut = all.Count == MostCounted;
+        // The thing whose number ends so may be older than all of these.
+        if (cut && ending is not null)
+            all.AddRange(
+                await index.Having(
+                    things,
+                    [
+                        [$"{ending}\n", $"{ending}号\n"],
+                    ],
+                    MostCounted,
+                    stop
+                )
+            );
+        foreach (var word in words)
+            all.AddRange(await index.OfRenamed(things.FindAll(thing => thing != nameof(Paper)), word, MostCounted, stop));
+        return ([.. all.Distinct()], cut);
     }
+
+    // Each word stands in a field that the list searches, or in the title. 12345 扬尘 asks for where a matter came from too; one word alone would so find
+    // every matter of a kind.
+    private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> turns, CancellationToken stop)
+    {
+        var asked = false;
+        foreach (var word in words)
+        {
+            var titled = ids.FindAll(id =>
+                Official
+                && kind.Life is not null
+                && turns[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Says(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
+            );
+            asked |= titled.Count == 0;
+            ids = titled.Count == ids.Count ? ids : [.. titled, .. await kind.List.Among([.. ids.Except(titled)], word, services, stop)];
+        }
+        return asked ? ids : await kind.List.Among(ids, null, services, stop);
+    }
+
+    private async Task<List<MatterHit>> Papers(List<string> ids, CancellationToken stop) =>
+        ids.Count == 0 ? [] : await PaperHits(NumberedPapers().Where(paper => ids.Contains(paper.Id)), ids.Count, stop);
 
     private async Task<List<ConcernedSource>> Sources(IEnumerable<MatterHit> hits, CancellationToken stop)
     {
@@ -102,38 +128,10 @@ internal sealed class MatterSearch(
         return sources;
     }
 
-    // 12345 扬尘 asks for where a matter came from too. One word alone would so find every matter of a kind.
-    private Func<string, IQueryable<string>>? Named(SearchedKind kind, bool several)
-    {
-        if (kind.Life is not { Type: var type } life || !Official)
-            return null;
-        var rows = life.Db(services).Set<TurnRow>().Where(row => row.ObjectType == type && row.Ordinal == 0).Where(row => SearchIndex.Is(row.ObjectType, type));
-        // Else the matches of other counties would make a few of his own look like many.
-        if (!life.Thing.IsAssignableTo(typeof(IOfHouse)))
-            rows = InReach(rows, life);
-        Expression<Func<TurnRow, string?>>[] about = [row => row.Title, row => row.Matter],
-            origin = [row => row.FromWhom, row => row.Tag, row => row.Kind];
-        return word => rows.Saying(new(word), several ? [.. about, .. origin] : about).Select(row => row.ObjectId);
-    }
-
-    // Beyond his area he sees only things to which he is invited.
-    private IQueryable<TurnRow> InReach(IQueryable<TurnRow> rows, LifeStore life)
-    {
-        var area = db.Caller.Division;
-        if (!life.Thing.IsAssignableTo(typeof(IShared)))
-            return rows.Where(row => row.Division.StartsWith(area));
-        var ask = ((Delegate)WithGuests<IShared>).Method.GetGenericMethodDefinition().MakeGenericMethod(life.Thing);
-        var shared = (IQueryable<string>)ask.Invoke(null, [life.Db(services)])!;
-        return rows.Where(row => row.Division.StartsWith(area) || shared.Contains(row.ObjectId));
-    }
-
-    private static IQueryable<string> WithGuests<T>(DbContext db)
-        where T : class, IShared => db.Set<T>().Where(thing => thing.Guests != "").Select(thing => EF.Property<string>(thing, nameof(ILiving.Id)));
-
     // 2: one of its numbers ends in just this number, 1: in these digits, as 1412 in 412.
-    private static int Fit(MatterHit hit, string? end) =>
-        hit
-            .Numbers.Select(number => Plain(number).TrimEnd('号'))
+    private static int Fit(IEnumerable<string> numbers, string? end) =>
+        numbers
+            .Select(number => Plain(number).TrimEnd('号'))
             .Select(number =>
                 end is null || !number.EndsWith(Plain(end), StringComparison.OrdinalIgnoreCase) ? 0
                 : number.Length > end.Length && char.IsAsciiDigit(number[^(end.Length + 1)]) ? 1
@@ -147,7 +145,7 @@ internal sealed class MatterSearch(
     // Only where the number leaves no doubt which matter is meant.
     private async Task<List<MatterHit>> Related(List<MatterHit> hits, string? end, CancellationToken stop)
     {
-        var meant = hits.FindAll(hit => hit.ByNumber && Fit(hit, end) == Fit(hits[0], end));
+        var meant = hits.FindAll(hit => hit.ByNumber && Fit(hit.Numbers, end) == Fit(hits[0].Numbers, end));
         if (!Official || meant.Count == 0)
             return [];
         var start = meant[0].OwnerId ?? meant[0].Id;

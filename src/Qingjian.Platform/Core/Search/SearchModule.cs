@@ -2,6 +2,8 @@ using System.Text.Json.Serialization;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lists;
+using Qingjian.Platform.Papers;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Search;
 
@@ -72,14 +74,22 @@ internal sealed record MatterHit(
 }
 
 /// <summary>The one search over matters.</summary>
-internal static class SearchModule
+public static class SearchModule
 {
     private const int Usual = 12,
         Most = 100;
 
-    public static IServiceCollection AddMatterSearch(this IServiceCollection services) => services.AddSingleton<SearchedKinds>().AddScoped<MatterSearch>();
+    /// <summary>Enters stored things into the search index. At the first start of a build, once their turns are written.</summary>
+    public static Task CatchUpSearch(this IServiceProvider services, CancellationToken stop) => FillSearchIndex.Run(services, stop);
 
-    public static void MapMatterSearch(this IEndpointRouteBuilder app) =>
+    internal static IServiceCollection AddMatterSearch(this IServiceCollection services) =>
+        services
+            .AddSingleton(new SearchedTable(typeof(Paper), "issued_at", scope => scope.GetRequiredService<PlatformDb>()))
+            .AddSingleton<SearchedKinds>()
+            .AddScoped<Candidates>()
+            .AddScoped<MatterSearch>();
+
+    internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/search/matters", (string? q, int? most, MatterSearch search, CancellationToken stop) =>
                 search.Find(q, Math.Clamp(most ?? Usual, 1, Most), stop)
             )

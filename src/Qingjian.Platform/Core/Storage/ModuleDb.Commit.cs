@@ -126,6 +126,7 @@ public abstract partial class ModuleDb
         lines.AddRange(await CaseSeal.Spread(this, acts, stop));
         var turns = await LifeLines.Turns(this, living, now, stop);
         lines.AddRange(turns);
+        lines.AddRange(await SearchRow.Of(this, changed, turns, stop));
         (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
         await Append(lines, stop);
     }
@@ -136,6 +137,9 @@ public abstract partial class ModuleDb
     /// <summary>Writes whose turn it is for things stored before turns were kept; no act, so no record.</summary>
     internal async Task WriteTurns(IReadOnlyList<ILiving> things, CancellationToken stop) =>
         await Append([.. await LifeLines.Turns(this, things, Now, stop)], stop);
+
+    /// <summary>The same for their rows of the search index.</summary>
+    internal Task WriteSearchRows(List<object> rows, CancellationToken stop) => Append(rows, stop);
 
     private EvidenceRow EntryOf(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
     {

@@ -64,6 +64,7 @@ internal static class PlatformTables
             row.Property(r => r.Position).ValueGeneratedOnAdd();
             row.Property(r => r.Rows).AsJson();
         });
+        model.Entity<SearchRow>().ToTable("platform_search").HasKey(row => row.Position);
         model.Entity<FormerRow>().ToTable("platform_former");
         model.Entity<Submissions.Receipt>().ToTable("platform_receipt");
         model.Entity<Submission>(row =>

@@ -42,9 +42,6 @@ internal static class SearchIndex
     /// index is quicker.</summary>
     public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) => rows.Provider.CreateQuery<T>(new Remover().Visit(rows.Expression));
 
-    /// <summary>For an index whose second column is <c>ARRAY[field]</c>. It must be the whole condition of a <c>Where</c>.</summary>
-    public static bool Is(string field, string value) => throw OnlyInQueries();
-
     public static void Map(ModelBuilder model, bool postgres)
     {
         // A mapped method has a fixed number of arguments, so nested calls add one field each to the one call in SQL.
@@ -53,10 +50,9 @@ internal static class SearchIndex
             .HasTranslation(given =>
                 Function("search_pairs", [.. (given[0] as SqlFunctionExpression)?.Arguments ?? [], given[1]], typeof(string), given[0].TypeMapping)
             );
-        foreach (var (method, name) in new (Delegate, string)[] { (Holds, "search_holds"), (Is, "search_is") })
-            model
-                .HasDbFunction(method.Method)
-                .HasTranslation(given => postgres ? Function(name, given, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default));
+        model
+            .HasDbFunction(((Delegate)Holds).Method)
+            .HasTranslation(given => postgres ? Function("search_holds", given, typeof(bool), null) : new SqlConstantExpression(true, BoolTypeMapping.Default));
     }
 
     private static SqlFunctionExpression Function(string name, IReadOnlyList<SqlExpression> arguments, Type type, RelationalTypeMapping? mapping) =>

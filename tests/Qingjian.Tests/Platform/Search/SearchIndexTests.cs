@@ -6,7 +6,6 @@ using Qingjian.Matters;
 using Qingjian.Matters.Complaints;
 using Qingjian.Monitoring;
 using Qingjian.Platform.Edge;
-using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Credit;
@@ -20,14 +19,6 @@ namespace Qingjian.Tests.Platform.Search;
 [Trait("run", "quick")]
 public sealed class SearchIndexTests(PostgresHost host) : IClassFixture<PostgresHost>
 {
-    // In an empty table any index that has the ordinal looks as good. The transaction is never committed.
-    private const string DropOtherIndexes = """
-        DO $$ BEGIN
-          ALTER TABLE platform_turn DROP CONSTRAINT platform_turn_pkey;
-          EXECUTE (SELECT 'DROP INDEX ' || string_agg(indexname, ',') FROM pg_indexes WHERE tablename = 'platform_turn' AND indexname !~ '_pairs');
-        END $$
-        """;
-
     [Fact]
     public async Task Each_declared_search_index_is_used()
     {
@@ -75,9 +66,7 @@ public sealed class SearchIndexTests(PostgresHost host) : IClassFixture<Postgres
         var rows = db.Set<T>().IgnoreQueryFilters().BySearchIndex("扬尘");
         await using var session = await db.Database.BeginTransactionAsync();
         await db.Database.ExecuteSqlAsync($"SET LOCAL enable_seqscan = off");
-        if (typeof(T) == typeof(TurnRow))
-            await db.Database.ExecuteSqlRawAsync(DropOtherIndexes);
-        await using var command = rows is IQueryable<TurnRow> turns ? turns.Where(row => row.Ordinal == 0).CreateDbCommand() : rows.CreateDbCommand();
+        await using var command = rows.CreateDbCommand();
         command.CommandText = $"EXPLAIN {command.CommandText}";
         await using var steps = await command.ExecuteReaderAsync();
         var plan = new List<string>();

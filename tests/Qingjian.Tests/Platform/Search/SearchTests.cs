@@ -1,12 +1,15 @@
+using System.Linq.Expressions;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Lists;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Search;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
+using Qingjian.Tests.Registry;
+using Qingjian.Tests.Registry.Imports;
 using Shouldly;
 using Xunit;
 
@@ -90,64 +93,84 @@ public abstract class SearchTests(HostFixture host)
     }
 
     [Fact]
-    public async Task A_common_word_finds_the_same_first_matters_without_counting_them_all()
+    public async Task A_common_word_finds_the_newest_matters_and_the_one_whose_number_ends_in_it()
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         using var lead = await (await MattersScene.Set(host)).Lead();
-        // One of the two words is missing from the top of the list.
-        for (var at = 0; at < 10; at++)
+        var ids = new List<string>();
+        for (var at = 0; at < 203; at++)
         {
-            host.Clock.SetBeijing(2026, 11, 18, 10, at);
-            await Order(lead, at % 2 == 0 ? $"K{at}W88" : $"W88K{at}", at < 5 ? "猪场恶臭" : "鸡场恶臭");
+            host.Clock.SetBeijing(2026, 11, 18, 10 + (at / 60), at % 60);
+            ids.Add((await Order(lead, at == 0 ? "K0W88" : $"W88K{at}", "猪场恶臭")).Id());
         }
-        var kind = host.Services.GetRequiredService<SearchedKinds>().All.First(each => each.Path == "/api/complaints");
-        foreach (var (text, total) in new[] { ("猪场", 5), ("鸡场", 5), ("恶臭 鸡场", 5), ("w88", 10) })
-        {
-            var (counted, cut) = (await Ask(text, many: 100), await Ask(text, many: 4));
-            (counted.Total, counted.More, counted.Ids.Count, counted.ByNumber.Count).ShouldBe((total, false, 2, text == "w88" ? 2 : 0), text);
-            cut.Ids.ShouldBe(counted.Ids, text);
-            cut.ByNumber.ShouldBe(counted.ByNumber, text);
-            cut.More.ShouldBeTrue(text);
-            cut.Total.ShouldBeLessThan(total, text);
-        }
-
-        Task<FoundIds> Ask(string text, int many) =>
-            host.InScope(all => kind.List.Find(new Sought(text.Split(' '), _ => Named(all, kind, () => { }), 2, all, default) { Many = many, Top = many }));
+        var found = await Find(lead, "猪场");
+        (found.Each("hits", "id").First(), found.GetProperty("total").GetInt32(), found.GetProperty("more").GetBoolean()).ShouldBe((ids[^1], 200, true));
+        (await Find(lead, "w88")).Each("hits", "id").First().ShouldBe(ids[0]);
     }
 
     [Fact]
-    public async Task Every_kind_of_matter_is_searched_and_shown()
+    public async Task What_an_earlier_build_stored_is_entered_as_a_commit_would_have()
     {
-        var kinds = host.Services.GetRequiredService<SearchedKinds>().All;
-        var lives = host.Services.GetServices<LifeStore>().Select(life => life.Type);
-        var answered = await host.InScope(async all =>
-        {
-            var types = new List<string>();
-            foreach (var kind in kinds.DistinctBy(kind => kind.List.Thing))
-            {
-                // Each query is compiled anew, so the short run tries a third of the kinds.
-                if (kind.Life is { } skipped && !Host.Abuse.Campaign.Asks(kind.Path))
-                {
-                    types.Add(skipped.Type);
-                    continue;
-                }
-                // A list that cannot be searched does not ask for the word.
-                var asked = false;
-                var found = await kind.List.Find(new Sought(["没有这个词9"], _ => Named(all, kind, () => asked = true), 5, all, default));
-                found.Total.ShouldBe(0, kind.Path);
-                (await kind.List.Describe(["none"], all, default)).ShouldBeEmpty(kind.Path);
-                if (asked && kind.Life is { } life)
-                    types.Add(life.Type);
-            }
-            return types;
-        });
-        lives.Except(answered).ShouldBe(WithoutList, ignoreOrder: true);
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        var scene = await MattersScene.Set(host);
+        using var lead = await scene.Lead();
+        var id = (await Order(lead, "QT78", "旧版本存下的鸭棚")).Id();
+        await lead.Take($"/api/complaints/{id}", "accept", new { matter = "鸭粪直排", enterpriseId = scene.EnterpriseId }).Done();
+        var (house, written) = (host.Services.GetRequiredService<HouseStore>(), await Rows());
+        await house.Execute("DELETE FROM platform_search", default);
+        (await Find(lead, "鸭棚")).Each("hits", "id").ShouldBeEmpty();
+        await host.Services.CatchUpSearch(default);
+        await host.Services.CatchUpSearch(default);
+        (await Rows()).ShouldBe(written, ignoreOrder: true);
+        (await Find(lead, "鸭棚")).Each("hits", "id").ShouldContain(id);
+
+        Task<List<string>> Rows() =>
+            host
+                .Services.GetRequiredService<HouseStore>()
+                .Rows("SELECT thing || thing_id || area || words FROM platform_search", row => row.GetString(0), default);
     }
 
-    private static IQueryable<string> Named(IServiceProvider all, SearchedKind kind, Action asked)
+    [Fact]
+    public async Task A_source_is_found_by_its_telephone_and_by_a_name_with_a_word_left_out()
     {
-        asked();
-        return kind.Life?.Db(all).Set<TurnRow>().Where(row => row.Title == "没有这个词").Select(row => row.ObjectId)!;
+        await MattersScene.Set(host);
+        using var engineer = await host.Engineer();
+        await engineer.TakeIn(
+            await Lists.AsPage(
+                engineer,
+                "enterprises",
+                "企业名称,区划代码,地址,行业代码,无代码,联系电话\n山阳县同心水泥有限公司,611024,东路1号,3011,是,0914-8321777",
+                changes: true
+            )
+        );
+        foreach (var text in new[] { "山阳水泥", "山阳同心水泥", "0914-8321777", "8321777", "０９１４８３２１７７７" })
+            (await engineer.Read($"/api/search?q={Uri.EscapeDataString(text)}"))[0].Text("title").ShouldBe("山阳县同心水泥有限公司", text);
+    }
+
+    [Fact]
+    public async Task Every_kind_of_matter_is_asked_about_and_the_index_holds_what_its_list_searches()
+    {
+        var kinds = host.Services.GetRequiredService<SearchedKinds>().All;
+        host.Services.GetServices<LifeStore>().Except(kinds.Select(kind => kind.Life)).Select(life => life!.Type).ShouldBe(WithoutList, ignoreOrder: true);
+        var lacking = await host.InScope(async all =>
+        {
+            // Each query is compiled anew, so the short run tries a third of the kinds.
+            foreach (var kind in kinds.DistinctBy(kind => kind.List.Thing).Where(kind => Host.Abuse.Campaign.Asks(kind.Path)))
+            {
+                (await kind.List.Among(["none"], "没有这个词9", all, default)).ShouldBeEmpty(kind.Path);
+                (await kind.List.Describe(["none"], all, default)).ShouldBeEmpty(kind.Path);
+            }
+            var tables = all.GetServices<SearchedTable>().ToList();
+            return (
+                from kind in kinds.DistinctBy(kind => (kind.List.Thing, kind.Reads))
+                let db = (kind.Life?.Db ?? tables.Single(table => table.Thing == kind.List.Thing).Db)(all)
+                let held = SearchRow.FieldsOf(db.Model.FindEntityType(kind.List.Thing)!).Select(field => field.Name)
+                from field in kind.List.Fields
+                where field.Body is not MemberExpression { Expression: ParameterExpression } member || !held.Contains(member.Member.Name)
+                select $"{kind.Path} {field}"
+            ).ToList();
+        });
+        lacking.ShouldBeEmpty();
     }
 
     private static Task<JsonElement> Find(HttpClient who, string text) => who.Read($"/api/search/matters?q={Uri.EscapeDataString(text)}");

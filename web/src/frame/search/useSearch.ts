@@ -24,7 +24,7 @@ export function useSearch() {
     const take = (some: Answers) => { if (mine === turn) answers.value = { ...answers.value, ...some } }
     // A long number is that of an order or a hotline, and stands in no statute.
     const words = wordsOf(q).filter(word => !/\d{5}/.test(word)).join(' ')
-    const inLaw = session.may('readSettings') && /[\u3400-\u9fff]{2}|voc|cod|so2|nox/.test(words) && !/\d号$/.test(words)
+    const inLaw = session.may('readSettings') && /[\u3400-\u9fff]{2}|^[1-9]\d{1,3}$|voc|cod|so2|nox/.test(words) && !/\d号$/.test(words)
     const asked = await Promise.allSettled([
       get('/api/search', { q, matters: false, most: only.value ? most : undefined }).then(named => take({ named })),
       get('/api/search/matters', { q, most: only.value === '事项' ? most : undefined }).then(matters => take({ matters })),

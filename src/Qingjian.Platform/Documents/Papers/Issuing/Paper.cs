@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Papers;
 
 /// <summary>A paper as issued: content frozen, number fixed, digest in the evidence log. Never changed; a correction is a new paper.</summary>
 [SearchIndex(nameof(Number), nameof(Title))]
-public sealed class Paper : IShared, IVersioned, ITellsOfTask
+public sealed class Paper : IShared, ISearched, IVersioned, ITellsOfTask
 {
     string? ITellsOfTask.TaskTold() => OwnerType == "task" ? OwnerId : null;
 

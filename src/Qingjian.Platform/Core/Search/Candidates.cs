@@ -1,0 +1,88 @@
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Search;
+
+/// <summary>A row of the search index that has the words. Whether the caller may see it, or find it by them, its list says.</summary>
+internal sealed record Candidate(string Thing, string Id, string Words);
+
+/// <summary>Asks the one search index for the newest things of the caller's area that have some words.</summary>
+internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNames names)
+{
+    // PostgreSQL finds all matches before it sorts them, so a common word is first looked for in so many of the newest rows.
+    private const int Newest = 20_000;
+
+    /// <param name="things">Names of the classes that he may read.</param>
+    /// <param name="words">Each must stand somewhere, in one of its readings.</param>
+    /// <param name="most">How many are wanted.</param>
+    /// <param name="stop">Cancels.</param>
+    public async Task<List<Candidate>> Having(IReadOnlyList<string> things, IEnumerable<IReadOnlyList<string>> words, int most, CancellationToken stop)
+    {
+        var (values, asked) = (new List<object>(), words.ToList());
+        static string Pattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.Pattern))}%";
+        var likes = asked.Select(readings =>
+            $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {Value(values, Pattern(text))} ESCAPE '\'"))})"
+        );
+        var where = string.Join(" AND ", [.. likes, .. Reach(things, values)]);
+        // Whichever reading a row fits, it has the pairs that all of them share.
+        var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
+        if (pairs.Count == 0)
+            return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, stop);
+        if (house.Kind == StorageKind.Embedded)
+        {
+            var match = Value(values, string.Join(' ', pairs.Select(pair => Convert.ToHexString(Encoding.UTF8.GetBytes(pair)))));
+            return await Read(
+                $"platform_search_pairs({match}) p CROSS JOIN platform_search s WHERE s.position = p.rowid AND {where} ORDER BY p.rowid DESC",
+                most,
+                values,
+                stop
+            );
+        }
+        var border = $"(SELECT max(position) - {Newest} FROM platform_search)";
+        var found = await Read($"platform_search s WHERE s.position > {border} AND {where} ORDER BY s.position DESC", most, values, stop);
+        if (found.Count == most)
+            return found;
+        var indexed = $"SELECT * FROM platform_search WHERE search_holds(search_pairs(words), {Value(values, string.Join(' ', pairs))}) OFFSET 0";
+        // Where the first hits are at hand, the others are only counted, and their order does not matter.
+        var order = found.Count < most / 3 ? "ORDER BY s.position DESC" : "";
+        return [.. found, .. await Read($"({indexed}) s WHERE s.position <= {border} AND {where} {order}", most - found.Count, values, stop)];
+    }
+
+    /// <summary>The things of the enterprises that a word finds by a new name, which their older matters do not bear.</summary>
+    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> things, string word, int most, CancellationToken stop)
+    {
+        if (await names.RenamedTo(word, stop) is not { Count: > 0 } firms)
+            return [];
+        var values = new List<object>();
+        var where = string.Join(" AND ", [OfFirms(firms.Take(most), values), .. Reach(things, values)]);
+        return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, stop);
+    }
+
+    // Else the things of other counties and other firms would take the places of his own. Those of the bureaus above may be his to read.
+    private IEnumerable<string> Reach(IReadOnlyList<string> things, List<object> values)
+    {
+        var (area, me) = (db.Caller.Division, db.Caller);
+        var above = new[] { 2, 4, 6 }.Where(length => length < area.Length).Select(length => Value(values, area[..length].PadRight(6, '0')));
+        yield return $"(s.area LIKE {Value(values, $"{area}%")} OR s.area IN ({string.Join(", ", above.Prepend("''"))}))";
+        yield return $"s.thing IN ({string.Join(", ", things.Select(thing => $"'{thing}'"))})";
+        if (me.EnterpriseId is { } own)
+            yield return $"({OfFirms(me.Enterprises.Append(own), values)} OR NOT EXISTS (SELECT 1 FROM platform_turn t WHERE t.object_id = s.thing_id AND t.enterprise_id IS NOT NULL))";
+    }
+
+    private static string OfFirms(IEnumerable<string> ids, List<object> values) =>
+        $"s.thing_id IN (SELECT object_id FROM platform_turn WHERE enterprise_id IN ({string.Join(", ", ids.Select(id => Value(values, id)))}))";
+
+    private static string Value(List<object> values, string value)
+    {
+        values.Add(StoredText.Mended(value));
+        return $"@p{values.Count - 1}";
+    }
+
+    private Task<List<Candidate>> Read(string from, int most, List<object> values, CancellationToken stop) =>
+        house.Rows(
+            $"SELECT s.thing, s.thing_id, s.words FROM {from} LIMIT {most}",
+            row => new Candidate(row.GetString(0), row.GetString(1), row.GetString(2)),
+            stop,
+            [.. values]
+        );
+}

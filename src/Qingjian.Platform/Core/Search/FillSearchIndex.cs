@@ -1,0 +1,78 @@
+using Microsoft.EntityFrameworkCore.Metadata;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Search;
+
+/// <summary>Enters into the search index what an earlier build stored, the oldest first. It asks in plain SQL, because to translate a question for each
+/// kind of thing would take seconds.</summary>
+internal static class FillSearchIndex
+{
+    private const int AtOnce = 1_000;
+    private const string Titled = "JOIN platform_turn turn ON turn.object_id = thing.id AND turn.ordinal = 0";
+
+    private sealed record Table(IEntityType Type, string From, string At, bool HasTitle);
+
+    public static async Task Run(IServiceProvider services, CancellationToken stop)
+    {
+        await using var scope = services.AsHouse();
+        var (house, db) = (services.GetRequiredService<HouseStore>(), scope.ServiceProvider.GetRequiredService<PlatformDb>());
+        List<Table> tables =
+        [
+            .. services.GetServices<LifeStore>().Select(life => TableOf(life.Thing, life.Db, "turn.since", true)),
+            .. services.GetServices<SearchedTable>().Select(other => TableOf(other.Thing, other.Db, $"thing.{other.At}", false)),
+        ];
+        var lacking = new List<(Table Table, string Id, long At)>();
+        foreach (var table in tables)
+            lacking.AddRange(
+                await house.Rows(
+                    $"SELECT thing.id, {table.At} FROM {table.From} WHERE NOT EXISTS (SELECT 1 FROM platform_search s WHERE s.thing_id = thing.id AND s.thing = @p0)",
+                    row => (table, row.GetString(0), row.GetInt64(1)),
+                    stop,
+                    table.Type.ClrType.Name
+                )
+            );
+        foreach (var some in lacking.OrderBy(each => each.At).Chunk(AtOnce))
+        {
+            var read = new Dictionary<(Table, string), SearchRow>();
+            foreach (var same in some.GroupBy(each => each.Table, each => (object)each.Id))
+            foreach (var row in await Read(house, same.Key, [.. same], stop))
+                read[(same.Key, row.ThingId)] = row;
+            await db.WriteSearchRows([.. some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>()], stop);
+        }
+
+        Table TableOf(Type thing, Func<IServiceProvider, ModuleDb> context, string at, bool hasTitle)
+        {
+            var type = context(scope.ServiceProvider).Model.FindEntityType(thing)!;
+            return new(type, $"{type.GetTableName()} thing {(hasTitle ? Titled : "")}", at, hasTitle);
+        }
+    }
+
+    private static Task<List<SearchRow>> Read(HouseStore house, Table table, object[] ids, CancellationToken stop)
+    {
+        var thing = table.Type.ClrType;
+        string[] columns =
+        [
+            "thing.id",
+            Stored(nameof(IScoped.Division)),
+            Stored(nameof(IShared.Guests)),
+            .. SearchRow.FieldsOf(table.Type).Select(field => Stored(field.Name)),
+            .. table.HasTitle ? ["turn.title", "turn.matter", "turn.from_whom", "turn.tag", "turn.kind"] : Array.Empty<string>(),
+        ];
+        return house.Rows(
+            $"SELECT {string.Join(", ", columns)} FROM {table.From} WHERE thing.id IN ({string.Join(", ", ids.Select((_, at) => $"@p{at}"))})",
+            row =>
+                new SearchRow { Thing = thing.Name, ThingId = row.GetString(0) }.Saying(
+                    thing,
+                    row.TextOrNull(1) ?? "",
+                    row.TextOrNull(2) ?? "",
+                    Enumerable.Range(3, columns.Length - 3).Select(row.TextOrNull)
+                ),
+            stop,
+            ids
+        );
+
+        string Stored(string field) => table.Type.FindProperty(field) is { } property ? $"thing.\"{property.GetColumnName()}\"" : "''";
+    }
+}

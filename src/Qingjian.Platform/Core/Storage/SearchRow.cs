@@ -1,0 +1,112 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using Microsoft.EntityFrameworkCore.ChangeTracking;
+using Microsoft.EntityFrameworkCore.Metadata;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Secrets;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>A row that the search box finds although it has no life. Its module names it with <see cref="SearchedTable"/>.</summary>
+public interface ISearched : IScoped
+{
+    /// <summary>Its own, or that of the thing of which it knows further numbers.</summary>
+    string Id { get; }
+}
+
+/// <summary>A table of <see cref="ISearched"/> rows, whose stored rows a start enters into the search index.</summary>
+/// <param name="Thing">Their class.</param>
+/// <param name="At">The column of the instant at which a row was made.</param>
+/// <param name="Db">The context of a request that maps them.</param>
+public sealed record SearchedTable(Type Thing, string At, Func<IServiceProvider, ModuleDb> Db);
+
+/// <summary>A thing in the one search index, written with the thing. It holds more words than a list may show, so it only chooses whom the lists are asked
+/// about.</summary>
+[SearchIndex(nameof(Words))]
+internal sealed class SearchRow
+{
+    // The trigger of SQLite takes time by the square of it.
+    private const int Longest = 6_000;
+    private static readonly ConcurrentDictionary<IEntityType, IProperty[]> Searched = [];
+    private static readonly string[] OfTurn = [nameof(TurnRow.Title), nameof(TurnRow.Matter), nameof(TurnRow.FromWhom), nameof(TurnRow.Tag)];
+
+    /// <summary>The order in which things were made.</summary>
+    public long Position { get; init; }
+
+    /// <summary>Name of its class.</summary>
+    public required string Thing { get; init; }
+    public required string ThingId { get; init; }
+
+    /// <summary>Its division; empty where people beyond that may see it.</summary>
+    public string Area { get; set; } = "";
+
+    /// <summary>Its numbers and texts in lower case, each ending a line.</summary>
+    public string Words { get; set; } = "";
+
+    /// <summary>The fields of its <see cref="SearchIndexAttribute"/>, else all texts that are not encrypted and name no other row.</summary>
+    public static IProperty[] FieldsOf(IEntityType type) =>
+        Searched.GetOrAdd(type, static type =>
+            type.ClrType.GetCustomAttribute<SearchIndexAttribute>() is { } declared
+                ? [.. declared.Fields.Select(name => type.FindProperty(name)!)]
+                :
+                [
+                    .. type.GetProperties()
+                        .Where(field => field.ClrType == typeof(string) && field.PropertyInfo?.IsDefined(typeof(EncryptedAttribute)) == false)
+                        .Where(field => field.Name is not (nameof(IScoped.Division) or nameof(IShared.Guests)))
+                        .Where(field => !field.Name.EndsWith("Id", StringComparison.Ordinal)),
+                ]
+        );
+
+    public SearchRow Saying(Type thing, string division, string guests, IEnumerable<string?> texts)
+    {
+        // The short ones first, which are its numbers and names.
+        var lines = texts.Where(text => !string.IsNullOrEmpty(text)).Distinct().OrderBy(text => text!.Length).Select(text => $"{text}\n");
+        var words = string.Concat(lines).ToLowerInvariant();
+        (Area, Words) = (guests.Length > 0 || thing.IsAssignableTo(typeof(IOfHouse)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
+        return this;
+    }
+
+    /// <summary>The rows that a commit adds, changes or removes. Most acts change no word, and cost no query.</summary>
+    public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> turns, CancellationToken stop)
+    {
+        var titled = turns.Where(turn => turn.Ordinal == 0).ToLookup(turn => turn.ObjectId);
+        var touched = changed.Where(entry => entry.Entity is ILiving or ISearched && Differs(entry)).ToList();
+        var ids = touched.Where(entry => entry.State != EntityState.Added).Select(IdOf).ToList();
+        var known = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(stop);
+        var (stored, rows) = (known.ToLookup(row => (row.Thing, row.ThingId)), new List<SearchRow>(known));
+        foreach (var entry in touched)
+        {
+            var (type, id) = (entry.Metadata.ClrType, IdOf(entry));
+            var own = stored[(type.Name, id)].ToList();
+            if (entry.State == EntityState.Deleted)
+            {
+                db.RemoveRange(own);
+                continue;
+            }
+            var texts = FieldsOf(entry.Metadata).Select(field => (string?)entry.CurrentValues[field]);
+            var row = new SearchRow { Thing = type.Name, ThingId = id }.Saying(
+                type,
+                ((IScoped)entry.Entity).Division,
+                (entry.Entity as IShared)?.Guests ?? "",
+                texts.Concat(Titles(entry).SelectMany(turn => turn.Texts()))
+            );
+            if (own.Count == 0)
+                rows.Add(row);
+            foreach (var old in own.Select(db.Entry))
+                (old.Property(each => each.Area).CurrentValue, old.Property(each => each.Words).CurrentValue) = (row.Area, row.Words);
+        }
+        return rows;
+
+        static string IdOf(EntityEntry entry) => (entry.Entity as ILiving)?.Id ?? ((ISearched)entry.Entity).Id;
+
+        IEnumerable<TurnRow> Titles(EntityEntry entry) => entry.Entity is ILiving thing ? titled[thing.Id] : [];
+
+        bool Differs(EntityEntry entry) =>
+            entry.State != EntityState.Modified
+            || entry.Properties.Any(field =>
+                field.IsModified
+                && (field.Metadata.Name is nameof(IScoped.Division) or nameof(IShared.Guests) || FieldsOf(entry.Metadata).Contains(field.Metadata))
+            )
+            || Titles(entry).Select(db.Entry).Any(turn => turn.State == EntityState.Detached || OfTurn.Any(name => turn.Property(name).IsModified));
+    }
+}
