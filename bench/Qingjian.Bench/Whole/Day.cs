@@ -4,6 +4,7 @@ using Qingjian.Host;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Search;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Vocabulary;
 using Link = Qingjian.Simulator.Loggers.Link;
@@ -19,6 +20,9 @@ internal static class Day
     public static async Task Run(Place place, int hours)
     {
         await using var house = await place.Open(scheduled: false);
+        var filling = Stopwatch.StartNew();
+        await house.Services.CatchUpSearch(default);
+        Console.WriteLine($"copies entered into the search index: {filling.Elapsed.TotalSeconds:0} s");
         using var queries = new Queries(place);
         using var lead = await house.As(Role.EnforcementLead, "person1");
         var longest = new Dictionary<string, (double Seconds, long Queries)>();

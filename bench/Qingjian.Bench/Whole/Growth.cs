@@ -39,8 +39,6 @@ internal static class Growth
         // Triggers saw the copies on SQLite only. On both engines the jobs now find them as after an upgrade.
         if (await store.HasTable("platform_job_item", default))
             await copies.Run("DELETE FROM platform_job_item; DELETE FROM platform_job_pass");
-        // The next start enters the copies into the search index.
-        await copies.Run("DELETE FROM platform_caught_up");
         await copies.Run(copies.OnPostgres ? "VACUUM ANALYZE" : "PRAGMA journal_mode = WAL");
     }
 

@@ -32,15 +32,16 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
         }
         var ids = moved.Select(each => each.Clock.OwnerId).Distinct().ToList();
         var owners = await db.Set<Case>().IgnoreQueryFilters().Where(c => ids.Contains(c.Id)).ToDictionaryAsync(c => c.Id, stop);
+        var ofOwner = clocks.ToLookup(clock => clock.OwnerId);
         foreach (var file in owners.Values)
-            file.Watch([.. clocks.Where(clock => clock.OwnerId == file.Id)]);
+            file.Watch([.. ofOwner[file.Id]]);
         var names = owners.Values.ToDictionary(file => file.Id, file => file.Number.Length > 0 ? file.Number : file.Title);
         foreach (
             var name in moved.Where(each => each.Clock.OwnerType != "case").Select(each => new TrackName(each.Clock.OwnerType, each.Clock.OwnerId)).Distinct()
         )
             if (await tracks.Find(name, stop) is { } track)
             {
-                track.Acted(track.ActedAt, clocks.Where(clock => clock.OwnerId == track.Id));
+                track.Acted(track.ActedAt, ofOwner[track.Id]);
                 names[track.Id] = track.CaseNumber;
             }
         return [.. moved.Select(each => Tell(each.Clock, each.Was))];

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Search;
 /// kind of thing would take seconds.</summary>
 internal static class FillSearchIndex
 {
-    private const int AtOnce = 1_000;
+    private const int AtOnce = 200;
     private const string Titled = "JOIN platform_turn turn ON turn.object_id = thing.id AND turn.ordinal = 0";
 
     private sealed record Table(IEntityType Type, string From, string At, bool HasTitle);
@@ -17,7 +17,7 @@ internal static class FillSearchIndex
     public static async Task Run(IServiceProvider services, CancellationToken stop)
     {
         await using var scope = services.AsHouse();
-        var (house, db) = (services.GetRequiredService<HouseStore>(), scope.ServiceProvider.GetRequiredService<PlatformDb>());
+        var house = services.GetRequiredService<HouseStore>();
         List<Table> tables =
         [
             .. services.GetServices<LifeStore>().Select(life => TableOf(life.Thing, life.Db, "turn.since", true)),
@@ -39,7 +39,14 @@ internal static class FillSearchIndex
             foreach (var same in some.GroupBy(each => each.Table, each => (object)each.Id))
             foreach (var row in await Read(house, same.Key, [.. same], stop))
                 read[(same.Key, row.ThingId)] = row;
-            await db.WriteSearchRows([.. some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>()], stop);
+            var rows = some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>().ToList();
+            if (rows.Count > 0)
+                await house.Execute(
+                    "INSERT INTO platform_search (thing, thing_id, area, words) VALUES "
+                        + string.Join(", ", rows.Select((_, at) => $"(@p{4 * at}, @p{4 * at + 1}, @p{4 * at + 2}, @p{4 * at + 3})")),
+                    stop,
+                    [.. rows.SelectMany(row => new[] { row.Thing, row.ThingId, row.Area, StoredText.Mended(row.Words) })]
+                );
         }
 
         Table TableOf(Type thing, Func<IServiceProvider, ModuleDb> context, string at, bool hasTitle)

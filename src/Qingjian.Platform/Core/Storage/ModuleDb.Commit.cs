@@ -138,9 +138,6 @@ public abstract partial class ModuleDb
     internal async Task WriteTurns(IReadOnlyList<ILiving> things, CancellationToken stop) =>
         await Append([.. await LifeLines.Turns(this, things, Now, stop)], stop);
 
-    /// <summary>The same for their rows of the search index.</summary>
-    internal Task WriteSearchRows(List<object> rows, CancellationToken stop) => Append(rows, stop);
-
     private EvidenceRow EntryOf(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
     {
         var (division, enterprise) = item.Area ?? area ?? AreaOf(objectId);
