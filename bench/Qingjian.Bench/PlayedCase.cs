@@ -91,7 +91,8 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
             legal = await house.As(Role.LegalReviewer);
         await Pay(150_000, "NO.1");
         JsonNode? prepared;
-        while ((prepared = (await Read(await legal.GetAsync("/api/publications?state=prepared")))["items"]!.AsArray().FirstOrDefault(row => $"{row!["caseId"]}" == Id)) is null)
+        bool IsOwn(JsonNode? row) => $"{row!["caseId"]}" == Id;
+        while ((prepared = (await Read(await legal.GetAsync("/api/publications?state=prepared")))["items"]!.AsArray().FirstOrDefault(IsOwn)) is null)
             await Task.Delay(200);
         await Take(legal, $"/api/publications/{prepared["id"]}", "publish", new { compared = true });
         while ((await Read(await officer.GetAsync($"/api/cases/{Id}")))["case"]!["publishedOn"] is null)

@@ -20,9 +20,7 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
     {
         var (values, asked) = (new List<object>(), words.ToList());
         static string Pattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.Pattern))}%";
-        var likes = asked.Select(readings =>
-            $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {Value(values, Pattern(text))} ESCAPE '\'"))})"
-        );
+        var likes = asked.Select(readings => $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {Value(values, Pattern(text))} ESCAPE '\'"))})");
         var where = string.Join(" AND ", [.. likes, .. Reach(things, values)]);
         // Whichever reading a row fits, it has the pairs that all of them share.
         var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
@@ -65,8 +63,9 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
         var above = new[] { 2, 4, 6 }.Where(length => length < area.Length).Select(length => Value(values, area[..length].PadRight(6, '0')));
         yield return $"(s.area LIKE {Value(values, $"{area}%")} OR s.area IN ({string.Join(", ", above.Prepend("''"))}))";
         yield return $"s.thing IN ({string.Join(", ", things.Select(thing => $"'{thing}'"))})";
+        const string ofNoFirm = "NOT EXISTS (SELECT 1 FROM platform_turn t WHERE t.object_id = s.thing_id AND t.enterprise_id IS NOT NULL)";
         if (me.EnterpriseId is { } own)
-            yield return $"({OfFirms(me.Enterprises.Append(own), values)} OR NOT EXISTS (SELECT 1 FROM platform_turn t WHERE t.object_id = s.thing_id AND t.enterprise_id IS NOT NULL))";
+            yield return $"({OfFirms(me.Enterprises.Append(own), values)} OR {ofNoFirm})";
     }
 
     private static string OfFirms(IEnumerable<string> ids, List<object> values) =>

@@ -27,7 +27,8 @@ internal static class FillSearchIndex
         foreach (var table in tables)
             lacking.AddRange(
                 await house.Rows(
-                    $"SELECT thing.id, {table.At} FROM {table.From} WHERE NOT EXISTS (SELECT 1 FROM platform_search s WHERE s.thing_id = thing.id AND s.thing = @p0)",
+                    $"SELECT thing.id, {table.At} FROM {table.From} "
+                        + "WHERE NOT EXISTS (SELECT 1 FROM platform_search s WHERE s.thing_id = thing.id AND s.thing = @p0)",
                     row => (table, row.GetString(0), row.GetInt64(1)),
                     stop,
                     table.Type.ClrType.Name
