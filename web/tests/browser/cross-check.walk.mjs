@@ -71,7 +71,7 @@ async function bring() {
   expect(await page.innerText('main')).not.toContain(workshop.owner)
   await picture(page, 'cross-check/01-hit')
   await visit(page, '/')
-  await expectText(page, '今日核实', '还剩 1 件')
+  await expectText(page, '今日核实', '还剩 1 件', '民用电表像工厂')
   await picture(page, 'cross-check/01-workbench')
   await visit(page, '/cross-checks')
 }

@@ -127,7 +127,9 @@ public abstract class FeedbackTests(HostFixture host)
         var trial = tried.GetProperty("trials")[0];
         (Number(trial, "compared"), Number(trial, "newly"), Number(trial, "noLonger")).ShouldBe((16, 0, 12));
         tried.GetProperty("draft").Text("reason").ShouldBe("“临近限值后断线”的权重由0.7改为0.3。从未查实");
-        await legal.PostAsJsonAsync($"{draft}/enact", new { version = Number(tried.GetProperty("draft"), "version"), reason = "办公会决定" }).Done();
+        // The other tests may have made the installation one of several cities.
+        using var province = await host.As(Role.LegalReviewer, "610000");
+        await province.PostAsJsonAsync($"{draft}/enact", new { version = Number(tried.GetProperty("draft"), "version"), reason = "办公会决定" }).Done();
         var book = host.Services.GetRequiredService<Rulebook>();
         (book.PatternsOn(new(2029, 12, 31))!.Find("P24")!.Weight, book.PatternsOn(new(2030, 1, 1))!.Find("P24")!.Weight).ShouldBe((0.7m, 0.3m));
 

@@ -21,6 +21,9 @@ public abstract class SearchTests(HostFixture host)
     // They are opened from their sampler and from 案由库.
     private static readonly string[] WithoutList = ["sample", "cause-draft"];
 
+    // Whoever reads these reads the main list of their things, which is asked in their place.
+    private static readonly string[] Secondary = ["/api/outreach", "/api/clue-transfers"];
+
     [Fact]
     [Trait("run", "quick")]
     public async Task An_order_is_found_by_the_end_of_its_number_with_what_came_of_it_and_only_by_those_who_may_read_it()
@@ -162,7 +165,7 @@ public abstract class SearchTests(HostFixture host)
             }
             var tables = all.GetServices<SearchedTable>().ToList();
             return (
-                from kind in kinds.DistinctBy(kind => (kind.List.Thing, kind.Reads))
+                from kind in kinds.Where(kind => !Secondary.Contains(kind.Path))
                 let db = (kind.Life?.Db ?? tables.Single(table => table.Thing == kind.List.Thing).Db)(all)
                 let held = SearchRow.FieldsOf(db.Model.FindEntityType(kind.List.Thing)!).Select(field => field.Name)
                 from field in kind.List.Fields

@@ -80,7 +80,10 @@ internal sealed class ImportSamples
             var lines = examples.First(each => CrossTables.Named(each.Key)!.Fields == table.Fields).Value;
             All[$"cross-{table.Key}"] = (
                 Lead,
-                string.Join('\n', lines.Select((line, at) => line + (at == 0 ? ",覆盖地区,数据起日,导出日期" : ",商洛市,2025-01-01,2026-03-01")))
+                string.Join(
+                    '\n',
+                    lines.Select((line, at) => line + (at == 0 ? ",覆盖地区,数据起日,数据止日,导出日期" : ",商洛市,2025-01-01,2026-03-01,2026-03-01"))
+                )
             );
         }
     }

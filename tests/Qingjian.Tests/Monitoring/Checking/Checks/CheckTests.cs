@@ -235,7 +235,7 @@ public abstract class CheckTests(HostFixture host)
             && row.GetProperty("cure").GetString()!.Length > 2
             && row.GetProperty("versions").GetArrayLength() > 0
         );
-        rows.Single(row => row.GetProperty("code").GetString() == "P02").GetProperty("versions").GetArrayLength().ShouldBe(4);
+        rows.Single(row => row.GetProperty("code").GetString() == "P02").GetProperty("versions").GetArrayLength().ShouldBe(5);
         (await enterprise.GetFromJsonAsync<JsonElement>("/api/checks?group=pattern&size=1")).GetProperty("total").GetInt32().ShouldBe(39);
         (await enterprise.GetFromJsonAsync<JsonElement>("/api/checks?state=fatal&size=1"))
             .GetProperty("total")
