@@ -30,11 +30,7 @@ internal sealed class PastMatters(Copies copies, int count)
                 series,
                 [("code", "one.code || n.i"), .. old ? [("state", "'Replied'"), ("due_at", "NULL")] : Array.Empty<(string, string)>()]
             );
-            await Traces(
-                $"'{seed.Visit}', '{await Id("matters_inspection", $"task_id = '{seed.Visit}'")}', '{complaint}'",
-                series,
-                old
-            );
+            await Traces($"'{seed.Visit}', '{await Id("matters_inspection", $"task_id = '{seed.Visit}'")}', '{complaint}'", series, old);
         }
 
         // Ids are random in life; a prime scatters these as well.

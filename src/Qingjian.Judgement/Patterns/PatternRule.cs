@@ -160,7 +160,7 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
             ScoreDays = node.WholeOr("score_days") ?? 7,
             ClueAgainDays = node.WholeOr("clue_again_days") ?? 30,
             Scoring = node.Has("causes") ? MatterScoring.Read(node) : null,
-            Beside = node.Has("idle_share") ? BesideCurve.Read(node) : null,
+            Beside = node.Has("standstill_share") ? BesideCurve.Read(node) : null,
             Learning = node.WholeOr("learn_days") is { } days
                 ? new(days, node.Whole("learn_hours"))
                 {

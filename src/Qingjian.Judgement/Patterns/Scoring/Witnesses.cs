@@ -30,7 +30,7 @@ public sealed record BesideCurve(
 {
     internal static BesideCurve Read(LawNode node) =>
         new(
-            node.Number("idle_share"),
+            node.Number("standstill_share"),
             [.. node.Texts("despite_standstill")],
             [.. node.Texts("wavering_factors")],
             node.Whole("own_falls"),

@@ -12,6 +12,9 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
     // PostgreSQL finds all matches before it sorts them, so a common word is first looked for in so many of the newest rows.
     private const int Newest = 20_000;
 
+    // The digits of a province, a city and a county.
+    private static readonly int[] Levels = [2, 4, 6];
+
     /// <param name="things">Names of the classes that he may read.</param>
     /// <param name="words">Each must stand somewhere, in one of its readings.</param>
     /// <param name="most">How many are wanted.</param>
@@ -60,7 +63,7 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
     private IEnumerable<string> Reach(IReadOnlyList<string> things, List<object> values)
     {
         var (area, me) = (db.Caller.Division, db.Caller);
-        var above = new[] { 2, 4, 6 }.Where(length => length < area.Length).Select(length => Value(values, area[..length].PadRight(6, '0')));
+        var above = Levels.Where(length => length < area.Length).Select(length => Value(values, area[..length].PadRight(6, '0')));
         yield return $"(s.area LIKE {Value(values, $"{area}%")} OR s.area IN ({string.Join(", ", above.Prepend("''"))}))";
         yield return $"s.thing IN ({string.Join(", ", things.Select(thing => $"'{thing}'"))})";
         const string ofNoFirm = "NOT EXISTS (SELECT 1 FROM platform_turn t WHERE t.object_id = s.thing_id AND t.enterprise_id IS NOT NULL)";

@@ -4,7 +4,7 @@ export const ruleWords: Readonly<Record<string, string>> = {
   budget: '误报预算', budgets: '预算与阈值', groundless: '每百个排放口每月的无效线索', further_day: '每多一天计分的比例', rise: '升高计分的比例', near_from: '接近限值的起点',
   at_limit: '达到限值时的倍数', ph_unit: 'pH 一个单位折算的幅度', learn_margin: '可超出历史范围的幅度', operating: '工况参数计分的比例', count_once: '不按天累加的规则',
   without_stops: '不看停产时段', operating_checks: '受工况影响的规则', suggests: '指向', ask: '问询内容',
-  idle_share: '视为停产的负荷比例', despite_standstill: '停产不能解释的规则', wavering_factors: '常会自行下降的因子', own_falls: '以往同样低的次数',
+  standstill_share: '视为停产的负荷比例', despite_standstill: '停产不能解释的规则', wavering_factors: '常会自行下降的因子', own_falls: '以往同样低的次数',
   witness_change: '作为旁证的降幅', witness_oxygen: '作为旁证的氧含量升幅（百分点）',
   clue_after_hours: '持续多久可转线索（小时）', room_low: '室温下限（℃）', room_high: '室温上限（℃）', room_range: '水温波动至多（℃）', room_apart: '与平时水温至少相差（℃）',
   usual_times: '以往出现几次算常见', unbroken: '连续恒值计分的比例', wander: '容许的自然漂移',
