@@ -25,10 +25,12 @@ internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
                 SourceId = aliases.Where(said => said.Id == name.Id).Select(said => said.SourceId).FirstOrDefault() ?? name.SourceId,
             }
         ).ToListAsync(stop);
-        var numbers = listed.SelectMany(each => new[] { each.Code, each.Name, each.SourceId }, (each, key) => (key, each.Number)).ToLookup(each => each.key);
+        var numbers = listed
+            .SelectMany(each => new[] { each.Code, each.Name, each.SourceId }, (each, key) => (key, each.Number))
+            .ToLookup(each => each.key ?? "");
         return firms
             .SelectMany(
-                firm => new[] { firm.CreditCode, firm.Name, firm.Id }.Where(key => !string.IsNullOrEmpty(key)).SelectMany(key => numbers[key]),
+                firm => new[] { firm.CreditCode, firm.Name, firm.Id }.OfType<string>().Where(key => key.Length > 0).SelectMany(key => numbers[key]),
                 (firm, found) => (firm.Id, found.Number)
             )
             .ToLookup(each => each.Id, each => each.Number);
