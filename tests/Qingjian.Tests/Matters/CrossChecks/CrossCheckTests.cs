@@ -183,7 +183,7 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
     {
         string[] loads = [Heads, Load("市里查的厂", 1, 9240, 5120), Load("市里查的厂", 2, 9000, 5000)];
         await Bring(Manifests, loads);
-        (await lead.Offer(Manifests, [Heads, loads[1], Load("市里查的厂", 2, 9000, 9000)])).Each("effects", "text").Count().ShouldBe(2);
+        (await lead.Offer(Manifests, [Heads, loads[1], Load("市里查的厂", 2, 9000, 9000)])).Each("effects", "text").Count.ShouldBe(2);
         using var county = await host.As(Role.EnforcementLead, "611021");
         Lists.Faults(await county.Offer(Manifests, [Heads, Load("市里查的厂", 1, 9240, 9240)], area: "洛南县")).ShouldHaveSingleItem().ShouldContain("不能改");
         imports.Add(await county.Bring(Manifests, [Heads, Load("市里查的厂", 3, 9000, 9000)], area: "洛南县"));
