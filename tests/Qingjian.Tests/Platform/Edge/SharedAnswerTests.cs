@@ -88,6 +88,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         await Compare();
         (await Total(guest, "/api/tasks") - await Total(neighbour, "/api/tasks")).ShouldBe(1);
         await Plainly($"UPDATE platform_turn SET matter = '只在待办里的话' WHERE object_id = '{task}' AND ordinal = 0");
+        await Plainly($"UPDATE platform_search SET words = words || '只在待办里的话', area = '' WHERE thing_id = '{task}'");
         (await guest.Read("/api/search/matters?q=只在待办里")).Each("hits", "id").ShouldBe([task]);
         (await neighbour.Read("/api/search/matters?q=只在待办里")).Each("hits", "id").ShouldBeEmpty();
 
