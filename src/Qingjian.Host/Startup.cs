@@ -97,7 +97,7 @@ internal static class Startup
     /// <summary>Runs the house until it is told to stop.</summary>
     public static async Task<int> Serve(string[] settings)
     {
-        await using var app = House.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>());
+        await using var app = House.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>());
         await app.Start();
         await Task.WhenAll(Addresses.Keep(app), app.WaitForShutdownAsync());
         return 0;

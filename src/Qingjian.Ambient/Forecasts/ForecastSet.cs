@@ -24,7 +24,7 @@ internal sealed class ForecastSet(AmbientDb db) : IDataset
                 "类别命中率",
                 "预报类别与实况相同的天数 ÷ 两者都有类别的天数",
                 row => row.Forecast.Checks.Count(check => check.Hit == true),
-                row => row.Forecast.Checks.Count(check => check.Hit is not null)
+                row => row.Forecast.Checks.Count(check => check.Hit != null)
             ),
         ],
     };

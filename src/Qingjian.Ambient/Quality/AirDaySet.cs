@@ -22,15 +22,15 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
     {
         Dimensions =
         [
-            Dimension.One<Row>("grade", "空气质量级别", row => row.Air.Grade is { } grade ? new($"{grade.Level}", grade.Name) : new("", "数据不全")),
+            Dimension.One<Row>("grade", "空气质量级别", row => row.Air.Grade != null ? new($"{row.Air.Grade.Level}", row.Air.Grade.Name) : new("", "数据不全")),
             Dimension.Many<Row>("primary", "首要污染物", row => row.Air.Primary.Select(Member.Of).DefaultIfEmpty(new("none", "无"))),
             Dimension.One<Row>("standard", "评价依据", row => Member.Of(row.Air.Standard)),
         ],
         Measures =
         [
             Measure.Rate<Row>("good-rate", "优良天数比例", $"空气质量为优或者良的天数 ÷ 有指数的天数；{Each}", row => row.Good),
-            Measure.Count<Row>("good", "优良天数", "天", $"空气质量为优或者良的天数；{Each}", row => row.Good is true),
-            Measure.Count<Row>("polluted", "污染天数", "天", $"轻度污染及以上的天数；{Each}", row => row.Good is false),
+            Measure.Count<Row>("good", "优良天数", "天", $"空气质量为优或者良的天数；{Each}", row => row.Good == true),
+            Measure.Count<Row>("polluted", "污染天数", "天", $"轻度污染及以上的天数；{Each}", row => row.Good == false),
             Mean("fine-particles", "PM2.5", AirEvaluation.FineParticles),
             Mean("particles", "PM10", AirEvaluation.Particles),
             Mean("nitrogen-dioxide", "二氧化氮", "a21004"),
@@ -64,6 +64,6 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
 
     private static Measure Mean(string key, string name, string code) =>
         Measure.Over<Row>(Aggregate.Mean, key, $"{name}平均浓度", "μg/m³", $"有效日均值的平均，颗粒物扣除沙尘天气；{Each}", row =>
-            row.Assessed.TryGetValue(code, out var value) ? value : null
+            row.Assessed.Where(each => each.Key == code).Select(each => (decimal?)each.Value).FirstOrDefault()
         );
 }

@@ -19,7 +19,7 @@ internal sealed class SiteSet(AmbientDb db) : IDataset
         Measures =
         [
             Measure.Count<Row>("count", "点位数", "个", "在用的监测点位", _ => true),
-            Measure.Count<Row>("loggers", "直连点位数", "个", "登记了数采仪的在用点位", row => row.Site.Mn is not null),
+            Measure.Count<Row>("loggers", "直连点位数", "个", "登记了数采仪的在用点位", row => row.Site.Mn != null),
         ],
     };
 

@@ -42,7 +42,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 "决定的罚没金额",
                 "元",
                 "决定所处的罚款和没收违法所得之和，不论是否缴纳；没收的财物没有价值记录，不计",
-                row => row.Penalty is { Fine: null, Confiscated: null } ? null : (row.Penalty.Fine?.Yuan ?? 0) + (row.Penalty.Confiscated?.Yuan ?? 0)
+                row => Amount(row.Penalty)
             ),
         ],
     };
@@ -119,6 +119,9 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
             );
         return [.. ordinary, .. onTheSpot];
     }
+
+    private static decimal? Amount(Penalty penalty) =>
+        penalty is { Fine: null, Confiscated: null } ? null : (penalty.Fine?.Yuan ?? 0) + (penalty.Confiscated?.Yuan ?? 0);
 
     // Each decision of a case as it read last, with the day on which it was first made. One that is made anew after a revocation is another.
     private static IEnumerable<(Decision Last, DateOnly On, bool Stands)> Decisions(Decision? standing, List<Ordinary.Accounts.UndoneDecision> undone)

@@ -28,26 +28,28 @@ internal sealed record CountedCell(decimal? Value, decimal Part, decimal Whole, 
 {
     public static CountedCell Of(Measure measure, IEnumerable<CountedRow> rows, string path)
     {
-        var (values, whole) = (new List<decimal>(), 0m);
+        var (part, whole, count) = (0m, 0m, 0);
+        var values = new List<(decimal Value, int Times)>();
         foreach (var row in rows)
             if (measure.Of(row) is { } value)
             {
-                values.Add(value);
-                whole += measure.Whole(row);
+                (part, whole, count) = (part + (value * row.Times), whole + (measure.Whole(row) * row.Times), count + row.Times);
+                if (measure.How is Aggregate.Median or Aggregate.NinthDecile)
+                    values.Add((value, row.Times));
             }
-        var (part, count) = (values.Sum(), values.Count);
-        if (measure.How is Aggregate.Median or Aggregate.NinthDecile)
-            values.Sort();
+        values.Sort();
         decimal? exact = measure.How switch
         {
             Aggregate.Count or Aggregate.Sum => part,
             _ when count == 0 => null,
             Aggregate.Mean => part / count,
-            Aggregate.Median => (values[(count - 1) / 2] + values[count / 2]) / 2,
-            Aggregate.NinthDecile => values[((count * 9) + 9) / 10 - 1],
+            Aggregate.Median => (At((count - 1) / 2) + At(count / 2)) / 2,
+            Aggregate.NinthDecile => At(((count * 9) + 9) / 10 - 1),
             _ => 100 * part / whole,
         };
         return new(exact is { } known ? Math.Round(known, 2, MidpointRounding.AwayFromZero) : null, part, whole, count, path);
+
+        decimal At(int place) => values.Find(each => (place -= each.Times) < 0).Value;
     }
 }
 

@@ -60,7 +60,7 @@ internal static class ListCounted
     }
 
     private static Task<Outcome<Selection>> Select(string key, ListQuery query, Behind behind, Counter counter, CancellationToken stop) =>
-        counter.Select(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), stop);
+        counter.List(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), stop);
 
     private static List<CountedRow> Found(Selection selection, ListQuery query) =>
         [.. selection.Rows.Where(row => selection.Measures[0].Of(row) is not null && query.Says([row.Title, .. row.Officers.Select(one => one.Name)]))];

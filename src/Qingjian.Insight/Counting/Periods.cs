@@ -5,6 +5,8 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The dimensions of time. Keys sort as the periods follow one another; a week begins on Monday.</summary>
 internal static class Periods
 {
+    private static readonly RowFields Day = RowFields.Named(nameof(CountedRow.Day));
+
     private static Dimension[] All() =>
         [
             By("year", "年", day => new(Text($"{day:yyyy}"), Text($"{day.Year}年"))),
@@ -34,7 +36,7 @@ internal static class Periods
     private static Dimension By(string key, string title, Func<DateOnly, Member> of)
     {
         var said = new Dictionary<DateOnly, Member>();
-        return Dimension.One<CountedRow>(key, title, row => row.Day is { } day ? said.GetValueOrDefault(day) ?? (said[day] = of(day)) : Member.None);
+        return new(key, title, row => [row.Day is { } day ? said.GetValueOrDefault(day) ?? (said[day] = of(day)) : Member.None], false, Day);
     }
 
     // The first day of the calendar was a Monday.

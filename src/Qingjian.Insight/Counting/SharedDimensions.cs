@@ -6,6 +6,9 @@ namespace Qingjian.Insight.Counting;
 internal sealed class SharedDimensions(IDivisions divisions, ISources sources, IParks parks)
 {
     private static readonly Member Unregistered = new("", "未建档的对象");
+    private static readonly RowFields Division = RowFields.Named(nameof(CountedRow.Division)),
+        Officers = RowFields.Named(nameof(CountedRow.Officers)),
+        Enterprise = RowFields.Named(nameof(CountedRow.EnterpriseId));
     private readonly Dictionary<string, SourceEnterprise?> enterprises = [];
     private IReadOnlyList<IndustrialPark>? drawn;
 
@@ -16,12 +19,12 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
     {
         List<Dimension> all =
         [
-            Dimension.One<CountedRow>("county", "区县", row => Area(row.Division[..6], "00")),
-            Dimension.One<CountedRow>("city", "地市", row => Area(DivisionScope.CityOf(row.Division), "0000")),
+            new("county", "区县", row => [Area(row.Division[..6], "00")], false, Division),
+            new("city", "地市", row => [Area(DivisionScope.CityOf(row.Division), "0000")], false, Division),
             .. model.Dimensions,
         ];
         if (model.OfOfficers)
-            all.Add(new("officer", "执法人员", row => row.Officers.Count > 0 ? row.Officers : [Member.None], Several: true));
+            all.Add(new("officer", "执法人员", row => row.Officers.Count > 0 ? row.Officers : [Member.None], Several: true, Officers));
         if (model.OfEnterprises)
         {
             all.Add(OfEnterprise("industry", "行业", one => Industry(one.Industry)));
@@ -47,7 +50,7 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
     }
 
     private Dimension OfEnterprise(string key, string title, Func<SourceEnterprise, Member> of) =>
-        Dimension.One<CountedRow>(key, title, row => enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } one ? of(one) : Unregistered);
+        new(key, title, row => [enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } one ? of(one) : Unregistered], false, Enterprise);
 
     // 大类 of GB/T 4754: a city has too few enterprises of any one class to compare them.
     private Member Industry(string code) => code[..Math.Min(code.Length, 2)] is { Length: > 0 } main ? new(main, divisions.IndustryName(main)) : Member.None;

@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>Penalties that had to be published, by the day of the decision. A corrected text does not make the first one late.</summary>
-internal sealed class PublicationSet(InsightDb db) : IDataset
+internal sealed class PublicationSet(InsightDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, PublicationState State, bool? InTime)
         : CountedRow(Title, Path, Division, Day);
@@ -21,7 +21,7 @@ internal sealed class PublicationSet(InsightDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
         var today = db.Today;
         return db
@@ -43,16 +43,14 @@ internal sealed class PublicationSet(InsightDb db) : IDataset
                     ?? one.PublishedAt,
             })
             .ToCounted(
+                fields,
                 one => new Row(
                     $"{one.Number} {one.Title}",
                     one.OnTheSpot ? $"/spot-penalties/{one.CaseId}" : $"/cases/{one.CaseId}",
                     one.Division,
                     one.DecidedOn,
                     one.State,
-                    one.DueOn is not { } due ? null
-                        : one.FirstAt is { } at ? BeijingTime.DayOf(at) <= due
-                        : today > due ? false
-                        : null
+                    InTime(one.DueOn, CountedQueries.DayOf(one.FirstAt), today)
                 )
                 {
                     EnterpriseId = one.PartyId,
@@ -60,4 +58,10 @@ internal sealed class PublicationSet(InsightDb db) : IDataset
                 stop
             );
     }
+
+    private static bool? InTime(DateOnly? due, DateOnly? published, DateOnly today) =>
+        due is null ? null
+        : published is not null ? published <= due
+        : today > due ? false
+        : null;
 }

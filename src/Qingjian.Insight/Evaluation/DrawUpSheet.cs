@@ -20,6 +20,10 @@ internal sealed class DrawUpSheet(
         var keys = listed.ConvertAll(each => each.Key);
         // Reading takes most of the time, so the period before is read beside this one.
         var earlier = Task.Run(() => Totals(keys, before, stop), stop);
+        foreach (var table in Gauges.Tables.Concat(Gauges.Blind))
+        foreach (var key in table.Measures)
+            reckoner.Expect(key, extent, Gauges.DimensionOf(table, key));
+        reckoner.Expect("cases.count", extent, "source,level");
         if (await reckoner.Read(keys, extent, stop) is { } tooMany)
         {
             await earlier;

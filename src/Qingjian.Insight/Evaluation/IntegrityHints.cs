@@ -18,6 +18,8 @@ internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
 
     public async Task<Outcome<Found>> Of(Extent extent, CancellationToken stop)
     {
+        reckoner.Expect("inspections.count", extent, "officer,enterprise,trigger");
+        reckoner.Expect("discretion.count", extent, "officer,place");
         if (await reckoner.Read(["inspections.count", "discretion.count"], extent, stop) is { } why)
             return why;
         var rule = law.Thresholds.On(extent.To).Body;
@@ -40,13 +42,14 @@ internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
         var all = await reckoner.Of("inspections.count", extent, "enterprise", chosen, stop);
         var pairs = await reckoner.Select("inspections", extent.Question("count", "officer,enterprise", chosen), stop);
         return from pair in pairs.Parts()
-            where pair.Rows.Count >= rule.RepeatVisits && pair.Members.All(member => member.Key.Length > 0)
+            let his = pair.Rows.Sum(row => row.Times)
+            where his >= rule.RepeatVisits && pair.Members.All(member => member.Key.Length > 0)
             let visits = all.Of(pair.Members[1]).Rows
-            where 100 * pair.Rows.Count >= rule.RepeatPercent * visits
+            where 100 * his >= rule.RepeatPercent * visits
             select new Hint(
                 "多次检查同一企业",
                 pair.Members[0].Name,
-                $"{pair.Members[1].Name}的{visits}次检查中参加了{pair.Rows.Count}次",
+                $"{pair.Members[1].Name}的{visits}次检查中参加了{his}次",
                 "可能是分工固定或者人手有限，可以考虑轮换检查人员。",
                 pairs.Cells(pair)[0]
             );
@@ -57,12 +60,13 @@ internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
         var all = await reckoner.Of("discretion.count", extent, "officer", null, stop);
         var pairs = await reckoner.Select("discretion", extent.Question("count", "officer,place", "place:lowest|highest"), stop);
         return from pair in pairs.Parts()
+            let atEnd = pair.Rows.Sum(row => row.Times)
             let fines = all.Of(pair.Members[0]).Rows
-            where pair.Members[0].Key.Length > 0 && fines >= rule.OneEndDecisions && 100 * pair.Rows.Count >= rule.OneEndPercent * fines
+            where pair.Members[0].Key.Length > 0 && fines >= rule.OneEndDecisions && 100 * atEnd >= rule.OneEndPercent * fines
             select new Hint(
                 "裁量集中在一端",
                 pair.Members[0].Name,
-                $"承办的{fines}件罚款决定中有{pair.Rows.Count}件在{pair.Members[1].Name}",
+                $"承办的{fines}件罚款决定中有{atEnd}件在{pair.Members[1].Name}",
                 "可能是案情相近，可以抽看几份案卷的裁量理由。",
                 pairs.Cells(pair)[0]
             );

@@ -19,9 +19,19 @@ internal sealed class Reckoner(Counter counter)
     /// <summary>Whether the caller may read the dataset of a measure.</summary>
     public bool Offers(string key) => counter.Models.Any(model => model.Key == Parts(key).Dataset);
 
-    /// <summary>Reads the datasets of some measures, each once; says why not. Comes before <see cref="Of"/>.</summary>
-    public async Task<Refusal?> Read(IEnumerable<string> keys, Extent extent, CancellationToken stop)
+    /// <summary>Announces that a measure will be asked by some dimensions. Comes before <see cref="Read"/>.</summary>
+    public void Expect(string key, Extent extent, string? by)
     {
+        foreach (var (dataset, measure) in (key == PerHead ? [Decisions, Heads] : new[] { key }).Select(Parts))
+            counter.Expect(dataset, extent.Question(measure, by));
+    }
+
+    /// <summary>Reads the datasets of some measures, each once; says why not. Comes before <see cref="Of"/>.</summary>
+    public async Task<Refusal?> Read(IEnumerable<string> asked, Extent extent, CancellationToken stop)
+    {
+        var keys = asked.ToList();
+        foreach (var key in keys)
+            Expect(key, extent, null);
         foreach (var dataset in keys.SelectMany(key => key == PerHead ? [Decisions, Heads] : new[] { key }).Select(key => Parts(key).Dataset).Distinct())
             if (!(await counter.Select(dataset, extent.Question(""), stop)).Try(out _, out var why))
                 return why;

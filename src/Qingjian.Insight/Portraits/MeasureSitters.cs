@@ -39,6 +39,8 @@ internal sealed class MeasureSitters(Counter counter)
     {
         var all = new List<TraitValues>();
         foreach (var trait in kind.Traits)
+            counter.Expect(trait.Dataset, extent.Question(trait.Measure, kind.DimensionOf(trait)));
+        foreach (var trait in kind.Traits)
         {
             if (!(await counter.Select(trait.Dataset, extent.Question(trait.Measure, kind.DimensionOf(trait)), stop)).Try(out var selection, out var why))
                 return why;

@@ -4,7 +4,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>Complaints by the day on which they came. Nothing of who complained is counted.</summary>
-internal sealed class ComplaintSet(MattersDb db) : IDataset
+internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Channel Channel, Nuisance Kind, ComplaintState State)
         : CountedRow(Title, Path, Division, Day)
@@ -34,7 +34,7 @@ internal sealed class ComplaintSet(MattersDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
         var now = db.Now;
         return db.Set<Complaint>()
@@ -52,12 +52,12 @@ internal sealed class ComplaintSet(MattersDb db) : IDataset
                 one.Channel,
                 one.Kind,
                 one.State,
-                one.RepliedAt,
-                one.DueAt,
+                InTime = one.DueAt != null && (one.RepliedAt != null || one.DueAt < now) ? one.RepliedAt <= one.DueAt : (bool?)null,
                 one.Satisfaction,
                 Filed = db.Clues.Any(clue => clue.Id == one.ClueId && (clue.State == ClueState.Filed || clue.State == ClueState.Punished)),
             })
             .ToCounted(
+                fields,
                 one => new Row(
                     $"{one.Number} {one.Place}",
                     $"/complaints/{one.Id}",
@@ -69,8 +69,8 @@ internal sealed class ComplaintSet(MattersDb db) : IDataset
                 )
                 {
                     EnterpriseId = one.EnterpriseId,
-                    InTime = one.DueAt is not null && (one.RepliedAt is not null || one.DueAt < now) ? one.RepliedAt <= one.DueAt : null,
-                    Content = one.Satisfaction is { } said ? said != Satisfaction.Discontent : null,
+                    InTime = one.InTime,
+                    Content = one.Satisfaction != null ? one.Satisfaction != Satisfaction.Discontent : null,
                     Filed = one.Filed,
                 },
                 stop

@@ -15,7 +15,7 @@ internal sealed class EmergencySet(MattersDb db) : IDataset
         [
             Measure.Count<Row>("count", "事件数", "起", "突发环境事件，演练不计", _ => true),
             Measure.Rate<Row>("assessed-rate", "污染损害评估率", "总结时登记了损害评估的事件 ÷ 已总结的事件", row =>
-                row.Event.State is EmergencyState.Reviewed ? row.Event.Assessment is not null : null
+                row.Event.State == EmergencyState.Reviewed ? row.Event.Assessment != null : null
             ),
         ],
     };

@@ -3,29 +3,11 @@ namespace Qingjian.Matters.Permits;
 /// <summary>The last and the next due day of each duty of all permits, and whatever was missed.</summary>
 internal static class ListPermitDues
 {
-    internal sealed record Row(
-        string Id,
-        string EnterpriseId,
-        string EnterpriseName,
-        string Division,
-        string DivisionName,
-        string Title,
-        string? Period,
-        DateOnly DueOn,
-        string Origin,
-        PermitDueState State,
-        string Remark,
-        DateOnly? RemindedOn,
-        bool Current,
-        bool IsOpen,
-        bool OnFile,
-        bool CanTakeBack,
-        bool CanRemind
-    );
-
     internal sealed record Filter([Offered("包括更早的各期")] bool Earlier = false, string? EnterpriseId = null);
 
-    public static readonly Register<Row, Row> Register = new("许可事项", Duty.ReadOrders, ("permit.dues-export", "list", "permit-dues"), Read)
+    private static readonly (string, string, string) Exported = ("permit.dues-export", "list", "permit-dues");
+
+    public static readonly Register<PermitDueRow, PermitDueRow> Register = new("许可事项", Duty.ReadOrders, Exported, Read)
     {
         Topic = "permits",
         Ticks = true,
@@ -48,7 +30,7 @@ internal static class ListPermitDues
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    public static Row RowOf(PermitDue due, DateOnly today) =>
+    public static PermitDueRow RowOf(PermitDue due, DateOnly today) =>
         new(
             due.Id,
             due.Firm.Id,
@@ -69,11 +51,26 @@ internal static class ListPermitDues
             due.CanRemind(today)
         );
 
-    // Each tab, page and search of the list needs the same rows.
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, PermitCalendar calendar, CancellationToken stop) =>
-        [.. await db.Shared($"permit dues {filter}", () => WorkOut(filter, db.Today, calendar, stop), stop)];
+    // The kept rows are those that an official sees. While their job is behind, they are worked out once for all tabs, pages and searches.
+    private static async Task<IEnumerable<PermitDueRow>> Read(
+        Filter filter,
+        MattersDb db,
+        PermitCalendar calendar,
+        KeepPermitDues keeper,
+        Jobs jobs,
+        CancellationToken stop
+    ) =>
+        filter == new Filter() && db.Caller.EnterpriseId is null && await keeper.CatchUp(jobs, stop)
+            ? db.Set<PermitDueRow>()
+                .AsNoTracking()
+                .OrderBy(row => row.Urgency)
+                .ThenBy(row => row.DueOn)
+                .ThenBy(row => row.EnterpriseName)
+                .ThenBy(row => row.Ordinal)
+                .ThenBy(row => row.Id)
+            : (await db.Shared($"permit dues {filter}", () => WorkOut(filter, db.Today, calendar, stop), stop)).ToList();
 
-    private static async Task<List<Row>> WorkOut(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken stop)
+    private static async Task<List<PermitDueRow>> WorkOut(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken stop)
     {
         var dues = filter.Earlier ? await calendar.Dues(filter.EnterpriseId, stop) : await calendar.CurrentDues(filter.EnterpriseId, stop);
         return

@@ -15,6 +15,7 @@ internal static class PermitsModule
                 model.Entity<ReportedAmount>();
                 model.Entity<PermitNote>();
                 model.Entity<PermitReminder>();
+                model.Entity<PermitDueRow>();
             })
             .AddSingleton(new SourceTables(["matters_reported_amount", "matters_permit_note"], []))
             .AddSingleton<PermitLaw>()
@@ -29,9 +30,11 @@ internal static class PermitsModule
             .AddScoped<IPermitChecklist, PermitChecklist>()
             .AddScoped<IPermitRenewals, PermitRenewals>()
             .AddScoped<IImportKind, ImportPermitReports>()
+            .AddScoped<Platform.Undo.UndoRule, UndoPermitDues>()
             .AddScoped<IInboxSource, PermitInbox>()
             .AddMessageKind(RemindOfPermits.Kind, "许可事项提醒")
             .AddMessageKind(AnswerPermitQuestions.MessageKind, "许可情况问询")
+            .AddRecurring<KeepPermitDues>(TimeSpan.FromMinutes(10))
             .AddRecurring<RemindOfPermits>(TimeSpan.FromHours(3));
 
     public static void MapPermits(this IEndpointRouteBuilder app)

@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Matters.Rectification;
 
 /// <summary>Problems by the day on which they were listed; withdrawn ones are left out.</summary>
-internal sealed class ProblemSet(MattersDb db) : IDataset
+internal sealed class ProblemSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, ProblemSource Source, ProblemState State, bool Due, bool? Recurred)
         : CountedRow(Title, Path, Division, Day);
@@ -19,7 +19,7 @@ internal sealed class ProblemSet(MattersDb db) : IDataset
         Measures =
         [
             Measure.Count<Row>("count", "问题数", "个", "列入问题清单的问题，撤销的不计", _ => true),
-            Measure.Rate<Row>("closed-rate", "整改销号率", "已验收销号的问题 ÷ 已销号或者整改期限已过的问题", row => row.State is ProblemState.Closed ? true
+            Measure.Rate<Row>("closed-rate", "整改销号率", "已验收销号的问题 ÷ 已销号或者整改期限已过的问题", row => row.State == ProblemState.Closed ? true
                 : row.Due ? false
                 : null),
             Measure.Rate<Row>("recurred-rate", "回头看反弹率", "回头看发现反弹的问题 ÷ 已回头看的问题", row => row.Recurred),
@@ -28,7 +28,7 @@ internal sealed class ProblemSet(MattersDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
         var today = db.Today;
         return db.Set<Problem>()
@@ -46,10 +46,11 @@ internal sealed class ProblemSet(MattersDb db) : IDataset
                 one.ListedAt,
                 one.Source,
                 one.State,
-                one.MendBy,
+                Due = one.MendBy < today,
                 one.Recurred,
             })
             .ToCounted(
+                fields,
                 one => new Row(
                     $"{one.Number} {one.Target}",
                     $"/problems/{one.Id}",
@@ -57,7 +58,7 @@ internal sealed class ProblemSet(MattersDb db) : IDataset
                     BeijingTime.DayOf(one.ListedAt),
                     one.Source,
                     one.State,
-                    one.MendBy < today,
+                    one.Due,
                     one.Recurred
                 )
                 {

@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>Officers on visits, as far as their tracks tell whether they were there. For those who may see tracks.</summary>
-internal sealed class PresenceSet(MattersDb db) : IDataset
+internal sealed class PresenceSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool There) : CountedRow(Title, Path, Division, Day);
 
@@ -20,17 +20,18 @@ internal sealed class PresenceSet(MattersDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
         db.Set<Presence>()
             .AsNoTracking()
             .Where(seen => seen.There != null)
             .In(slice.Division)
             .Between(slice, seen => (DateOnly?)seen.VisitedOn)
             .ToCounted(
+                fields,
                 seen => new Row(seen.Title, $"/inspections/{seen.InspectionId}", seen.Division, seen.VisitedOn, seen.There == true)
                 {
                     EnterpriseId = seen.EnterpriseId,
-                    Officers = [new(seen.PersonId, seen.Name)],
+                    Officers = new Member[] { new(seen.PersonId, seen.Name) },
                 },
                 stop
             );

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Search;
 
-/// <summary>People by name, pinyin initials or certificate number.</summary>
+/// <summary>People by name, pinyin initials or certificate number; organisations by their telephone.</summary>
 internal sealed class FindPeople(RegistryDb db) : ISourceSearch
 {
     public int Order => 30;
@@ -31,6 +31,13 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
         )
             .Take(most)
             .ToListAsync(stop);
-        return [.. found.Select(p => new SearchHit("人员", p.Id, p.Name, $"{p.Organisation} {p.JobTitle}".Trim(), $"/people/{p.Id}"))];
+        var offices = FindSources.PhoneOf(text) is { } digits
+            ? await db.Organisations.AsNoTracking().Where(o => o.Phone.Replace("-", "").EndsWith(digits)).OrderBy(o => o.Name).Take(most).ToListAsync(stop)
+            : [];
+        return
+        [
+            .. found.Select(p => new SearchHit("人员", p.Id, p.Name, $"{p.Organisation} {p.JobTitle}".Trim(), $"/people/{p.Id}")),
+            .. offices.Select(o => new SearchHit("机构", o.Id, o.Name, o.Phone, "/organisations")),
+        ];
     }
 }

@@ -10,6 +10,10 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
     /// <summary>An MN has only letters and digits: other texts need not be looked for among the loggers.</summary>
     internal static bool MayBeMn(string text) => text.Length >= 3 && SearchedText.Plain(text).All(char.IsAsciiLetterOrDigit);
 
+    /// <summary>The digits of a text that may be a telephone number, or its end.</summary>
+    internal static string? PhoneOf(string text) =>
+        Typed.Narrow(text).Replace("-", "", StringComparison.Ordinal) is { Length: >= 7 and <= 12 } digits && digits.All(char.IsAsciiDigit) ? digits : null;
+
     public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken stop)
     {
         if (!db.Caller.May(Duty.ReadSources))
@@ -19,11 +23,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
         // 山阳水泥 for 山阳县同济水泥有限公司.
         if (enterprises.Count == 0 && lower.Length is >= 4 and <= 12 && lower.All(sign => sign is >= '\u3400' and <= '\u9fff'))
             enterprises = await Enterprises($"{lower[..2]} {lower[2..^2]} {lower[^2..]}", most, stop);
-        if (
-            enterprises.Count == 0
-            && Typed.Narrow(text).Replace("-", "", StringComparison.Ordinal) is { Length: >= 7 and <= 12 } digits
-            && digits.All(char.IsAsciiDigit)
-        )
+        if (enterprises.Count == 0 && PhoneOf(text) is { } digits)
             enterprises = await Named(
                 db.Enterprises.Where(e => e.MergedInto == null && e.ContactPhone.Replace("-", "").EndsWith(digits)).OrderBy(e => e.Name),
                 most,

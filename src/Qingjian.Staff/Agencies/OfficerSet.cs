@@ -31,14 +31,14 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
             ),
             Measure.Rate<Row>("trained-rate", "岗位培训有效率", "岗位培训没有超过规定年限的人员 ÷ 登记过岗位培训或者因缺记录而失效的人员", row =>
                 row.Staff.Lapsed ? false
-                : row.Staff.Training is { } standing ? standing != QualificationStanding.Expired
+                : row.Staff.Training != null ? row.Staff.Training != QualificationStanding.Expired
                 : null
             ),
             Measure.Rate<Row>("college-rate", "大专以上学历占比", "大专及以上学历的人员 ÷ 登记了学历的人员", row =>
-                row.Staff.Schooling is { } known ? known != Schooling.School : null
+                row.Staff.Schooling != null ? row.Staff.Schooling != Schooling.School : null
             ),
             Measure.Rate<Row>("major-rate", "法律、环境类专业占比", "法律类或者环境类专业的人员 ÷ 登记了专业类别的人员", row =>
-                row.Staff.MajorField is { } known ? known != MajorField.Other : null
+                row.Staff.MajorField != null ? row.Staff.MajorField != MajorField.Other : null
             ),
         ],
     };

@@ -27,6 +27,7 @@ export const catalogue: Record<Group, Declared[]> = {
     f('今日总览', '/overview', '总览 概况 态势 今日情况'),
     f('企业报送', '/submissions /receipts', '报送 签发 回执'),
     f('更正和撤回记录', '/corrections', '更正 撤回 改错 填错 登记错误 重复登记 已撤回'),
+    f('修改口令', '/password', '改密码 修改密码 换密码 改口令'),
     f('消息订阅', '/messages/mine', '消息 短信 通知 提醒'),
     f('时限一览', '/time-limits /calendar', '期限 法定期限 节假日 工作日 调休'),
   ],

@@ -1,7 +1,9 @@
+using Qingjian.Platform.Search;
+
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>Cases in the one search box, by title or number.</summary>
-internal sealed class FindCases(MattersDb db) : ISourceSearch
+internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
 {
     public int Order => 50;
     public bool FindsMatters => true;
@@ -10,8 +12,9 @@ internal sealed class FindCases(MattersDb db) : ISourceSearch
     {
         if (!db.Caller.May(Duty.ReadCases))
             return [];
+        var ids = await index.Of<Case>(text, stop);
         var found = await db.Set<Case>()
-            .AsNoTracking()
+            .Where(c => ids.Contains(c.Id))
             .Saying(new ListQuery(text), c => c.Title, c => c.Number)
             .OrderByDescending(c => c.CreatedAt)
             .Take(most)

@@ -5,7 +5,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>Files of 案卷评查 by the day on which they were drawn, counted as <see cref="ScoresByCounty"/> counts them.</summary>
-internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IDataset
+internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, DossierKind Kind, decimal? Score)
         : HandledRow(Title, Path, Division, Day);
@@ -25,9 +25,10 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
-        var rows = await (
+        var places = await workplaces.OfPeople(stop);
+        return await (
             from review in ListFileReviews.Found(db, slice, null)
             join one in db.Set<Case>() on review.CaseId equals one.Id
             select new
@@ -43,6 +44,7 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IDataset
                 one.Roles,
             }
         ).ToCounted(
+            fields,
             one => new Row(
                 $"{one.CaseNumber} {one.Title}",
                 $"/file-reviews/{one.Id}",
@@ -54,9 +56,9 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IDataset
             {
                 EnterpriseId = one.EnterpriseId,
                 Officers = HandledRow.Investigators(one.Roles),
+                Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
             },
             stop
         );
-        return await HandledRow.Placed(rows, workplaces, stop);
     }
 }

@@ -1,11 +1,9 @@
-using Qingjian.Cases.Ordinary;
-using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>Cases of the ordinary procedure by the day of filing.</summary>
-internal sealed class CaseSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces) : IDataset
+internal sealed class CaseSet(CountedCases cases) : IStoredDataset
 {
     private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Duty.ReadCases)
     {
@@ -16,7 +14,7 @@ internal sealed class CaseSet(MattersDb db, InquiryLaw law, IWorkplaces workplac
         [
             Measure.Count<CountedCase>("count", "立案数", "件", "批准立案的普通程序案件", _ => true),
             Measure.Rate<CountedCase>("in-time-rate", "立案及时率", "没有超过立案审查期限（含批准的延长）的案件 ÷ 立案期限已知的案件", row =>
-                !row.Tally?.FiledLate
+                !row.FiledLate
             ),
             Measure.Rate<CountedCase>("off-site-share", "非现场发现占比", "来源为自动监控发现（含预警模型）的案件 ÷ 立案的案件", row =>
                 row.Source.Key == "auto_monitoring"
@@ -26,16 +24,5 @@ internal sealed class CaseSet(MattersDb db, InquiryLaw law, IWorkplaces workplac
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
-        await HandledRow.Placed(
-            await CountedCase.Of(
-                db.Set<Case>().Where(file => file.FiledOn != null).In(slice.Division).Between(slice, file => file.FiledOn),
-                false,
-                db,
-                law,
-                stop
-            ),
-            workplaces,
-            stop
-        );
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) => cases.Of(slice, decided: false, fields, stop);
 }

@@ -1,23 +1,14 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Choosing;
+using Qingjian.Matters.Deadlines;
 using Qingjian.Matters.Inquiry;
 using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>A case as datasets count it.</summary>
-/// <param name="Tally">Null in the minutes before the first is made.</param>
-internal sealed record CountedCase(
-    string Title,
-    string Path,
-    string Division,
-    DateOnly? Day,
-    Member Agency,
-    Member Source,
-    Member Cause,
-    CaseState State,
-    CaseTally? Tally
-) : HandledRow(Title, Path, Division, Day)
+internal sealed record CountedCase(string Title, string Path, string Division, DateOnly? Day, Member Agency, Member Source, Member Cause, CaseState State)
+    : HandledRow(Title, Path, Division, Day)
 {
     public static readonly IReadOnlyList<Dimension> Dimensions =
     [
@@ -29,57 +20,119 @@ internal sealed record CountedCase(
         Dimension.One<CountedCase>("state", "状态", row => Member.Word<CaseState>(row.State)),
     ];
 
-    /// <summary>Its days exceed the time that the law gives before any extension; null where the dataset does not ask.</summary>
+    /// <summary>This and the following come from its tally, and are unknown in the minutes before the first is made.</summary>
+    public bool? FiledLate { get; init; }
+
+    /// <summary>As <see cref="NameList"/> keeps them.</summary>
+    public string Articles { get; init; } = "";
+    public decimal? Fine { get; init; }
+    public FineDeviation? Deviation { get; init; }
+    public int? DeviationPermille { get; init; }
+    public int? WholeDays { get; init; }
+
+    /// <summary>Its days exceed the time that the law gives before any extension.</summary>
     public bool? Lengthy { get; init; }
 
-    /// <summary>It was decided after the last day of its clock, extensions and pauses heeded; null likewise.</summary>
+    /// <summary>It was decided after the last day of its clock, extensions and pauses heeded.</summary>
     public bool? Late { get; init; }
+}
 
-    /// <summary>Some cases, each on its day of filing or of decision.</summary>
-    public static Task<IReadOnlyList<CountedRow>> Of(IQueryable<Case> cases, bool decided, MattersDb db, InquiryLaw law, CancellationToken stop)
+/// <summary>Reads cases as datasets count them.</summary>
+internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, IWorkplaces workplaces)
+{
+    private const string Clock = "decision";
+
+    /// <summary>The cases of an area and some days, each on its day of filing or of decision.</summary>
+    public async Task<IReadOnlyList<CountedRow>> Of(ListQuery slice, bool decided, RowFields fields, CancellationToken stop)
     {
-        var words = law.Sources(db.Today);
-        return cases
-            .LeftJoin(
-                db.Set<CaseTally>(),
-                file => file.Id,
-                tally => tally.Id,
-                (file, tally) =>
-                    new
-                    {
-                        file.Id,
-                        file.Number,
-                        file.Title,
-                        file.Division,
-                        file.EnterpriseId,
-                        file.FiledOn,
-                        file.Agency,
-                        file.SourceCode,
-                        file.CauseCode,
-                        file.CauseName,
-                        file.State,
-                        file.Roles,
-                        Tally = tally,
-                    }
-            )
-            .AsNoTracking()
+        var (words, places) = (law.Sources(db.Today), await workplaces.OfPeople(stop));
+        var files = decided
+            ? new TallyFilter()
+                .Of(slice, db)
+                .Join(
+                    db.Set<Case>(),
+                    tally => tally.Id,
+                    file => file.Id,
+                    (tally, file) =>
+                        new
+                        {
+                            file,
+                            tally = (CaseTally?)tally,
+                            Day = tally.DecidedOn,
+                        }
+                )
+            : db.Set<Case>()
+                .Where(file => file.FiledOn != null)
+                .In(slice.Division)
+                .Between(slice, file => file.FiledOn)
+                .LeftJoin(
+                    db.Set<CaseTally>(),
+                    file => file.Id,
+                    tally => tally.Id,
+                    (file, tally) =>
+                        new
+                        {
+                            file,
+                            tally,
+                            Day = file.FiledOn,
+                        }
+                );
+        return await files
+            .Select(one => new
+            {
+                one.file.Id,
+                Title = one.file.Number + " " + one.file.Title,
+                one.file.Division,
+                one.file.EnterpriseId,
+                one.Day,
+                one.file.Agency,
+                one.file.SourceCode,
+                one.file.CauseCode,
+                one.file.CauseName,
+                one.file.State,
+                one.file.Roles,
+                one.tally!.FiledOn,
+                one.tally.FiledLate,
+                Articles = one.tally.Article + one.tally.FurtherArticles,
+                one.tally.Fine,
+                one.tally.Deviation,
+                one.tally.DeviationPermille,
+                one.tally.WholeDays,
+                Late = db.Set<DeadlineInstance>()
+                    .Where(clock => clock.OwnerId == one.file.Id && clock.Key == Clock)
+                    .OrderByDescending(clock => clock.OpenedAt)
+                    .Select(clock => clock.DueOn == null ? (bool?)null : one.tally.DecidedOn > clock.DueOn)
+                    .FirstOrDefault(),
+            })
             .ToCounted(
+                fields,
                 file => new CountedCase(
-                    $"{file.Number} {file.Title}",
+                    file.Title,
                     $"/cases/{file.Id}",
                     file.Division,
-                    decided ? file.Tally!.DecidedOn : file.FiledOn,
+                    file.Day,
                     new(file.Agency.Id, file.Agency.ShortName),
                     words.Counted(file.SourceCode),
                     new(file.CauseCode, file.CauseCode == TypedBasis.Code ? $"目录以外{TypedBasis.Mark}" : file.CauseName),
-                    file.State,
-                    file.Tally
+                    file.State
                 )
                 {
                     EnterpriseId = file.EnterpriseId,
-                    Officers = Investigators(file.Roles),
+                    Officers = HandledRow.Investigators(file.Roles),
+                    Workplaces = HandledRow.WorkplacesOf(file.Roles, places),
+                    FiledLate = file.FiledLate,
+                    Articles = file.Articles,
+                    Fine = file.Fine.HasValue ? file.Fine.Value.Yuan : null,
+                    Deviation = file.Deviation,
+                    DeviationPermille = file.DeviationPermille,
+                    WholeDays = file.WholeDays,
+                    Lengthy = IsLengthy(file.WholeDays, file.FiledOn),
+                    Late = file.Late,
                 },
                 stop
             );
     }
+
+    private bool? IsLengthy(int? days, DateOnly? filed) =>
+        days is not null && filed is { } day && book.DeadlinesOn(day)?.Find(Clock) is { } rule ? days > rule.Limit : null;
 }

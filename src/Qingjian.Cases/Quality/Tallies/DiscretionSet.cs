@@ -4,7 +4,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>Fines for one violation, by where they lie in the range that the law leaves.</summary>
-internal sealed class DiscretionSet(MattersDb db) : IDataset
+internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
 {
     /// <param name="Place">Null where the law leaves no choice, or its range is not known.</param>
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member? Place) : CountedRow(Title, Path, Division, Day);
@@ -21,16 +21,20 @@ internal sealed class DiscretionSet(MattersDb db) : IDataset
         Measures =
         [
             Measure.Count<Row>("count", "有裁量幅度的罚款决定", "件", "对一个违法行为处以罚款、法定幅度已知的决定，按日连续处罚除外", row =>
-                row.Place is not null
+                row.Place != null
             ),
-            Measure.Rate<Row>("lowest-share", "按下限处罚的占比", "罚款不高于法定下限的决定 ÷ 有裁量幅度的罚款决定", row => row.Place?.Equals(Lowest)),
-            Measure.Rate<Row>("highest-share", "按上限处罚的占比", "罚款达到法定上限的决定 ÷ 有裁量幅度的罚款决定", row => row.Place?.Equals(Highest)),
+            Measure.Rate<Row>("lowest-share", "按下限处罚的占比", "罚款不高于法定下限的决定 ÷ 有裁量幅度的罚款决定", row =>
+                row.Place == null ? null : row.Place == Lowest
+            ),
+            Measure.Rate<Row>("highest-share", "按上限处罚的占比", "罚款达到法定上限的决定 ÷ 有裁量幅度的罚款决定", row =>
+                row.Place == null ? null : row.Place == Highest
+            ),
         ],
     };
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
         (
             from tally in new TallyFilter().Of(slice, db)
             join one in db.Set<Case>() on tally.Id equals one.Id
@@ -49,12 +53,13 @@ internal sealed class DiscretionSet(MattersDb db) : IDataset
                 tally.Fine,
             }
         ).ToCounted(
+            fields,
             one => new Row(
                 $"{one.Number} {one.Title}",
                 $"/cases/{one.Id}",
                 one.Division,
                 one.DecidedOn,
-                one.Further.Count > 0 ? null : PlaceOf(one.Fine!.Value.Yuan, one.Law?.Range())
+                one.Further.Count > 0 ? null : PlaceOf(one.Fine!.Value.Yuan, one.Law == null ? null : one.Law.Range())
             )
             {
                 EnterpriseId = one.EnterpriseId,

@@ -11,22 +11,19 @@ internal abstract record HandledRow(string Title, string Path, string Division, 
     );
 
     /// <summary>That of the first officer.</summary>
-    public static readonly Dimension Level = Dimension.One<HandledRow>("level", "办案层级", row => row.Workplaces is not [var first, ..] ? Member.None
-        : DivisionScope.Prefix(first.Division).Length < 6 ? new("city", "市级")
-        : new("county", "区县级"));
+    public static readonly Dimension Level = Dimension.One<HandledRow>("level", "办案层级", row => LevelOf(row.Workplaces));
 
-    private IReadOnlyList<Workplace> Workplaces { get; init; } = [];
+    /// <summary>Where its officers work.</summary>
+    public IReadOnlyList<Workplace> Workplaces { get; init; } = [];
 
     public static IReadOnlyList<Member> Investigators(IEnumerable<CaseRole> roles) =>
         [.. roles.Where(role => role.Role == CaseRoleKind.Investigator).Select(role => new Member(role.PersonId, role.Name))];
 
-    /// <summary>The same rows, knowing where their officers work.</summary>
-    public static async Task<IReadOnlyList<CountedRow>> Placed(IEnumerable<CountedRow> rows, IWorkplaces workplaces, CancellationToken stop)
-    {
-        var places = await workplaces.OfPeople(stop);
-        return
-        [
-            .. rows.Select(row => (HandledRow)row with { Workplaces = [.. row.Officers.Select(one => places.GetValueOrDefault(one.Key)).OfType<Workplace>()] }),
-        ];
-    }
+    public static IReadOnlyList<Workplace> WorkplacesOf(IEnumerable<CaseRole> roles, IReadOnlyDictionary<string, Workplace> places) =>
+        [.. Investigators(roles).Select(one => places.GetValueOrDefault(one.Key)).OfType<Workplace>()];
+
+    private static Member LevelOf(IReadOnlyList<Workplace> places) =>
+        places is not [var first, ..] ? Member.None
+        : DivisionScope.Prefix(first.Division).Length < 6 ? new("city", "市级")
+        : new("county", "区县级");
 }

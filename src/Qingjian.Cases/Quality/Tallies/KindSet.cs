@@ -3,11 +3,12 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Summary;
 using Qingjian.Platform.Datasets;
 using CountedRow = Qingjian.Platform.Datasets.CountedRow;
+using Places = System.Collections.Generic.IReadOnlyDictionary<string, Qingjian.Registry.Contract.Workplace>;
 
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>Penalties of both procedures, and the five measures as <see cref="CountedKinds"/> counts them. A case with a seizure stands here twice.</summary>
-internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces workplaces) : IDataset
+internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces workplaces) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Kind) : HandledRow(Title, Path, Division, Day)
     {
@@ -42,17 +43,18 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
-        List<CountedRow> rows = [.. await Decided(slice, stop), .. await OnTheSpot(slice, stop)];
+        var places = await workplaces.OfPeople(stop);
+        List<CountedRow> rows = [.. await Decided(slice, fields, places, stop), .. await OnTheSpot(slice, fields, places, stop)];
         foreach (var kind in Beside)
-            rows.AddRange(await Measured(kind, slice, stop));
-        return await HandledRow.Placed(rows, workplaces, stop);
+            rows.AddRange(await Measured(kind, slice, fields, places, stop));
+        return rows;
     }
 
     private static Measure Of(Member kind, string definition) => Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind);
 
-    private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
         (
             from tally in new TallyFilter().Of(slice, db)
             join one in db.Set<Case>() on tally.Id equals one.Id
@@ -68,15 +70,17 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                 tally.DecidedOn,
             }
         ).ToCounted(
+            fields,
             one => new Row($"{one.Number} {one.Title}", $"/cases/{one.Id}", one.Division, one.DecidedOn, Usual)
             {
                 EnterpriseId = one.EnterpriseId,
                 Officers = HandledRow.Investigators(one.Roles),
+                Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
             },
             stop
         );
 
-    private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
         db.Set<SpotPenalty>()
             .Where(one => one.State != SpotState.Revoked)
             .In(slice.Division)
@@ -93,16 +97,18 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                 one.Fine,
             })
             .ToCounted(
+                fields,
                 one => new Row($"{one.Number} {one.PartyName}", $"/spot-penalties/{one.Id}", one.Division, BeijingTime.DayOf(one.DecidedAt), Spot)
                 {
                     EnterpriseId = one.EnterpriseId,
                     Officers = HandledRow.Investigators(one.Officers),
+                    Workplaces = HandledRow.WorkplacesOf(one.Officers, places),
                     SpotFine = one.Fine,
                 },
                 stop
             );
 
-    private Task<IReadOnlyList<CountedRow>> Measured(Member kind, ListQuery slice, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> Measured(Member kind, ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
         (
             from taken in measures.All.Single(each => each.Key == kind.Key).Within(db, slice)
             join one in db.Set<Case>() on taken.CaseId equals one.Id
@@ -117,10 +123,12 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                 taken.At,
             }
         ).ToCounted(
+            fields,
             one => new Row($"{one.Number} {one.Title}".Trim(), $"/cases/{one.Id}", one.Division, BeijingTime.DayOf(one.At!.Value), kind)
             {
                 EnterpriseId = one.EnterpriseId,
                 Officers = HandledRow.Investigators(one.Roles),
+                Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
             },
             stop
         );

@@ -6,13 +6,12 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>Reviews and suits by the day on which the party asked for them.</summary>
-internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IDataset
+internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, RemedyKind Kind, RemedyOutcome? Outcome)
-        : HandledRow(Title, Path, Division, Day)
-    {
-        public bool? Corrected => Outcome is { } end ? end is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible) : null;
-    }
+        : HandledRow(Title, Path, Division, Day);
+
+    private static readonly List<CaseRole> Nobody = [];
 
     private static readonly DatasetModel Described = new("remedies", "复议诉讼", "申请日期", Duty.ReadCases)
     {
@@ -21,22 +20,25 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IDataset
         Dimensions =
         [
             Dimension.One<Row>("kind", "种类", row => Member.Word<RemedyKind>(row.Kind)),
-            Dimension.One<Row>("outcome", "结果", row => row.Outcome is null ? new("pending", "尚未审结") : Member.Word(row.Outcome)),
+            Dimension.One<Row>("outcome", "结果", row => row.Outcome == null ? new("pending", "尚未审结") : Member.Word(row.Outcome)),
             HandledRow.Unit,
         ],
         Measures =
         [
             Measure.Count<Row>("count", "复议诉讼件数", "件", "当事人提起的行政复议和行政诉讼", _ => true),
-            Measure.Count<Row>("corrected", "被纠错件数", "件", "决定被变更、撤销、确认违法或者无效的复议和诉讼", row => row.Corrected == true),
-            Measure.Rate<Row>("corrected-rate", "复议诉讼纠错率", "决定被变更、撤销、确认违法或者无效的复议和诉讼 ÷ 已审结的复议和诉讼", row => row.Corrected),
+            Measure.Count<Row>("corrected", "被纠错件数", "件", "决定被变更、撤销、确认违法或者无效的复议和诉讼", row => Corrected(row.Outcome) == true),
+            Measure.Rate<Row>("corrected-rate", "复议诉讼纠错率", "决定被变更、撤销、确认违法或者无效的复议和诉讼 ÷ 已审结的复议和诉讼", row =>
+                Corrected(row.Outcome)
+            ),
         ],
     };
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
-        var rows = await db.Set<Remedy>()
+        var places = await workplaces.OfPeople(stop);
+        return await db.Set<Remedy>()
             .In(slice.Division)
             .Between(slice, one => (DateOnly?)one.AppliedOn)
             .Select(one => new
@@ -53,13 +55,17 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IDataset
                 OnTheSpot = db.Set<SpotPenalty>().Where(spot => spot.Id == one.CaseId).Select(spot => spot.Officers).FirstOrDefault(),
             })
             .ToCounted(
+                fields,
                 one => new Row($"{one.DecisionNumber} {one.PartyName}", $"/remedies/{one.Id}", one.Division, one.AppliedOn, one.Kind, one.Outcome)
                 {
                     EnterpriseId = one.EnterpriseId,
-                    Officers = HandledRow.Investigators(one.OfCase ?? one.OnTheSpot ?? []),
+                    Officers = HandledRow.Investigators(one.OfCase ?? one.OnTheSpot ?? Nobody),
+                    Workplaces = HandledRow.WorkplacesOf(one.OfCase ?? one.OnTheSpot ?? Nobody, places),
                 },
                 stop
             );
-        return await HandledRow.Placed(rows, workplaces, stop);
     }
+
+    private static bool? Corrected(RemedyOutcome? outcome) =>
+        outcome is { } end ? end is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible) : null;
 }

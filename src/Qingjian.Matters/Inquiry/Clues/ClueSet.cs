@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>Clues by the day of their registration, and what came of them.</summary>
-internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IDataset
+internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Source, Member Element, ClueState State)
         : CountedRow(Title, Path, Division, Day);
@@ -20,13 +20,15 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IDataset
         Measures =
         [
             Measure.Count<Row>("count", "线索数", "条", "登记的线索", _ => true),
-            Measure.Rate<Row>("case-rate", "线索成案率", "已立案或者已当场处罚的线索 ÷ 登记的线索", row => row.State is ClueState.Filed or ClueState.Punished),
+            Measure.Rate<Row>("case-rate", "线索成案率", "已立案或者已当场处罚的线索 ÷ 登记的线索", row =>
+                row.State == ClueState.Filed || row.State == ClueState.Punished
+            ),
         ],
     };
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
         var words = law.Sources(db.Today);
         return db
@@ -46,6 +48,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IDataset
                 clue.State,
             })
             .ToCounted(
+                fields,
                 clue => new Row(
                     $"{clue.Number} {clue.Target}",
                     $"/clues/{clue.Id}",

@@ -46,8 +46,10 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
 
     protected override Expression<Func<FieldTask, bool>> Counts => task => task.InspectionId != null || concluded.Any(check => check.TaskId == task.Id);
 
-    public override async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public override async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
+        if (!fields.Has(nameof(Row.Penalised)))
+            return await base.Read(slice, fields, stop);
         var cases = penalised.Ids;
         var ofClues = clues
             .Where(clue => clue.TaskId != null && (clue.State == ClueState.Punished || cases.Contains(clue.CaseId!)))
@@ -61,7 +63,8 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
         foreach (var task in await imported.Select(task => new { task.Id, task.Measures }).ToListAsync(stop))
             if (Punishes().IsMatch(task.Measures!))
                 paths.Add($"/tasks/{task.Id}");
-        return [.. (await base.Read(slice, stop)).Select(row => paths.Contains(row.Path) ? (Row)row with { Penalised = true } : row)];
+        var rows = await base.Read(slice, fields.And(RowFields.Named(nameof(Row.Path))), stop);
+        return [.. rows.Select(row => paths.Contains(row.Path) ? (Row)row with { Penalised = true } : row)];
     }
 
     [GeneratedRegex("(?<![不未免拟]|不予|免予|免于|建议)(?<![不未免拟]立案|不予立案|建议立案)(?<![不未免拟]行政|不予行政|免予行政)(?:处罚|罚款)")]

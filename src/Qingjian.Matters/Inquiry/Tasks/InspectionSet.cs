@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>Visits to a place whose officers have reported back. Tasks that were done on one visit count once, for the organisation of
 /// the first officer.</summary>
-internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces) : IDataset
+internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces) : IStoredDataset
 {
     private static readonly Member Drawn = new("double_random", "双随机抽查");
     private static readonly Member Ranked = new("list_ranked", "检查名单按排序");
@@ -15,6 +15,9 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
     private static readonly Member ForCase = new("case", "案件调查");
     private static readonly Member ByClue = new("clue", "线索核查（历史导入）");
     private static readonly Member Routine = new("routine_inspection", "日常检查");
+    private static readonly Dictionary<string, Member> Triggers = new[] { Drawn, Ranked, ByLot, Campaign, Recheck, ForCase, ByClue }.ToDictionary(each =>
+        each.Key
+    );
 
     protected sealed record Row(
         string Title,
@@ -65,12 +68,14 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
     /// <summary>The tasks that count, among those that have reported back.</summary>
     protected virtual Expression<Func<FieldTask, bool>> Counts => task => task.InspectionId != null;
 
-    public virtual async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public virtual async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
         var words = law.Sources(db.Today);
         // The same pairs go out all year, so each crew is read once.
         var crews = new Dictionary<string, List<Member>>();
         var units = (await workplaces.OfPeople(stop)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));
+        Func<string, List<Member>> crewOf = stored => crews.GetValueOrDefault(stored) ?? (crews[stored] = Members(stored));
+        Func<string, Member> unitOf = stored => crewOf(stored) is [var first, ..] ? units.GetValueOrDefault(first.Key, Member.None) : Member.None;
         return await db
             .Tasks.AsNoTracking()
             .Where(task => task.FeedbackAt != null && task.MergedInto == null)
@@ -85,16 +90,23 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                 task.Division,
                 task.EnterpriseId,
                 task.FeedbackAt,
-                task.DueAt,
+                InTime = task.DueAt != null ? task.FeedbackAt <= task.DueAt : (bool?)null,
                 task.Found,
                 task.Element,
                 Crew = (string)(object)task.Crew,
-                task.DrawId,
-                task.Picked,
-                task.CampaignId,
-                task.ProblemId,
-                task.CaseId,
-                task.ClueId,
+                Trigger = task.DrawId != null ? Drawn.Key
+                : task.Picked == PickWay.Ranked ? Ranked.Key
+                : task.Picked == PickWay.Lot ? ByLot.Key
+                : task.CampaignId != null ? Campaign.Key
+                : task.ProblemId != null ? Recheck.Key
+                : task.CaseId != null ? ForCase.Key
+                : task.ClueId == Elsewhere.Id ? ByClue.Key
+                : null,
+                // The class asks only whether there is one.
+                CampaignId = task.CampaignId == null ? null : "",
+                ClueId = task.ClueId == null ? null : "",
+                ProblemId = task.ProblemId == null ? null : "",
+                CaseId = task.CaseId == null ? null : "",
                 OnSite = task.InspectionId != null && (task.ImportedOn == null || !task.Facts.Contains("非现场")),
                 Known = task.InspectionId != null && task.ImportedOn == null,
                 Joint = task.JointWith != null,
@@ -102,31 +114,23 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                 Source = db.Clues.Where(clue => clue.Id == task.ClueId).Select(clue => clue.SourceCode).FirstOrDefault(),
             })
             .ToCounted(
+                fields,
                 task => new Row(
                     $"{task.Number} {task.Target}",
                     $"/tasks/{task.Id}",
                     task.Division,
                     BeijingTime.DayOf(task.FeedbackAt!.Value),
-                    task switch
-                    {
-                        { DrawId: not null } => Drawn,
-                        { Picked: PickWay.Ranked } => Ranked,
-                        { Picked: PickWay.Lot } => ByLot,
-                        { CampaignId: not null } => Campaign,
-                        { ProblemId: not null } => Recheck,
-                        { CaseId: not null } => ForCase,
-                        { ClueId: Elsewhere.Id } => ByClue,
-                        { Source: { } source } => words.Counted(source),
-                        _ => Routine,
-                    },
+                    task.Trigger != null ? Triggers[task.Trigger]
+                        : task.Source != null ? words.Counted(task.Source)
+                        : Routine,
                     new(task.Element, words.Element(task.Element)),
-                    Crew(task.Crew) is [var first, ..] ? units.GetValueOrDefault(first.Key, Member.None) : Member.None,
+                    unitOf(task.Crew),
                     task.Found,
-                    task.DueAt is { } due ? task.FeedbackAt <= due : null
+                    task.InTime
                 )
                 {
                     EnterpriseId = task.EnterpriseId,
-                    Officers = Crew(task.Crew),
+                    Officers = crewOf(task.Crew),
                     Class = CheckClasses.Of(task.CampaignId, task.ClueId, task.ProblemId, task.CaseId),
                     OnSite = task.OnSite,
                     Joint = task.Known ? task.Joint : null,
@@ -134,8 +138,6 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                 },
                 stop
             );
-
-        List<Member> Crew(string stored) => crews.GetValueOrDefault(stored) ?? (crews[stored] = Members(stored));
     }
 
     private static List<Member> Members(string crew) =>

@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Matters.Mobile.Notebooks;
 
 /// <summary>What phones have handed in and a record has taken, by the day on which the last of it was here.</summary>
-internal sealed class NotebookSet(MattersDb db) : IDataset
+internal sealed class NotebookSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool Writes) : CountedRow(Title, Path, Division, Day);
 
@@ -19,7 +19,7 @@ internal sealed class NotebookSet(MattersDb db) : IDataset
     public static IQueryable<Notebook> Filed(MattersDb db, ListQuery days) =>
         db.Set<Notebook>().AsNoTracking().Where(book => book.State == NotebookState.Filed && book.CompleteAt != null).Between(days, book => book.CompleteAt);
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
         Filed(db, slice)
             .In(slice.Division)
             .Select(book => new
@@ -33,9 +33,10 @@ internal sealed class NotebookSet(MattersDb db) : IDataset
                 book.PersonName,
             })
             .ToCounted(
+                fields,
                 book => new Row(book.Target, $"/notebooks/{book.Id}", book.Division, BeijingTime.DayOf(book.CompleteAt!.Value), book.Writes)
                 {
-                    Officers = [new(book.PersonId, book.PersonName)],
+                    Officers = new Member[] { new(book.PersonId, book.PersonName) },
                 },
                 stop
             );

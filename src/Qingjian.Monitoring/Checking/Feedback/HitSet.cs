@@ -3,7 +3,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Monitoring.Checking.Feedback;
 
 /// <summary>Findings by the day on which they were first found. Those that later data no longer show do not count.</summary>
-internal sealed class HitSet(MonitoringDb db) : IDataset
+internal sealed class HitSet(MonitoringDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Check, bool Aside) : CountedRow(Title, Path, Division, Day);
 
@@ -21,7 +21,7 @@ internal sealed class HitSet(MonitoringDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
         db
             .Findings.Where(finding => finding.GoneAt == null || finding.SetAsideAt != null)
             .In(slice.Division)
@@ -37,16 +37,17 @@ internal sealed class HitSet(MonitoringDb db) : IDataset
                 finding.FactorName,
                 finding.Division,
                 finding.FoundAt,
-                finding.SetAsideAt,
+                Aside = finding.SetAsideAt != null,
             })
             .ToCounted(
+                fields,
                 finding => new Row(
                     $"{finding.EnterpriseName} {finding.OutletName} {finding.FactorName}",
                     $"/findings/{finding.Id}",
                     finding.Division,
                     BeijingTime.DayOf(finding.FoundAt),
                     new(finding.Code, finding.Name),
-                    finding.SetAsideAt is not null
+                    finding.Aside
                 )
                 {
                     EnterpriseId = finding.EnterpriseId,

@@ -5,9 +5,13 @@ using Qingjian.Monitoring.Line.Storage;
 namespace Qingjian.Monitoring.Line.Gateway;
 
 /// <summary>The one writer of raw packets. While a batch is being synced the next one fills, so thousands of packets share a sync and a
-/// single one does not wait. Answers are handed out only after the commit has returned, so no answered packet is ever lost.</summary>
+/// single one does not wait. Answers are handed out only after the commit has returned, so no answered packet is ever lost. Packets that a
+/// logger kept while its line was cut wait in a queue of their own, and only some of them join each commit of live ones.</summary>
 internal sealed class CommitPackets : IDisposable
 {
+    // Without a live packet for so long, a commit takes all kept ones at once.
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
+
     private readonly IRawStore store;
     private readonly GatewayOptions options;
     private readonly GatewayHealth health;
@@ -18,7 +22,9 @@ internal sealed class CommitPackets : IDisposable
     private readonly Lock filling = new();
     private readonly SemaphoreSlim arrived = new(0);
     private readonly Stack<RawBatch> spare = new();
+    private readonly KeptPackets kept = new();
     private RawBatch batch = new();
+    private long lastLiveAt;
     private (int Count, long BegunAt) writing;
     private TaskCompletionSource? room;
     private volatile bool stopping;
@@ -33,13 +39,11 @@ internal sealed class CommitPackets : IDisposable
     }
 
     /// <summary>False when the queue is full: wait for <see cref="Room"/> before the next packet is read.</summary>
-    public bool HasRoom
+    /// <param name="forKept">The sender sends kept packets, which leave half of the room to live ones.</param>
+    public bool HasRoom(bool forKept)
     {
-        get
-        {
-            lock (filling)
-                return !IsFull;
-        }
+        lock (filling)
+            return !IsFull(forKept);
     }
 
     /// <summary>The packets that are not durable yet, and the age of the oldest.</summary>
@@ -49,21 +53,25 @@ internal sealed class CommitPackets : IDisposable
         {
             lock (filling)
             {
-                var count = writing.Count + batch.Count;
-                return (count, count == 0 ? TimeSpan.Zero : Stopwatch.GetElapsedTime(writing.Count > 0 ? writing.BegunAt : batch.BegunAt));
+                (int Count, long BegunAt)[] parts = [writing, (batch.Count, batch.BegunAt), (kept.Count, kept.BegunAt)];
+                var oldest = parts.Where(part => part.Count > 0).Select(part => Stopwatch.GetElapsedTime(part.BegunAt)).DefaultIfEmpty().Max();
+                return (parts.Sum(part => part.Count), oldest);
             }
         }
     }
 
     /// <summary>Takes a packet and the answer it is to get. Ask <see cref="HasRoom"/> before; callers in a race may pass the bound by one
     /// packet each.</summary>
-    public void Add(in RawEntry entry, ReadOnlySpan<byte> frame, ReadOnlySpan<byte> answer)
+    public void Add(in RawEntry entry, ReadOnlySpan<byte> frame, ReadOnlySpan<byte> answer, bool wasKept)
     {
         lock (filling)
         {
-            var first = batch.IsEmpty;
-            batch.Add(entry, frame, answer);
-            if (first || batch.Count == options.CommitAt)
+            var first = IsEmpty;
+            if (wasKept)
+                kept.Add(entry, frame, answer);
+            else
+                batch.Add(entry, frame, answer);
+            if (first || Count == options.CommitAt)
                 arrived.Release();
         }
     }
@@ -73,9 +81,9 @@ internal sealed class CommitPackets : IDisposable
     {
         lock (filling)
         {
-            if (IsFull || batch.Quarantined.Count >= options.QueuedPackets / 4)
+            if (IsFull(forKept: false) || batch.Quarantined.Count >= options.QueuedPackets / 4)
                 return false;
-            var first = batch.IsEmpty;
+            var first = IsEmpty;
             batch.Quarantined.Add(entry);
             if (first)
                 arrived.Release();
@@ -83,15 +91,23 @@ internal sealed class CommitPackets : IDisposable
         }
     }
 
-    // Two batches may be under way, one filling and one being written: half the limit each.
-    private bool IsFull => health.IsDegraded || batch.Count >= options.QueuedPackets / 2 || batch.ByteCount >= options.QueuedBytes / 2;
+    private int Count => batch.Count + kept.Count;
 
-    /// <summary>Completes when the queue has room again.</summary>
-    public Task Room()
+    private bool IsEmpty => batch.IsEmpty && kept.Count == 0;
+
+    // Two batches may be under way, one filling and one being written: half the limit each.
+    private bool IsFull(bool forKept)
+    {
+        var parts = forKept ? 4 : 2;
+        return health.IsDegraded || Count >= options.QueuedPackets / parts || batch.ByteCount + kept.ByteCount >= options.QueuedBytes / parts;
+    }
+
+    /// <summary>Completes when the queue may have room again.</summary>
+    public Task Room(bool forKept)
     {
         lock (filling)
         {
-            if (!IsFull)
+            if (!IsFull(forKept))
                 return Task.CompletedTask;
             room ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             return room.Task;
@@ -111,7 +127,7 @@ internal sealed class CommitPackets : IDisposable
                 Return(work);
             lock (filling)
                 writing = default;
-            if (stopping && batch.IsEmpty)
+            if (stopping && IsEmpty)
                 return;
         }
     }
@@ -119,7 +135,7 @@ internal sealed class CommitPackets : IDisposable
     private void Linger()
     {
         var since = Stopwatch.GetTimestamp();
-        while (!stopping && batch.Count < options.CommitAt)
+        while (!stopping && Count < options.CommitAt && kept.Count < options.KeptPerCommit)
         {
             var left = options.CommitWithin - Stopwatch.GetElapsedTime(since);
             if (left <= TimeSpan.Zero || !arrived.Wait(left))
@@ -132,6 +148,11 @@ internal sealed class CommitPackets : IDisposable
         lock (filling)
         {
             var work = batch;
+            if (work.Count > 0)
+                lastLiveAt = Stopwatch.GetTimestamp();
+            kept.MoveTo(work, Stopwatch.GetElapsedTime(lastLiveAt) < Quiet ? options.KeptPerCommit : kept.Count);
+            if (kept.Count > 0)
+                arrived.Release();
             writing = (work.Count, work.BegunAt);
             batch = spare.TryPop(out var empty) ? empty : new RawBatch();
             room?.TrySetResult();

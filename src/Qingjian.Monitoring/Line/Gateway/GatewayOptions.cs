@@ -90,6 +90,10 @@ public sealed class GatewayOptions
     [Range(1, 100_000)]
     public int CommitAt { get; set; } = 500;
 
+    /// <summary>Most packets of a backlog in one commit while live packets arrive.</summary>
+    [Range(1, 100_000)]
+    public int KeptPerCommit { get; set; } = 100;
+
     /// <summary>How long a command waits for the logger's next word (HJ 212-2017 table 1).</summary>
     public TimeSpan CommandWithin { get; set; } = TimeSpan.FromSeconds(10);
 

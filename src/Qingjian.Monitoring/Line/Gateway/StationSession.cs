@@ -28,7 +28,8 @@ internal sealed class StationSession : IDisposable
     private int held;
     private long frameBegunAt,
         lastHeardAt;
-    private bool anyFrame;
+    private bool anyFrame,
+        sendsKept;
     private int badFrames,
         strayBytes;
     private Applicant? applicant;
@@ -85,7 +86,7 @@ internal sealed class StationSession : IDisposable
                         if (turn.For > TimeSpan.Zero)
                             await Task.Delay(turn.For);
                         else
-                            await desk.Commits.Room();
+                            await desk.Commits.Room(sendsKept);
                         turn = ReadOutcome.More;
                     }
                     else if (turn.Kind == ReadOutcomeKind.More)
@@ -165,7 +166,7 @@ internal sealed class StationSession : IDisposable
         var turn = ReadOutcome.Done;
         for (var count = 0; ; count++)
         {
-            if (!desk.Commits.HasRoom)
+            if (!desk.Commits.HasRoom(sendsKept))
             {
                 turn = new ReadOutcome(ReadOutcomeKind.Pause);
                 break;
@@ -232,7 +233,8 @@ internal sealed class StationSession : IDisposable
         desk.Hears.Heard(station!, packet);
         var entry = RawEntry.Of(packet, frame, station!, admission.Marks | source, PeerBytes, now.ToUnixTimeMilliseconds());
         (entry.Owner, entry.Line) = (this, link);
-        desk.Commits.Add(entry, frame.Raw, desk.AnswerTo(packet));
+        sendsKept = KeptPackets.WasKept(packet, now);
+        desk.Commits.Add(entry, frame.Raw, desk.AnswerTo(packet), sendsKept);
         return link.Throttle(desk.Options.PacketsPerSecond, desk.Options.PacketBurst, now.ToUnixTimeMilliseconds());
     }
 

@@ -1,9 +1,10 @@
+using Qingjian.Platform.Search;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>Orders under the one search box, by number or enterprise.</summary>
-internal sealed class OrderSearch(MonitoringDb db) : ISourceSearch
+internal sealed class OrderSearch(MonitoringDb db, IIndexedIds index) : ISourceSearch
 {
     public int Order => 40;
     public bool FindsMatters => true;
@@ -12,7 +13,9 @@ internal sealed class OrderSearch(MonitoringDb db) : ISourceSearch
     {
         if (!db.Caller.May(Duty.ReadOrders))
             return [];
-        var found = await db.Orders.AsNoTracking().Saying(new ListQuery(text), o => o.Number).OrderByDescending(o => o.IssuedAt).Take(most).ToListAsync(stop);
+        var ids = await index.Of<SupervisionOrder>(text, stop);
+        var numbered = db.Orders.AsNoTracking().Where(o => ids.Contains(o.Id)).Saying(new ListQuery(text), o => o.Number);
+        var found = await numbered.OrderByDescending(o => o.IssuedAt).Take(most).ToListAsync(stop);
         return [.. found.Select(o => new SearchHit("督办单", o.Id, o.Number, $"{o.EnterpriseName} {o.Title}（{o.State.InChinese()}）", $"/orders/{o.Id}"))];
     }
 }

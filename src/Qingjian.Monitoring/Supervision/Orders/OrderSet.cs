@@ -4,7 +4,7 @@ using Qingjian.Platform.Datasets;
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>Supervision orders by the day of issue, counted as <see cref="OrderMeasures"/> counts them.</summary>
-internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
+internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
 {
     private sealed record Row(
         string Title,
@@ -18,6 +18,8 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
         bool? Settled,
         bool? InTime
     ) : CountedRow(Title, Path, Division, Day);
+
+    private static readonly HashSet<string> Exceedances = ["hour_exceeded", "hour_dispatch", "day_exceeded"];
 
     private static readonly DatasetModel Described = new("orders", "电子督办", "下发日期", Duty.ReadOrders)
     {
@@ -33,7 +35,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
         [
             Measure.Count<Row>("count", "督办单数", "件", OrderMeasures.Of["issued"].Definition, _ => true),
             Measure.Count<Row>("exceedances", "超标督办单", "件", "因小时均值或者日均值超标下发的督办单", row =>
-                row.Trigger.Key is "hour_exceeded" or "hour_dispatch" or "day_exceeded"
+                Exceedances.Contains(row.Trigger.Key)
             ),
             Measure.Rate<Row>("in-time-rate", "督办按期反馈率", "首次反馈在首次期限内的督办单 ÷ 已反馈或者首次期限已过的督办单", row => row.InTime),
             Measure.Rate<Row>("closed-rate", "电子督办处理率", "已采纳、已核实或者已办结的督办单 ÷ 下发的督办单，办理未到期的不计", row => row.Settled),
@@ -42,9 +44,11 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
     {
         var (rule, now) = (book.SupervisionOn(db.Today), db.Now);
+        Func<string, Member> classOf = code => new(code, rule?.Classes.FirstOrDefault(each => each.Code == code)?.Name ?? "督办"),
+            triggerOf = code => new(code, rule?.Triggers.FirstOrDefault(each => each.Verdict == code)?.Name ?? "其他");
         return db
             .Orders.AsNoTracking()
             .Where(OrderMeasures.Of["issued"].Counts)
@@ -62,24 +66,24 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IDataset
                 o.Trigger,
                 o.FactorName,
                 o.State,
-                o.FirstDueAt,
-                o.FirstAnsweredAt,
-                CloseBy = o.CheckDueAt ?? o.DueAt,
+                InTime = o.FirstDueAt != null && (o.FirstAnsweredAt != null || o.FirstDueAt < now) ? o.FirstAnsweredAt <= o.FirstDueAt : (bool?)null,
+                Running = (o.CheckDueAt ?? o.DueAt) >= now,
             })
             .ToCounted(
+                fields,
                 o => new Row(
                     $"{o.Number} {o.EnterpriseName}",
                     $"/orders/{o.Id}",
                     o.Division,
                     BeijingTime.DayOf(o.IssuedAt),
-                    new(o.Class, rule?.Classes.FirstOrDefault(each => each.Code == o.Class)?.Name ?? "督办"),
-                    new(o.Trigger, rule?.Triggers.FirstOrDefault(each => each.Verdict == o.Trigger)?.Name ?? "其他"),
+                    classOf(o.Class),
+                    triggerOf(o.Trigger),
                     o.FactorName,
                     o.State,
                     OrderMeasures.Settled.Contains(o.State) ? true
-                        : o.State == OrderState.Reminded || o.CloseBy >= now ? null
+                        : o.State == OrderState.Reminded || o.Running ? null
                         : false,
-                    o.FirstDueAt is { } due && (o.FirstAnsweredAt is not null || due < now) ? o.FirstAnsweredAt <= due : null
+                    o.InTime
                 )
                 {
                     EnterpriseId = o.EnterpriseId,

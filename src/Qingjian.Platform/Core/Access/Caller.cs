@@ -157,6 +157,9 @@ public sealed class CallerContext
     /// <summary>Label of sources that the request is narrowed to: only what belongs to one that bears it is seen. Null for all.</summary>
     public string? Segment { get; set; }
 
+    /// <summary>Nobody waits for the answer, so nothing may be written, not even that it was read.</summary>
+    public bool OnlyReads { get; set; }
+
     /// <summary>Whether the rules that were added after a release bind the present request.</summary>
     public bool Strict { get; set; }
 

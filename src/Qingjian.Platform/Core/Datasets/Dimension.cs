@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Qingjian.Platform.Edge;
 
 namespace Qingjian.Platform.Datasets;
@@ -30,13 +31,22 @@ public sealed record Member(string Key, string Name)
 /// <param name="Title">Chinese heading.</param>
 /// <param name="Of">The members that a row counts under; at least one.</param>
 /// <param name="Several">A row may count under several, so the groups can add up to more than the whole.</param>
-public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadOnlyList<Member>> Of, bool Several)
+/// <param name="Reads">The fields that it looks at.</param>
+public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadOnlyList<Member>> Of, bool Several, RowFields Reads)
 {
     /// <summary>One of which a row has exactly one member.</summary>
-    public static Dimension One<TRow>(string key, string title, Func<TRow, Member> of)
-        where TRow : CountedRow => new(key, title, row => [of((TRow)row)], false);
+    public static Dimension One<TRow>(string key, string title, Expression<Func<TRow, Member>> of)
+        where TRow : CountedRow
+    {
+        var member = new RowExpression<TRow, Member>(of);
+        return new(key, title, row => [member.Of(row)], false, member.Reads);
+    }
 
     /// <summary>One of which a row has any number; with none it counts under <see cref="Member.None"/>.</summary>
-    public static Dimension Many<TRow>(string key, string title, Func<TRow, IEnumerable<Member>> of)
-        where TRow : CountedRow => new(key, title, row => [.. of((TRow)row).DistinctBy(member => member.Key).DefaultIfEmpty(Member.None)], true);
+    public static Dimension Many<TRow>(string key, string title, Expression<Func<TRow, IEnumerable<Member>>> of)
+        where TRow : CountedRow
+    {
+        var members = new RowExpression<TRow, IEnumerable<Member>>(of);
+        return new(key, title, row => [.. members.Of(row).DistinctBy(member => member.Key).DefaultIfEmpty(Member.None)], true, members.Reads);
+    }
 }

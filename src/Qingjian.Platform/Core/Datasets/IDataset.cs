@@ -19,6 +19,18 @@ public interface IDataset
     Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop);
 }
 
+/// <summary>A dataset that grows with the bureau's work, and that the database therefore counts.</summary>
+public interface IStoredDataset : IDataset
+{
+    Task<IReadOnlyList<CountedRow>> IDataset.Read(ListQuery slice, CancellationToken stop) => Read(slice, RowFields.All, stop);
+
+    /// <summary>The same rows, of which those that agree in some fields may come as one (<see cref="CountedRow.Times"/>).</summary>
+    /// <param name="slice">Area and Beijing days.</param>
+    /// <param name="fields">Only these need to be set.</param>
+    /// <param name="stop">Cancels.</param>
+    Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop);
+}
+
 /// <summary>The description of a dataset. Keys stand in addresses and saved reports, so they never change.</summary>
 /// <param name="Key">E.g. <c>inspections</c>.</param>
 /// <param name="Title">E.g. 现场检查.</param>
@@ -67,4 +79,7 @@ public record CountedRow(string Title, string Path, string Division, DateOnly? D
 
     /// <summary>Who did it, by person id; each once.</summary>
     public IReadOnlyList<Member> Officers { get; init; } = [];
+
+    /// <summary>How many rows it stands for.</summary>
+    public int Times { get; init; } = 1;
 }

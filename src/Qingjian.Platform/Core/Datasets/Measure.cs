@@ -1,3 +1,5 @@
+using System.Linq.Expressions;
+
 namespace Qingjian.Platform.Datasets;
 
 /// <summary>How the values of rows become one number.</summary>
@@ -32,25 +34,41 @@ public enum Aggregate
 /// <param name="Definition">What is counted and what is not, in Chinese.</param>
 /// <param name="How">How rows become one number.</param>
 /// <param name="Of">The value of a row; null where it takes no part.</param>
-public sealed record Measure(string Key, string Title, string Unit, string Definition, Aggregate How, Func<CountedRow, decimal?> Of)
+/// <param name="Reads">The fields that it looks at.</param>
+public sealed record Measure(string Key, string Title, string Unit, string Definition, Aggregate How, Func<CountedRow, decimal?> Of, RowFields Reads)
 {
     /// <summary>What the value of a row is a part of; one, but in a ratio.</summary>
     public Func<CountedRow, decimal> Whole { get; init; } = _ => 1;
 
     /// <summary>Counts the rows that meet a condition.</summary>
-    public static Measure Count<TRow>(string key, string title, string unit, string definition, Func<TRow, bool> counts)
-        where TRow : CountedRow => new(key, title, unit, definition, Aggregate.Count, row => counts((TRow)row) ? 1 : null);
+    public static Measure Count<TRow>(string key, string title, string unit, string definition, Expression<Func<TRow, bool>> counts)
+        where TRow : CountedRow
+    {
+        var met = new RowExpression<TRow, bool>(counts);
+        return new(key, title, unit, definition, Aggregate.Count, row => met.Of(row) ? 1 : null, met.Reads);
+    }
 
     /// <summary>Adds up, or takes the mean, median or ninth decile of a value.</summary>
-    public static Measure Over<TRow>(Aggregate how, string key, string title, string unit, string definition, Func<TRow, decimal?> value)
-        where TRow : CountedRow => new(key, title, unit, definition, how, row => value((TRow)row));
+    public static Measure Over<TRow>(Aggregate how, string key, string title, string unit, string definition, Expression<Func<TRow, decimal?>> value)
+        where TRow : CountedRow
+    {
+        var number = new RowExpression<TRow, decimal?>(value);
+        return new(key, title, unit, definition, how, number.Of, number.Reads);
+    }
 
     /// <summary>Percent of the rows of which something holds, among those of which it is known.</summary>
-    public static Measure Rate<TRow>(string key, string title, string definition, Func<TRow, bool?> holds)
-        where TRow : CountedRow => new(key, title, "%", definition, Aggregate.Rate, row => holds((TRow)row) is { } known ? (known ? 1 : 0) : null);
+    public static Measure Rate<TRow>(string key, string title, string definition, Expression<Func<TRow, bool?>> holds)
+        where TRow : CountedRow
+    {
+        var met = new RowExpression<TRow, bool?>(holds);
+        return new(key, title, "%", definition, Aggregate.Rate, row => met.Of(row) is { } known ? (known ? 1 : 0) : null, met.Reads);
+    }
 
     /// <summary>Percent that one sum is of another, over the rows whose whole is above nought.</summary>
-    public static Measure Ratio<TRow>(string key, string title, string definition, Func<TRow, decimal> part, Func<TRow, decimal> whole)
-        where TRow : CountedRow =>
-        new(key, title, "%", definition, Aggregate.Ratio, row => whole((TRow)row) > 0 ? part((TRow)row) : null) { Whole = row => whole((TRow)row) };
+    public static Measure Ratio<TRow>(string key, string title, string definition, Expression<Func<TRow, decimal>> part, Expression<Func<TRow, decimal>> whole)
+        where TRow : CountedRow
+    {
+        var (some, all) = (new RowExpression<TRow, decimal>(part), new RowExpression<TRow, decimal>(whole));
+        return new(key, title, "%", definition, Aggregate.Ratio, row => all.Of(row) > 0 ? some.Of(row) : null, some.Reads.And(all.Reads)) { Whole = all.Of };
+    }
 }

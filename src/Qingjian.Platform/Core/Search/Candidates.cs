@@ -7,13 +7,21 @@ namespace Qingjian.Platform.Search;
 internal sealed record Candidate(string Thing, string Id, string Words);
 
 /// <summary>Asks the one search index for the newest things of the caller's area that have some words.</summary>
-internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNames names)
+internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNames names) : IIndexedIds
 {
+    private const int MostOfAKind = 1_000;
+
     // PostgreSQL finds all matches before it sorts them, so a common word is first looked for in so many of the newest rows.
     private const int Newest = 20_000;
 
     // The digits of a province, a city and a county.
     private static readonly int[] Levels = [2, 4, 6];
+
+    public async Task<List<string>> Of<T>(string text, CancellationToken stop)
+    {
+        var words = text.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(SearchedText.Readings);
+        return (await Having([typeof(T).Name], words, MostOfAKind, stop)).ConvertAll(each => each.Id);
+    }
 
     /// <param name="things">Names of the classes that he may read.</param>
     /// <param name="words">Each must stand somewhere, in one of its readings.</param>

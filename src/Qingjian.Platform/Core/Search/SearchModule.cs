@@ -87,6 +87,7 @@ public static class SearchModule
             .AddSingleton(new SearchedTable(typeof(Paper), "issued_at", scope => scope.GetRequiredService<PlatformDb>()))
             .AddSingleton<SearchedKinds>()
             .AddScoped<Candidates>()
+            .AddScoped<IIndexedIds, Candidates>()
             .AddScoped<MatterSearch>();
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>

@@ -27,6 +27,8 @@ public abstract partial class ModuleDb
     {
         ArgumentNullException.ThrowIfNull(acts);
         UnfitBody.BarCommit();
+        if (caller.OnlyReads)
+            throw new InvalidOperationException($"{acts[0].Kind} would be written by a caller who only reads.");
         if (caller.TakeSkipped() is { Length: > 0 } skipped)
             acts = [acts[0] with { Title = acts[0].Title + skipped }, .. acts.Skip(1)];
         await Signed(acts[0], stop);

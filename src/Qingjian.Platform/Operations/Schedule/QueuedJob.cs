@@ -9,7 +9,10 @@ namespace Qingjian.Platform.Schedule;
 public abstract class QueuedJob(string queueName) : IRecurring
 {
     private const int MostRead = 20_000,
-        AtOnce = 500;
+        AtOnce = 500,
+        Looks = 40;
+
+    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(40);
 
     private ExceptionDispatchInfo? firstFault;
 
@@ -27,11 +30,34 @@ public abstract class QueuedJob(string queueName) : IRecurring
 
     private JobQueue Queue => new(queueName, Db);
 
+    private string Pass => $"{GetType().Module.ModuleVersionId} {(Daily ? Db.Today.DayNumber : 0)}";
+
+    /// <summary>For whoever reads what the job keeps: whether that follows every change so far. Where only changes wait, the job is started and
+    /// given a moment. False during a pass over everything.</summary>
+    public async Task<bool> CatchUp(Jobs jobs, CancellationToken stop)
+    {
+        ArgumentNullException.ThrowIfNull(jobs);
+        if (!await Queue.HasBegun(Pass, stop))
+            return false;
+        var waiting = await Queue.Due(AtOnce + 1, stop);
+        if (waiting.Count > AtOnce || waiting.Exists(item => item.HasFailed()))
+            return false;
+        if (waiting.Count > 0)
+            jobs.AskHouse(GetType());
+        // What changes meanwhile is not waited for.
+        for (var look = 0; waiting.Count > 0 && look < Looks; look++)
+        {
+            await Task.Delay(BetweenLooks, stop);
+            waiting = [.. waiting.Intersect(await Queue.Due(MostRead, stop))];
+        }
+        return waiting.Count == 0;
+    }
+
     /// <inheritdoc />
     public async Task Run(CancellationToken stop)
     {
         (HasBacklog, firstFault) = (false, null);
-        var pass = $"{GetType().Module.ModuleVersionId} {(Daily ? Db.Today.DayNumber : 0)}";
+        var pass = Pass;
         if (!await Queue.HasBegun(pass, stop))
             await Queue.Begin(pass, await Find(null, stop), stop);
         var due = await Queue.Due(MostRead, stop);

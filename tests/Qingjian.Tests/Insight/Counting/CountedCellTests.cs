@@ -20,6 +20,8 @@ public sealed class CountedCellTests
         CountedCell.Of(measure, [new Row(null)], "").Value.ShouldBe(ofNone);
         var cell = CountedCell.Of(measure, [new Row(null), .. Enumerable.Range(1, 11).Reverse().Select(value => new Row(value))], "");
         (cell.Value, cell.Rows).ShouldBe(((decimal)ofEleven, 11));
+        Row[] groups = [new(9) { Times = 2 }, new(null) { Times = 5 }, new(1) { Times = 3 }, new(4)];
+        CountedCell.Of(measure, groups, "").ShouldBe(CountedCell.Of(measure, groups.SelectMany(row => Enumerable.Repeat(new Row(row.Value), row.Times)), ""));
     }
 
     [Fact]

@@ -1,9 +1,13 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Host;
+using Qingjian.Insight.Counting;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
@@ -36,6 +40,49 @@ public abstract class CountingTests(ReleasedHost host)
             }
         }
         new[] { "inspections", "clues", "orders", "cases", "decisions", "transmission", "officers" }.ShouldBeSubsetOf(filled);
+    }
+
+    [Fact]
+    public async Task What_the_database_counts_is_what_the_rows_come_to_one_by_one()
+    {
+        await SmallCity.Build(host);
+        await using var scope = host.Services.AsHouse();
+        var shared = scope.ServiceProvider.GetRequiredService<SharedDimensions>();
+        var spared = 0;
+        foreach (var dataset in scope.ServiceProvider.GetServices<IDataset>().OfType<IStoredDataset>())
+        {
+            var (model, rows) = (dataset.Model, await dataset.Read(new(), RowFields.All, default));
+            var dimensions = shared.Of(model).DistinctBy(dimension => dimension.Reads).ToList();
+            await shared.Prepare(dimensions, rows, default);
+            var questions = dimensions
+                .Select(dimension => (Measure: model.Measures[0], By: dimension))
+                .Concat(model.Measures.Skip(1).Select(measure => (Measure: measure, By: dimensions[0])));
+            foreach (var (measure, by) in questions)
+            {
+                var (fields, what) = (measure.Reads.And(by.Reads), $"{model.Key}.{measure.Key} by {by.Key}");
+                fields.IsAll.ShouldBeFalse(what);
+                var groups = await dataset.Read(new(), fields, default);
+                Table(groups).ShouldBe(Table(rows), what);
+                spared += rows.Count - groups.Count;
+
+                string Table(IReadOnlyList<CountedRow> counted) =>
+                    JsonSerializer.Serialize(new Selection(model, new(), [measure], [by], counted, default).Table().Try(out var table, out _) ? table : null);
+            }
+        }
+        spared.ShouldBePositive();
+    }
+
+    [Fact]
+    public async Task The_warm_up_gets_an_answer_to_each_of_its_questions_and_writes_nothing()
+    {
+        var store = host.Services.GetRequiredService<HouseStore>();
+        var (before, asked) = (await Audited(), 0);
+        using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(host.Services);
+        (await warmUp.AskAll(() => Task.FromResult(asked++), default)).ShouldBeEmpty();
+        asked.ShouldBe(WarmUp.Asked.Length);
+        (await Audited()).ShouldBe(before);
+
+        Task<List<long>> Audited() => store.Rows("SELECT count(*) FROM platform_audit WHERE person_id = 'warm-up'", row => row.GetInt64(0), default);
     }
 
     [Fact]

@@ -8,6 +8,7 @@ using Qingjian.Matters.Draws;
 using Qingjian.Matters.Inquiry.Inspections;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
@@ -229,7 +230,7 @@ internal sealed class DrawQuarter(HostFixture host)
             (await Lead.Read($"/api/year-plans/{plan}/progress")).EnumerateArray().Sum(line => line.GetProperty("done")[3].GetInt32()),
             (await Rows(Lead, "/api/visits?year=2026")).Sum(row => row.GetProperty("done").GetInt32()),
             (await Lead.Read($"/api/tasks?drawId={Id}&result=clean")).GetProperty("total").GetInt32(),
-            await host.InScope(async services => (await ActivatorUtilities.CreateInstance<InspectionSet>(services).Read(new(), default)).Count),
+            await host.InScope(async services => (await ActivatorUtilities.CreateInstance<InspectionSet>(services).Read(new(), RowFields.All, default)).Count),
         ];
 
     public Task Run<TJob>()

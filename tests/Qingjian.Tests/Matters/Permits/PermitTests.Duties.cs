@@ -2,6 +2,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Matters.Permits;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
@@ -14,6 +15,54 @@ namespace Qingjian.Tests.Matters.Permits;
 
 public abstract partial class PermitTests
 {
+    [Fact]
+    public async Task The_stored_due_days_are_those_that_are_worked_out_after_each_kind_of_change()
+    {
+        host.Clock.SetBeijing(2026, 11, 18);
+        using var desk = await host.Engineer();
+        var id = await Holder(desk, "存表水泥厂");
+        var jobs = host.Services.GetRequiredService<Jobs>();
+        await jobs.Run(typeof(KeepPermitDues), null, default);
+        var ids = (await Same()).Take(1);
+        await Post(
+                desk,
+                "dues/check",
+                new
+                {
+                    ids,
+                    answer = "missed",
+                    remark = "平台上没有",
+                }
+            )
+            .Done();
+        (await Rows(desk, "dues?q=存表&state=missed")).Select(row => row.Id()).ShouldBe(ids);
+        await Same();
+        await Permit(desk, id, "2026-01-01", "2030-12-31");
+        await Same();
+
+        // On a new day the list is right before its job has run, and after.
+        host.Clock.SetBeijing(2027, 1, 4);
+        using var later = await host.Engineer();
+        var workedOut = (await Rows(later, "dues?q=存表")).ConvertAll(row => row.ToString());
+        workedOut.ShouldContain(row => row.Contains("soon", StringComparison.Ordinal));
+        await jobs.Run(typeof(KeepPermitDues), null, default);
+        (await Rows(later, "dues?q=存表")).Select(row => row.ToString()).ShouldBe(workedOut);
+        using var neighbour = await host.As(Role.MonitoringEngineer, "611021");
+        (await Rows(neighbour, "dues?q=存表")).ShouldBeEmpty();
+
+        // Only a change that the program does not know of shows that the list reads the stored rows.
+        await host.Services.GetRequiredService<HouseStore>().Execute($"DELETE FROM matters_permit_due_row WHERE enterprise_id = '{id}'", default);
+        (await Rows(later, "dues?q=存表水泥")).ShouldBeEmpty();
+        await host.Services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_job_pass WHERE queue = 'permit-due'", default);
+
+        async Task<List<string>> Same()
+        {
+            var stored = await Rows(desk, "dues?q=存表");
+            stored.Select(row => row.ToString()).ShouldBe((await Rows(desk, $"dues?enterpriseId={id}")).Select(row => row.ToString()));
+            return stored.ConvertAll(row => row.Id());
+        }
+    }
+
     [Fact]
     public async Task Nothing_is_overdue_before_an_officer_has_looked_and_the_firm_is_reminded_once_of_what_is_coming()
     {

@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
@@ -131,6 +132,17 @@ public abstract class SearchTests(HostFixture host)
             host
                 .Services.GetRequiredService<HouseStore>()
                 .Rows("SELECT thing || thing_id || area || words FROM platform_search", row => row.GetString(0), default);
+    }
+
+    [Fact]
+    public async Task The_bureau_is_found_by_its_telephone_and_an_article_by_its_bare_number()
+    {
+        using var lead = await (await MattersScene.Set(host)).Lead();
+        await host.InScope(all =>
+            all.GetRequiredService<Qingjian.Registry.RegistryDb>().Organisations.ExecuteUpdateAsync(set => set.SetProperty(each => each.Phone, "0914-2312369"))
+        );
+        (await lead.Read("/api/search?q=2312369")).EnumerateArray().Select(hit => hit.Text("kind")).Distinct().ShouldBe(["机构"]);
+        (await lead.Read("/api/statutes/search?q=1120")).GetProperty("hits")[0].GetProperty("article").Text("label").ShouldBe("第一千一百二十条");
     }
 
     [Fact]

@@ -62,7 +62,7 @@ function matter(hit: Schemas['MatterHit'], words: readonly string[]): Result {
 }
 
 const named = (hit: Schemas['SearchHit']): Result => ({
-  key: hit.kind + hit.id, sort: hit.kind === '人员' ? '人员' : '污染源', kind: hit.kind, title: hit.title, path: hit.path,
+  key: hit.kind + hit.id, sort: ['人员', '机构'].includes(hit.kind) ? '人员' : '污染源', kind: hit.kind, title: hit.title, path: hit.path,
   below: [hit.kind, hit.subtitle].filter(Boolean).join(' · '),
 })
 

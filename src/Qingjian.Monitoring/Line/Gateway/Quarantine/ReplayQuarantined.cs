@@ -73,7 +73,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             var done = new List<long>();
             foreach (var entry in part)
             {
-                await gateway.Commits.Room().WaitAsync(stop);
+                await gateway.Commits.Room(forKept: true).WaitAsync(stop);
                 var reason = Admit(entry, allowTime, waiting);
                 if (reason is null)
                     done.Add(entry.Id);
@@ -117,7 +117,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             return admission.Reason;
         var packed = RawEntry.Of(packet, frame, station!, admission.Marks | RawMarks.Released, entry.Peer, entry.ReceivedAt);
         packed.Owner = waiting;
-        gateway.Commits.Add(packed, frame.Raw, default);
+        gateway.Commits.Add(packed, frame.Raw, default, wasKept: true);
         return null;
     }
 

@@ -8,8 +8,8 @@ namespace Qingjian.Tests.Monitoring.Line.Gateway;
 /// <summary>No answer before the commit has returned, none when it failed, and back by itself.</summary>
 public sealed class AnswerAfterCommitTests
 {
-    private static string Packet(int n) =>
-        GatewayBench.Frame($"QN=20260701090000{n:000};ST=31;CN=2011;PW=123456;MN={GatewayBench.Mn};Flag=5;CP=&&DataTime=20260701090000;a21026-Rtd=1&&");
+    private static string Packet(int n, string time = "20260701090000") =>
+        GatewayBench.Frame($"QN=20260701090000{n:000};ST=31;CN=2011;PW=123456;MN={GatewayBench.Mn};Flag=5;CP=&&DataTime={time};a21026-Rtd=1&&");
 
     [Fact]
     public void While_the_commit_is_under_way_nothing_is_answered()
@@ -61,6 +61,26 @@ public sealed class AnswerAfterCommitTests
     }
 
     [Fact]
+    public void A_live_packet_is_answered_before_the_kept_ones_that_wait_and_these_keep_their_order()
+    {
+        GatedStore? store = null;
+        using var gateway = new GatewayBench(o => (o.KeptPerCommit, o.PacketBurst) = (10, 100_000), inner => store = new GatedStore(inner));
+        store!.Gate.Reset();
+        using var logger = gateway.Connect();
+        logger.Send(Packet(0));
+        store.Entered.Wait(60_000).ShouldBeTrue();
+        for (var n = 1; n <= 35; n++)
+            logger.Send(Packet(n, "20260701070000"));
+        logger.Send(Packet(36));
+        SpinWait.SpinUntil(() => gateway.Service.Commits.Waiting.Packets == 37, 60_000).ShouldBeTrue();
+        store.Gate.Set();
+        for (var n = 0; n <= 36; n++)
+            logger.Answer().ShouldNotBeNull();
+        store.Batches[1].ShouldBe([36, .. Enumerable.Range(1, 10)]);
+        store.Batches.Skip(2).SelectMany(batch => batch).ShouldBe(Enumerable.Range(11, 25));
+    }
+
+    [Fact]
     public void An_orderly_stop_commits_and_answers_what_was_read()
     {
         var gateway = new GatewayBench(o => o.CommitWithin = TimeSpan.FromSeconds(2));
@@ -78,12 +98,16 @@ public sealed class AnswerAfterCommitTests
         public ManualResetEventSlim Entered { get; } = new();
         public StoreException? Fault { get; set; }
 
+        /// <summary>The numbers of the packets in each commit.</summary>
+        public List<int[]> Batches { get; } = [];
+
         public void Commit(RawBatch batch)
         {
             Entered.Set();
             Gate.Wait();
             if (Fault is { } fault)
                 throw fault;
+            Batches.Add([.. batch.Entries.ToArray().Select(entry => (int)(entry.QnTime % 1000))]);
             inner.Commit(batch);
         }
 

@@ -1,0 +1,136 @@
+using System.Text.Json.Nodes;
+using Qingjian.Platform;
+using Qingjian.Platform.Cluster;
+
+namespace Qingjian.Host;
+
+/// <summary>Asks once what the main pages ask, while the program is idle after a start, and throws the answers away. Code and queries are compiled at
+/// their first use, which would otherwise be somebody's first click.</summary>
+internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime lifetime, ILogger<WarmUp> log) : BackgroundService
+{
+    private const int MostPauses = 10;
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+
+    // The head of a team, who sees most pages, in no area of his own.
+    private static readonly Caller Reader = Caller.System with { PersonId = "warm-up", Role = Role.EnforcementLead };
+
+    /// <summary>In the order in which people come to them. <c>{id}</c> is the first row of the list before it; without a row it is left out.</summary>
+    internal static readonly string[] Asked =
+    [
+        "/api/menu",
+        "/api/inbox/open",
+        "/api/workbench/box",
+        "/api/workbench/cases?mine=true",
+        "/api/workbench/visits",
+        "/api/workbench/team",
+        "/api/tasks/week",
+        "/api/cases",
+        "/api/cases/{id}",
+        "/api/cases/{id}/choices",
+        "/api/corrections/of/{id}",
+        "/api/search/matters?q=公司",
+        "/api/search?q=公司&matters=false",
+        "/api/statutes/search?q=排污",
+        "/api/tasks/stages",
+        "/api/tasks",
+        "/api/tasks/{id}",
+        "/api/clues",
+        "/api/clues/{id}",
+        "/api/sources",
+        "/api/sources/{id}",
+        "/api/complaints",
+        "/api/orders",
+        "/api/inbox",
+        "/api/inbox/counts?whole=true",
+        "/api/overview/today",
+        "/api/overview/month",
+        "/api/overview/areas",
+        "/api/overview/stages",
+        "/api/readings/latest",
+        "/api/problems",
+        "/api/draws",
+        "/api/campaigns",
+    ];
+
+    /// <summary>Asks each, after a wait; answers those that failed.</summary>
+    internal async Task<List<string>> AskAll(Func<Task> wait, CancellationToken stop)
+    {
+        var routes = services
+            .GetRequiredService<EndpointDataSource>()
+            .Endpoints.OfType<RouteEndpoint>()
+            .Where(endpoint => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains(HttpMethods.Get) == true)
+            .ToLookup(endpoint => endpoint.RoutePattern.RawText!.TrimEnd('/'));
+        var (failed, id) = (new List<string>(), (string?)null);
+        foreach (var address in Asked)
+        {
+            var ofOne = address.Contains("{id}", StringComparison.Ordinal);
+            if (ofOne && id is null)
+                continue;
+            await wait();
+            try
+            {
+                var answer = await Ask(routes[address.Split('?')[0]].Single(), address, ofOne ? id : null, stop);
+                id = ofOne ? id : ((answer as JsonObject)?["items"] as JsonArray)?.FirstOrDefault()?["id"]?.ToString();
+            }
+            catch (Exception fault) when (!stop.IsCancellationRequested)
+            {
+                // It fails again when somebody asks, and is told then.
+                log.LogDebug(fault, "{Address} failed in the warm-up.", address);
+                failed.Add($"{address}: {fault.Message}");
+            }
+        }
+        return failed;
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!Background.Wanted || !services.GetRequiredService<Node>().Plays(NodeRoles.Web))
+            return;
+        if (!services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
+            return;
+        while (!lifetime.ApplicationStarted.IsCancellationRequested)
+            await Task.Delay(Pause, stoppingToken);
+        await AskAll(() => UntilIdle(stoppingToken), stoppingToken);
+    }
+
+    // Loggers, pages and jobs come first. A program that is never idle still gets there.
+    private static async Task UntilIdle(CancellationToken stop)
+    {
+        for (var pauses = 0; pauses < MostPauses; pauses++)
+        {
+            var before = Environment.CpuUsage.TotalTime;
+            await Task.Delay(Pause, stop);
+            if (Environment.CpuUsage.TotalTime - before < Pause * Environment.ProcessorCount / 2)
+                return;
+        }
+    }
+
+    // Past the middleware, which would count the call, record the look and keep the answer.
+    private async Task<JsonNode?> Ask(RouteEndpoint endpoint, string address, string? id, CancellationToken stop)
+    {
+        await using var scope = services.CreateAsyncScope();
+        var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
+        (caller.Current, caller.Strict, caller.OnlyReads) = (Reader, true, true);
+        using var body = new MemoryStream();
+        var asked = new Uri(new Uri("http://localhost"), address.Replace("{id}", id, StringComparison.Ordinal));
+        var http = new DefaultHttpContext
+        {
+            RequestServices = scope.ServiceProvider,
+            RequestAborted = stop,
+            Request =
+            {
+                Method = HttpMethods.Get,
+                Path = PathString.FromUriComponent(asked),
+                QueryString = QueryString.FromUriComponent(asked),
+                RouteValues = { ["id"] = id },
+            },
+            Response = { Body = body },
+        };
+        http.SetEndpoint(endpoint);
+        await endpoint.RequestDelegate!(http);
+        await http.Response.CompleteAsync();
+        return http.Response.StatusCode == StatusCodes.Status200OK
+            ? JsonNode.Parse(body.ToArray())
+            : throw new InvalidOperationException($"The answer was {http.Response.StatusCode}.");
+    }
+}

@@ -1,0 +1,33 @@
+namespace Qingjian.Matters.Permits;
+
+/// <summary>Keeps the current due days of all permits as rows, so that their list need not work them out for every source.</summary>
+[Job("更新许可事项")]
+internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISources sources) : QueuedJob("permit-due")
+{
+    protected override ModuleDb Db => db;
+
+    protected override bool Daily => true;
+
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
+        [.. changed ?? (await sources.Industries(stop)).Keys.Union(await Kept.Select(row => row.EnterpriseId).Distinct().ToListAsync(stop))];
+
+    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    {
+        var (today, kept) = (db.Today, await Kept.Where(row => ids.Contains(row.EnterpriseId)).ToDictionaryAsync(row => row.Id, stop));
+        var changed = false;
+        foreach (var firm in (await calendar.CurrentDues(new([.. ids]), stop)).GroupBy(due => due.Firm.Id))
+        foreach (var (ordinal, due) in firm.Index())
+        {
+            var row = ListPermitDues.RowOf(due, today) with { Urgency = (int)due.State, Ordinal = ordinal };
+            if (kept.Remove(row.Id, out var old) && old == row)
+                continue;
+            db.Entry(row).State = old is null ? EntityState.Added : EntityState.Modified;
+            changed = true;
+        }
+        db.RemoveRange(kept.Values);
+        if (changed || kept.Count > 0)
+            await db.Commit(new Act("permit.keep-dues", "list", "permit-dues", $"更新许可事项 {ids.Count} 家"), stop);
+    }
+
+    private IQueryable<PermitDueRow> Kept => db.Set<PermitDueRow>().AsNoTracking();
+}

@@ -1,0 +1,41 @@
+using System.Text.Json.Serialization;
+using Qingjian.Platform.Undo;
+
+namespace Qingjian.Matters.Permits;
+
+/// <summary>A due day as pages show it, and as <see cref="KeepPermitDues"/> stores it.</summary>
+internal sealed record PermitDueRow(
+    string Id,
+    string EnterpriseId,
+    string EnterpriseName,
+    string Division,
+    string DivisionName,
+    string Title,
+    string? Period,
+    DateOnly DueOn,
+    string Origin,
+    PermitDueState State,
+    string Remark,
+    DateOnly? RemindedOn,
+    bool Current,
+    bool IsOpen,
+    bool OnFile,
+    bool CanTakeBack,
+    bool CanRemind
+) : IScoped
+{
+    /// <summary>Of a row that is kept: the place of its state, and its own among those of its source.</summary>
+    [JsonIgnore]
+    public int Urgency { get; init; }
+
+    [JsonIgnore]
+    public int Ordinal { get; init; }
+}
+
+/// <summary>The stored due days go with a source whose import is undone.</summary>
+internal sealed class UndoPermitDues : UndoRule
+{
+    public override string Table => "registry_enterprise";
+
+    public override IReadOnlyList<Reference> References => [new("matters_permit_due_row", "enterprise_id", ReferenceWay.GoesAlong)];
+}
