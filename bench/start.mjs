@@ -4,31 +4,17 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { connect, createServer } from 'node:net'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { env, freePort, inProject, ownBuild } from './program.mjs'
 
-const inProject = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
 const { values, positionals } = parseArgs({ options: { runs: { type: 'string', default: '3' }, port: { type: 'string' } }, allowPositionals: true })
-const programs = positionals.length > 0 ? positionals : [inProject('src/Qingjian.Host/bin/Release/net10.0/Qingjian.Host')]
+const programs = positionals.length > 0 ? positionals : [ownBuild]
 const twoMinutes = 120_000
 const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK']))
-// The environment of the service, and nothing that tunes .NET besides.
-const env = Object.fromEntries([
-  ...Object.entries(process.env).filter(([name]) => /^(PATH|HOME|DOTNET_ROOT.*)$/.test(name)),
-  ...[...readFileSync(inProject('scripts/debian/qingjian.service'), 'utf8').matchAll(/^Environment=(\w+)=(.*)$/gm)].map((line) => line.slice(1)),
-])
-
-async function freePort() {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address()
-  await new Promise((closed) => server.close(closed))
-  return port
-}
 const pages = Number(values.port ?? (await freePort()))
 const gateway = values.port ? pages + 1 : await freePort()
 

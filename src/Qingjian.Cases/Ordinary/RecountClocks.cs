@@ -17,10 +17,21 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
             )
             .AddDueTurns<Case>(file => file.State != CaseState.Closed);
 
-    public async Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop)
+    private IQueryable<DeadlineInstance> Running => db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null);
+
+    public Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop) => Recount(Running, book, because, stop);
+
+    // All that move are written in one commit, which holds up every other writer on SQLite.
+    public Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken stop)
+    {
+        var waiting = Running.Where(c => c.Provisional || c.DueOn == null).Select(c => c.OwnerId);
+        return Recount(Running.Where(c => waiting.Contains(c.OwnerId)), book, because, stop);
+    }
+
+    private async Task<IReadOnlyList<MovedDeadline>> Recount(IQueryable<DeadlineInstance> running, Rulebook book, string because, CancellationToken stop)
     {
         var today = db.Today;
-        var clocks = await db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null).OrderBy(c => c.OpenedAt).ToListAsync(stop);
+        var clocks = await running.OrderBy(c => c.OpenedAt).ToListAsync(stop);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
         // One that is paused is worked out when it goes on, unless it had run out before the pause.
         foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(p => p.Until is not null || p.From > clock.NotBefore)))

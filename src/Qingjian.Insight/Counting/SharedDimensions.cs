@@ -10,6 +10,7 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
         Officers = RowFields.Named(nameof(CountedRow.Officers)),
         Enterprise = RowFields.Named(nameof(CountedRow.EnterpriseId));
     private readonly Dictionary<string, SourceEnterprise?> enterprises = [];
+    private readonly Dictionary<string, string?> industries = [];
     private IReadOnlyList<IndustrialPark>? drawn;
 
     public static bool IsArea(string dimension) => dimension is "county" or "city";
@@ -27,8 +28,9 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
             all.Add(new("officer", "执法人员", row => row.Officers.Count > 0 ? row.Officers : [Member.None], Several: true, Officers));
         if (model.OfEnterprises)
         {
-            all.Add(OfEnterprise("industry", "行业", one => Industry(one.Industry)));
-            all.Add(OfEnterprise("industry-class", "行业小类", one => one.Industry.Length == 0 ? Member.None : new(one.Industry, one.IndustryName)));
+            // 大类 of GB/T 4754: a city has too few enterprises of any one class to compare them.
+            all.Add(OfIndustry("industry", "行业", code => code[..Math.Min(code.Length, 2)]));
+            all.Add(OfIndustry("industry-class", "行业小类", code => code));
             all.Add(OfEnterprise("park", "园区", Park));
             all.Add(OfEnterprise("enterprise", "企业", one => new(one.Id, one.Name)));
         }
@@ -38,10 +40,19 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
     /// <summary>Looks up the enterprises of some rows, where one of these dimensions needs them.</summary>
     public async Task Prepare(IEnumerable<Dimension> used, IEnumerable<CountedRow> rows, CancellationToken stop)
     {
-        if (!used.Any(dimension => dimension.Key is "industry" or "industry-class" or "park" or "enterprise"))
+        var keys = used.Select(dimension => dimension.Key).ToHashSet();
+        var named = rows.Select(row => row.EnterpriseId).OfType<string>();
+        if (keys.Overlaps(["industry", "industry-class"]) && named.Where(id => !industries.ContainsKey(id)).ToHashSet() is { Count: > 0 } unknown)
+        {
+            foreach (var (id, code) in await sources.Industries(unknown, stop))
+                industries[id] = code;
+            foreach (var id in unknown)
+                industries.TryAdd(id, null);
+        }
+        if (!keys.Overlaps(["park", "enterprise"]))
             return;
         drawn ??= await parks.All(stop);
-        foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Except(enterprises.Keys).ToList().Chunk(2_000))
+        foreach (var ids in named.Except(enterprises.Keys).ToList().Chunk(2_000))
         {
             var found = await sources.Enterprises(ids, stop);
             foreach (var id in ids)
@@ -52,8 +63,10 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
     private Dimension OfEnterprise(string key, string title, Func<SourceEnterprise, Member> of) =>
         new(key, title, row => [enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } one ? of(one) : Unregistered], false, Enterprise);
 
-    // 大类 of GB/T 4754: a city has too few enterprises of any one class to compare them.
-    private Member Industry(string code) => code[..Math.Min(code.Length, 2)] is { Length: > 0 } main ? new(main, divisions.IndustryName(main)) : Member.None;
+    private Dimension OfIndustry(string key, string title, Func<string, string> cut) =>
+        new(key, title, row => [industries.GetValueOrDefault(row.EnterpriseId ?? "") is { } code ? Industry(cut(code)) : Unregistered], false, Enterprise);
+
+    private Member Industry(string code) => code.Length > 0 ? new(code, divisions.IndustryName(code)) : Member.None;
 
     // Where borders overlap, the first by name.
     private Member Park(SourceEnterprise one) =>

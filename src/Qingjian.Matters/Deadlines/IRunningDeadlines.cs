@@ -7,6 +7,9 @@ internal interface IRunningDeadlines
     /// the time line of its owner. Deadlines of every division: the law and its calendar are one for all, whoever loads them.</summary>
     /// <returns>Those that moved.</returns>
     Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop);
+
+    /// <summary>The same at a start, where only those that waited for a year of the calendar need it.</summary>
+    Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken stop) => Recount(book, because, stop);
 }
 
 /// <summary>A deadline that moved with the law.</summary>

@@ -55,7 +55,14 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
         );
         var standing = (await hits.Unvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, stop)).ToLookup(matter => matter.EnterpriseId);
         var waiting = known.Where(clue => clue.Verdict is ModelVerdict.Pending).ToLookup(clue => clue.EnterpriseId);
-        return [.. asked.Select(Weighed)];
+        // Most enterprises have neither a visit nor a hit, and differ only by their industry.
+        var usual = new Dictionary<string, RankedTarget>();
+        return [.. asked.Select(firm => IsKnown(firm.Id) ? Weighed(firm) : Usual(firm))];
+
+        bool IsKnown(string id) => experience.LastVisit(id) is not null || standing.Contains(id) || waiting.Contains(id);
+
+        RankedTarget Usual(SourceEnterprise firm) =>
+            usual.TryGetValue(firm.Industry, out var like) ? like with { Firm = firm } : usual[firm.Industry] = Weighed(firm);
 
         RankedTarget Weighed(SourceEnterprise firm)
         {

@@ -39,6 +39,9 @@ public interface ISources
     /// <summary>Only the industry code of each of them, by its id.</summary>
     Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop);
 
+    /// <summary>The same of some enterprises, and maybe of others too.</summary>
+    Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken stop);
+
     /// <summary>Those of them in the square around a place that holds a circle of so many metres.</summary>
     Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop);
 

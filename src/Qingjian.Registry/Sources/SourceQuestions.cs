@@ -55,6 +55,12 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
     public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop) =>
         await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, stop);
 
+    // Beyond some thousands it is quicker to read all than to name them.
+    public async Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken stop) =>
+        await (ids.Count > 5_000 ? db.Enterprises : db.Enterprises.Where(e => ids.Contains(e.Id)))
+            .Select(e => new { e.Id, e.Industry })
+            .ToDictionaryAsync(e => e.Id, e => e.Industry, stop);
+
     public async Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop)
     {
         var (bottom, top, left, right) = Square(place, metres);

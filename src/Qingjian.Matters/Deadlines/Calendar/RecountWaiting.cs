@@ -13,7 +13,7 @@ internal static class RecountWaiting
             return;
         var moved = new List<MovedDeadline>();
         foreach (var kind in scope.ServiceProvider.GetServices<IRunningDeadlines>())
-            moved.AddRange(await kind.Recount(law.Book, "工作日历更新", stop));
+            moved.AddRange(await kind.RecountWaiting(law.Book, "工作日历更新", stop));
         if (moved.Count > 0)
             await db.Commit(new Act("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), stop);
     }
