@@ -72,7 +72,12 @@ internal sealed class Copies(DbConnection db)
         );
         if (make.Length == 0)
             return;
-        dropped.Add(make);
+        // The search indexes rely on having no statistics, which their definition does not say.
+        var settings = await Value(
+            "SELECT string_agg(';ALTER INDEX ' || indexrelid::regclass || ' ALTER COLUMN ' || attnum || ' SET STATISTICS 0', '') "
+                + $"FROM pg_index JOIN pg_attribute ON attrelid = indexrelid WHERE indrelid = '{table}'::regclass AND attstattarget = 0 AND NOT indisunique"
+        );
+        dropped.Add(make + settings);
         await Run(
             await Value($"SELECT string_agg(coalesce('ALTER TABLE {table} DROP CONSTRAINT ' || conname, 'DROP INDEX ' || indexrelid::regclass), ';') {indexes}")
         );

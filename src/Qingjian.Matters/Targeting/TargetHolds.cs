@@ -35,7 +35,6 @@ internal sealed class TargetHolds(MattersDb db, ISources sources, IListings list
             .Where(task => task.FeedbackAt == null && task.State != TaskState.Dismissed && task.ClosedAt == null)
             .Where(task => heads || !withheld.Contains(task.Id))
             .Select(task => task.EnterpriseId)
-            .Distinct()
             .ToHashSetAsync(stop);
         var clued = await db.OnRecord<Clue>()
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified)
