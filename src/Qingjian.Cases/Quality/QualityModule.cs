@@ -17,8 +17,7 @@ internal static class QualityModule
     {
         services.AddRows(Tables).AddSingleton<ScoringLaw>();
         services.AddScoped<FileReader>().AddScoped<VisitReader>().AddScoped<QualityFigures>();
-        services.AddScoped<CountedCases>()
-            .AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
+        services.AddScoped<CountedCases>().AddScoped<IDataset, CaseSet>().AddScoped<IDataset, DecisionSet>();
         services.AddScoped<IDataset, KindSet>().AddScoped<IDataset, FineSet>().AddScoped<IDataset, RemedySet>();
         services.AddScoped<IDataset, DiscretionSet>().AddScoped<IDataset, ScoreSet>();
         services

@@ -43,9 +43,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
         [
             Measure.Over<Row>(Aggregate.Sum, "imposed", "罚没金额", "元", "已送达的决定所处罚款和没收的金额", row => row.Imposed / 100m),
             Measure.Over<Row>(Aggregate.Sum, "paid", "已缴金额", "元", "至今已缴的罚没款和加处罚款", row => row.Paid / 100m),
-            Measure.Over<Row>(Aggregate.Sum, "outstanding", "逾期未缴金额", "元", "已过缴纳期限而未缴、未核销的罚没款和加处罚款", row =>
-                row.Overdue / 100m
-            ),
+            Measure.Over<Row>(Aggregate.Sum, "outstanding", "逾期未缴金额", "元", "已过缴纳期限而未缴、未核销的罚没款和加处罚款", row => row.Overdue / 100m),
             Measure.Ratio<Row>(
                 "paid-rate",
                 "罚没款执行率",
@@ -57,9 +55,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
                 row.LateFeePaid > 0 ? row.LateFeePaid : null
             ),
             Measure.Count<Row>("court", "申请强制执行", "件", "已申请人民法院强制执行或者法院已受理的决定", row => row.AtCourt),
-            Measure.Over<Row>(Aggregate.Sum, "not-yet-due", "未到期金额", "元", "还没有到缴纳期限的罚没款，含批准延期、分期的", row =>
-                row.NotYetDue / 100m
-            ),
+            Measure.Over<Row>(Aggregate.Sum, "not-yet-due", "未到期金额", "元", "还没有到缴纳期限的罚没款，含批准延期、分期的", row => row.NotYetDue / 100m),
         ],
     };
 

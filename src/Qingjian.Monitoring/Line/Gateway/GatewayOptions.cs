@@ -92,7 +92,7 @@ public sealed class GatewayOptions
 
     /// <summary>Most packets of a backlog in one commit while live packets arrive.</summary>
     [Range(1, 100_000)]
-    public int KeptPerCommit { get; set; } = 100;
+    public int KeptPerCommit { get; set; } = 200;
 
     /// <summary>How long a command waits for the logger's next word (HJ 212-2017 table 1).</summary>
     public TimeSpan CommandWithin { get; set; } = TimeSpan.FromSeconds(10);

@@ -29,7 +29,8 @@ public static class CountedQueries
         if (fields.IsAll)
             return rows.ToCounted<T>(counted.Compile(), stop);
         var groups = new RowGroups(counted, fields);
-        return (Task<IReadOnlyList<CountedRow>>)Grouping.MakeGenericMethod(typeof(T), groups.Key.ReturnType).Invoke(null, [rows, groups.Key, groups.Row, stop])!;
+        return (Task<IReadOnlyList<CountedRow>>)
+            Grouping.MakeGenericMethod(typeof(T), groups.Key.ReturnType).Invoke(null, [rows, groups.Key, groups.Row, stop])!;
     }
 
     /// <summary>The Beijing day of an instant that may be missing.</summary>
