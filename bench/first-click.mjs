@@ -48,8 +48,8 @@ async function openAll(cookie) {
 }
 
 async function whileRunning(program, folder, work) {
-  const settings = [`--Urls=${origin}`, `--Storage:Folder=${folder}`, '--Gateway:Address=127.0.0.1', `--Gateway:Port=${await freePort()}`, '--Demo:Enabled=true']
-  const child = spawn(program, settings, { env, stdio: ['ignore', 'ignore', 'inherit'] })
+  const settings = [`--Urls=${origin}`, `--Storage:Folder=${folder}`, '--Gateway:Address=127.0.0.1', `--Gateway:Port=${await freePort()}`]
+  const child = spawn(program, [...settings, '--Demo:Enabled=true'], { env, stdio: ['ignore', 'ignore', 'inherit'] })
   const ended = once(child, 'exit')
   try {
     while (!(await fetch(`${origin}/health/ready`).then((answer) => answer.ok, () => false))) {

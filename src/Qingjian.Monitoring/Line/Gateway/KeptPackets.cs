@@ -20,7 +20,7 @@ internal sealed class KeptPackets
     /// <summary>When the oldest came, at the earliest.</summary>
     public long BegunAt => left < leaving.Count ? leaving.BegunAt : filling.BegunAt;
 
-    /// <summary>Whether a packet is long overdue. All parts of a split packet count as such: only the first may bear the time, and none must overtake it.</summary>
+    /// <summary>Whether a packet is long overdue. So are all parts of a split one, or a part without a time would overtake the first.</summary>
     public static bool WasKept(in Packet packet, DateTimeOffset now) =>
         packet.PartCount > 0 || BeijingTime.ClockOf(now) - packet.DataTime > LongestPeriod(packet.Command) + Grace;
 
