@@ -110,7 +110,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     {
         await using var scope = services.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
-        (caller.Current, caller.Strict, caller.OnlyReads) = (Reader, true, true);
+        (caller.Current, caller.OnlyReads) = (Reader, true);
         using var body = new MemoryStream();
         var asked = new Uri(new Uri("http://localhost"), address.Replace("{id}", id, StringComparison.Ordinal));
         var http = new DefaultHttpContext

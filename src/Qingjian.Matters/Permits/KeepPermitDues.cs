@@ -18,7 +18,7 @@ internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISou
         foreach (var firm in (await calendar.CurrentDues(new([.. ids]), stop)).GroupBy(due => due.Firm.Id))
         foreach (var (ordinal, due) in firm.Index())
         {
-            var row = ListPermitDues.RowOf(due, today) with { Urgency = (int)due.State, Ordinal = ordinal };
+            var row = ListPermitDues.Stored(due, today) with { Urgency = (int)due.State, Ordinal = ordinal };
             if (kept.Remove(row.Id, out var old) && old == row)
                 continue;
             db.Entry(row).State = old is null ? EntityState.Added : EntityState.Modified;

@@ -3,11 +3,31 @@ namespace Qingjian.Matters.Permits;
 /// <summary>The last and the next due day of each duty of all permits, and whatever was missed.</summary>
 internal static class ListPermitDues
 {
+    internal sealed record Row(
+        string Id,
+        string EnterpriseId,
+        string EnterpriseName,
+        string Division,
+        string DivisionName,
+        string Title,
+        string? Period,
+        DateOnly DueOn,
+        string Origin,
+        PermitDueState State,
+        string Remark,
+        DateOnly? RemindedOn,
+        bool Current,
+        bool IsOpen,
+        bool OnFile,
+        bool CanTakeBack,
+        bool CanRemind
+    );
+
     internal sealed record Filter([Offered("包括更早的各期")] bool Earlier = false, string? EnterpriseId = null);
 
     private static readonly (string, string, string) Exported = ("permit.dues-export", "list", "permit-dues");
 
-    public static readonly Register<PermitDueRow, PermitDueRow> Register = new("许可事项", Duty.ReadOrders, Exported, Read)
+    public static readonly Register<PermitDueRow, Row> Register = new("许可事项", Duty.ReadOrders, Exported, Read)
     {
         Topic = "permits",
         Ticks = true,
@@ -30,7 +50,11 @@ internal static class ListPermitDues
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    public static PermitDueRow RowOf(PermitDue due, DateOnly today) =>
+    private static readonly Lazy<Func<PermitDueRow, Row>> View = new(() => Register.View.Compile());
+
+    public static Row RowOf(PermitDue due, DateOnly today) => View.Value(Stored(due, today));
+
+    public static PermitDueRow Stored(PermitDue due, DateOnly today) =>
         new(
             due.Id,
             due.Firm.Id,
@@ -79,7 +103,7 @@ internal static class ListPermitDues
                 .GroupBy(due => (due.State, due.DueOn))
                 .OrderBy(same => same.Key)
                 .SelectMany(same => same)
-                .Select(due => RowOf(due, today)),
+                .Select(due => Stored(due, today)),
         ];
     }
 }

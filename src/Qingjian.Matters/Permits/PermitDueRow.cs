@@ -1,9 +1,8 @@
-using System.Text.Json.Serialization;
 using Qingjian.Platform.Undo;
 
 namespace Qingjian.Matters.Permits;
 
-/// <summary>A due day as pages show it, and as <see cref="KeepPermitDues"/> stores it.</summary>
+/// <summary>A due day as <see cref="KeepPermitDues"/> stores it.</summary>
 internal sealed record PermitDueRow(
     string Id,
     string EnterpriseId,
@@ -24,11 +23,8 @@ internal sealed record PermitDueRow(
     bool CanRemind
 ) : IScoped
 {
-    /// <summary>Of a row that is kept: the place of its state, and its own among those of its source.</summary>
-    [JsonIgnore]
+    /// <summary>The place of its state, and its own among those of its source.</summary>
     public int Urgency { get; init; }
-
-    [JsonIgnore]
     public int Ordinal { get; init; }
 }
 

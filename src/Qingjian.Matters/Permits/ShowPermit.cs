@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Permits;
 /// <summary>The page of one source's permit. The enterprise reads its duties too, but not the comparison.</summary>
 internal static class ShowPermit
 {
-    internal sealed record Obligation(string Key, string Name, string Kind, string Origin, string Article, IReadOnlyList<PermitDueRow> Dues);
+    internal sealed record Obligation(string Key, string Name, string Kind, string Origin, string Article, IReadOnlyList<ListPermitDues.Row> Dues);
 
     internal sealed record View(string Id, string Name, string? Number, string? Level, DateOnly? ValidTo, DateOnly Today, IReadOnlyList<Obligation> Duties);
 
