@@ -2,7 +2,7 @@ using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Insight.Counting;
 
-/// <summary>The rows that a question found, with the measures and dimensions that it asks for.</summary>
+/// <summary>The rows that a question found, with the measures and dimensions that it asks for. Fields that the question does not read may be unset.</summary>
 internal sealed record Selection(
     DatasetModel Model,
     CountQuestion Question,

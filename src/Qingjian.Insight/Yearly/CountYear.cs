@@ -63,7 +63,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         return tables;
 
         async Task<bool> HasRowsBefore(string dataset, DateOnly day) =>
-            (await counter.Select(dataset, Asked(report, null), stop)).Try(out var all, out _) && all.Rows.Any(row => row.Day < day);
+            (await counter.Select(dataset, Asked(report, null) with { By = "day" }, stop)).Try(out var all, out _) && all.Rows.Any(row => row.Day < day);
     }
 
     /// <summary>Counts a report anew, and drafts its words.</summary>

@@ -76,7 +76,9 @@ public abstract class YearlyTests(HostFixture host)
         // 390,000 + 20,000 + 10,000.50 + 3,000 yuan. The installation began in September, and only decisions were imported from before.
         (await Told("warning fine gains other penalties amount ordinary impounding checks applied coercion")).ShouldBe("1 2 1 0 4 42.30005 4 - - - -");
         await EachFigureOpensItsRows(legal, at);
+        await lead.TakeIn(await Lists.AsPage(lead, "past-inspections", "企业名称,区县,检查日期,检查类别,检查结果\n戊厂,商州区,2026-03-02,日常检查,未发现问题"));
         await legal.Take(at, "recount", new { withRevoked = true, inYuan = true }).Done();
+        (await Figures(legal, at))["checks"].ShouldNotBeNull("a check from before the installation began was imported");
         (await Told("fine penalties amount")).ShouldBe("3 5 813000.5");
         await EachFigureOpensItsRows(legal, at);
 
@@ -94,7 +96,7 @@ public abstract class YearlyTests(HostFixture host)
             (await legal.Take(at, "fill", new { figures = new Dictionary<string, decimal> { [key] = value } }).Code()).ShouldBe("yearly-figure");
         await legal.Take(at, "fill", new { figures, typedNote = "两宗取自原办案系统" }).Done();
         // Of the two visits, that whose penalty was revoked counts.
-        (await Told("fine penalties applied sealing impounding coercion checks")).ShouldBe("5 7 12 0 1 1 1");
+        (await Told("fine penalties applied sealing impounding coercion checks")).ShouldBe("5 7 12 0 1 1 2");
         (await legal.Take(at, "submit").Code()).ShouldBe("yearly-sum");
         figures["ordinary"] = 2;
         await legal.Take(at, "fill", new { figures, typedNote = "两宗取自原办案系统" }).Done();
@@ -135,7 +137,8 @@ public abstract class YearlyTests(HostFixture host)
     [Fact]
     public async Task An_imported_check_is_left_out_if_it_was_punished_and_is_off_site_if_it_says_so()
     {
-        host.Clock.SetBeijing(2026, 12, 1);
+        // The day on which the other test has the installation begin.
+        host.Clock.SetBeijing(2026, 9, 9, 18);
         using var lead = await host.As(Role.EnforcementLead, "611026");
         string[] measures = ["立案处罚", "已罚款2万元", "责令改正", "不予处罚", "免予行政处罚", "未立案处罚", "拟立案处罚", ""];
         var rows = measures.Select((measure, at) => $"柞水{at}厂,柞水县,2024-03-0{at + 1},{(at == 7 ? "非现场检查" : "日常检查")},发现问题,{measure}");
