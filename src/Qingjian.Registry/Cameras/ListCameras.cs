@@ -48,6 +48,7 @@ internal static class ListCameras
             { "open", "待处理", row => row.Open },
             { "faulty", "异常", row => row.Since != null },
             { "account", "需要账号", row => row.Condition == CameraCondition.NeedsAccount },
+            { "unconnected", "未接入", row => row.Condition == CameraCondition.Unconnected },
             { "recorded", "已开启录像", row => row.Records },
         },
         ["name"] = new("点位", 20),

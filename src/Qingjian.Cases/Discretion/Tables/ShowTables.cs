@@ -190,7 +190,7 @@ internal static class ShowTables
         internal Sheet SheetOf(DiscretionTable table)
         {
             var (rule, causes) = (table.Rule, Book.Causes(Today).All);
-            var names = table.Causes.Select(code => $"{code} {causes.LastOrDefault(cause => cause.Code == code)?.Name}");
+            var names = table.Causes.Select(code => causes.LastOrDefault(cause => cause.Code == code)?.Name ?? code);
             return new(
                 rule.Id,
                 rule.Title,

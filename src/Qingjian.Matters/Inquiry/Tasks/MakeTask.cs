@@ -8,7 +8,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
 {
     /// <summary>To look into a clue.</summary>
     public Task<FieldTask> From(Clue clue, CancellationToken stop) =>
-        From(clue, $"{clue.Target}：{law.Sources(clue.FilingFrom).Element(clue.Element)}线索现场核查", stop);
+        From(clue, $"{clue.Target}：线索现场核查（{law.Sources(clue.FilingFrom).Element(clue.Element)}）", stop);
 
     /// <summary>For a visit that two officers have made without one. It waits for their record.</summary>
     public async Task<FieldTask> Afterwards(Clue clue, string id, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken stop)

@@ -188,7 +188,7 @@ public static class Listing
     public static Page<TView> ToPage<T, TView>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts, Func<T, TView> view) =>
         new([.. found.Skip(query.Skip).Take(query.Take).Select(view)], found.Count, Math.Max(1, query.Page), query.Take, counts);
 
-    /// <summary>Sorts by the asked order. Rows without a value come last in both directions. Without any order they stay as they are.</summary>
+    /// <summary>Sorts by the asked order, and names by pinyin. Rows without a value come last in both directions. Without any order they stay as they are.</summary>
     public static IQueryable<T> Sorted<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders)
     {
         if (orders.Count == 0)
@@ -201,8 +201,9 @@ public static class Listing
         var filled = Lacking(order) is { } lacking ? rows.OrderBy(lacking) : null;
         // The order of a list that nobody has sorted stays as its index has it.
         var chosen = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
-        var keys = chosen && name.EndsWith("number", StringComparison.OrdinalIgnoreCase) ? SeriesAndLength(order) : [];
-        keys.Add(AsNumber(order));
+        var numbered = name.EndsWith("number", StringComparison.OrdinalIgnoreCase);
+        var keys = chosen && numbered ? SeriesAndLength(order) : [];
+        keys.Add((chosen && !numbered) || name.EndsWith("name", StringComparison.OrdinalIgnoreCase) ? PinyinOrder.Of(AsNumber(order)) : AsNumber(order));
         var sorted = descending ? filled?.ThenByDescending(keys[0]) ?? rows.OrderByDescending(keys[0]) : filled?.ThenBy(keys[0]) ?? rows.OrderBy(keys[0]);
         foreach (var key in keys.Skip(1))
             sorted = descending ? sorted.ThenByDescending(key) : sorted.ThenBy(key);

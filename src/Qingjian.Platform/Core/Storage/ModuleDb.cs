@@ -154,6 +154,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     {
         PlatformTables.Map(modelBuilder);
         MapIsAbsent(modelBuilder);
+        PinyinOrder.Map(modelBuilder);
         SearchIndex.Map(modelBuilder, Database.IsNpgsql());
         foreach (var type in modelBuilder.Model.GetEntityTypes())
         {

@@ -27,6 +27,7 @@ internal sealed class SqliteDurability : DbConnectionInterceptor
         while (reader.NextResult());
         if (last != "2")
             throw new InvalidOperationException($"SQLite synchronous is {last}, FULL (2) is required.");
+        PinyinOrder.AddTo(connection);
         Configured.AddOrUpdate(connection.Handle!, null);
     }
 

@@ -102,6 +102,25 @@ public abstract class ListFiltersTests(HostFixture host)
         string.Join(' ', sorted).ShouldBe(string.Join(' ', numbers));
     }
 
+    [Theory]
+    [InlineData("name")]
+    [InlineData("title")]
+    public async Task Texts_sort_by_pinyin_in_the_database_and_in_memory(string column)
+    {
+        string[] names = ["3M", "ABB", "安康", "白水", "白云", "丹凤", "洛南", "山阳", "商州", "镇安", "鑫源"];
+        var (list, orders) = (NewId.Make(), new Orders<OutsideMessage> { [column] = m => m.Number });
+        var messages = names.Select(name => Message(list, name, "611002", MessageState.Sent, 0)).ToList();
+        var stored = await host.InScope(async services =>
+        {
+            var db = services.GetRequiredService<PlatformDb>();
+            db.Messages.AddRange(messages);
+            await db.Commit(new Act("test.list", "list", list, "试列表"), default);
+            return await db.Messages.Being(m => m.ChannelId, list).Sorted(new ListQuery(Sort: column), orders).Select(m => m.Number).ToListAsync();
+        });
+        stored.ShouldBe(names);
+        messages.AsQueryable().Sorted(new ListQuery(Sort: $"-{column}"), orders).Select(m => m.Number).ShouldBe(names.Reverse());
+    }
+
     [Fact]
     public async Task Decimals_sort_as_numbers_although_they_are_stored_as_text()
     {

@@ -27,7 +27,7 @@ async function register() {
   <div class="stations">
     <header class="card">
       <PageTitle />
-      <p class="hint">今天的面积、人员、检定有效的仪器和资质认定项目，对照本级的要求。</p>
+      <p class="hint">各站的能力是否达到本级的要求：面积、人员、检定有效的仪器和资质认定项目。</p>
       <template v-if="session.may('manageMonitors')">
         <el-button type="primary" @click="register">登记监测站</el-button>
         <el-button @click="$router.push('/laboratories/import')">导入认定项目</el-button>

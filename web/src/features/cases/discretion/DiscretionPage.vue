@@ -13,9 +13,10 @@ import TableColumn from '@/ui/TableColumn.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
+import FindPenalty from './FindPenalty.vue'
 import { keepsTables } from './tables'
 
-/** 裁量基准: the tables that fines go by, and the lists of leniency with the decisions that rest on each item. */
+/** The article for an offence, the tables that fines go by, and the lists of leniency with the decisions that rest on each item. */
 const session = useSession()
 const divisions = useDivisions()
 const [from, to] = [ref<string>(), ref<string>()]
@@ -34,6 +35,7 @@ useLive('cases', () => void lines.reload())
       <el-button v-if="session.may('publish')" @click="$router.push('/past?state=decision')">历史处罚决定</el-button>
       <el-button v-if="keepsTables(session)" type="primary" @click="$router.push('/discretion-tables/sheets')">导入裁量表和目录</el-button>
     </header>
+    <FindPenalty class="find" />
     <div class="tables">
       <section class="card">
         <h2>本地裁量表 <RouterLink to="/discretion-tables">全部 ›</RouterLink></h2>
@@ -75,8 +77,10 @@ useLive('cases', () => void lines.reload())
               <b>{{ row.name }}</b> <span class="hint">{{ row.conditions.join('；') }}</span>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="依据" width="186">{{ row.article }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="决定（件）" width="88" align="right"><FigureLink :figure="row.decisions" /></TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="企业（家）" width="88" align="right">{{ row.enterprises }}</TableColumn>
+            <TableColumn v-slot="{ row }" :of="data" label="本局适用" width="110" align="right">
+              <template v-if="row.decisions.value"><FigureLink :figure="row.decisions" /> 件，{{ row.enterprises }} 家</template>
+              <span v-else class="hint">没有</span>
+            </TableColumn>
           </el-table>
         </template>
       </LoadState>
@@ -86,7 +90,7 @@ useLive('cases', () => void lines.reload())
 
 <style scoped>
 .discretion { display: grid; grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); gap: var(--gap-3); align-items: start; }
-header { grid-column: 1 / -1; display: flex; align-items: center; } h1 { flex: 1; }
+header, .find { grid-column: 1 / -1; } header { display: flex; align-items: center; } h1 { flex: 1; }
 .tables { display: flex; flex-direction: column; gap: var(--gap-3); }
 h2 { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); margin-bottom: var(--gap-2); font-size: 15px; }
 h2 a { font-size: 13px; font-weight: 400; } .hint { font-size: 12px; }

@@ -49,7 +49,10 @@ const print = () => window.print()
     <template #default="{ data: guide }">
       <div class="guide">
         <header>
-          <h1 v-if="stops.length"><em>还差 {{ stops.length }} 项</em>，才能作出第一份处罚决定</h1>
+          <h1 v-if="stops.length && stops.every(stop => stop.path === '/rules/needed')">
+            <em>还差 {{ stops.length }} 项</em>，才能办理超标案件<small>；其他案件可以办理</small>
+          </h1>
+          <h1 v-else-if="stops.length"><em>还差 {{ stops.length }} 项</em>，才能作出第一份处罚决定</h1>
           <h1 v-else-if="large.length">能办一般案件<small>，较大的案件还差 {{ large.length }} 项</small></h1>
           <h1 v-else>能办案，可以正式使用<small v-if="incomplete">；另有 {{ incomplete }} 步的缺项请尽早补齐</small></h1>
           <p class="hint">

@@ -51,12 +51,13 @@ const places = computed(() => {
   }
   return placed
 })
+const met = computed(() => Boolean(props.one.repliedAt && last.value && toMillis(props.one.repliedAt) <= toMillis(last.value)))
 const due = computed(() => (props.one.repliedAt ? -1 : stages.value.findIndex(one => !one.done)))
 const reached = computed(() => Math.min(places.value[due.value < 0 ? stages.value.length - 1 : due.value]!.dot, byTime(now.value) ?? 100))
 </script>
 
 <template>
-  <div class="stages" :class="{ dated: days.length }">
+  <div class="stages" :class="{ dated: days.length, met }">
     <div class="days" aria-hidden="true">
       <span v-for="day in days" :key="day" :class="{ rest: progress.restDays.includes(day) }">
         {{ Number(day.slice(8)) }}日 周{{ '一二三四五六日'[weekdayOf(day) - 1] }}
@@ -99,5 +100,6 @@ li span { font-size: 13px; line-height: 18px; } li small { color: var(--ink-3); 
 .dot.due { box-shadow: 0 0 0 4px #cfe1db; } .due span { color: var(--accent); }
 .last { align-items: flex-end; padding-right: 6px; transform: translateX(-100%); }
 .last span { font-weight: 600; } .last span, .last small { color: var(--overdue-text); }
+.met .limit { border-color: var(--paused); } .met .last span, .met .last small { color: var(--ink-3); font-weight: 400; }
 @media (max-width: 800px) { .stages { display: none; } }
 </style>

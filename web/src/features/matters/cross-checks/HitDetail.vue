@@ -37,11 +37,14 @@ const points = computed<MapPoint[]>(() => {
         ...(around ?? []).map(one => ({ id: one.id, lon: one.longitude, lat: one.latitude, label: plainText(one.name), shape: 'dot' as const }))]
     : []
 })
-// A column that only repeats the party leaves its room to the figures.
+// The columns that the rule speaks of come first. One that only repeats the party leaves its room to the figures.
 const sheets = computed(() => (load.data.value?.sheets ?? []).map(sheet => {
-  const from = sheet.lines.every(line => line.cells[0] === load.data.value?.thing.party) ? 1 : 0
-  const lines = sheet.lines.map(line => ({ ...line, cells: line.cells.slice(from) }))
-  return { name: sheet.name, headings: sheet.headings.slice(from), numeric: sheet.numeric.slice(from), lines }
+  const { party, ruleText } = load.data.value!.thing
+  const named = (at: number) => Number(ruleText.replace(/ /g, '').includes(sheet.headings[at]!.split('（')[0]!))
+  const columns = [...sheet.headings.keys()].slice(sheet.lines.every(line => line.cells[0] === party) ? 1 : 0).sort((one, other) => named(other) - named(one))
+  const shown = <T,>(cells: readonly T[]) => columns.map(at => cells[at]!)
+  const lines = sheet.lines.map(line => ({ ...line, cells: shown(line.cells) }))
+  return { name: sheet.name, headings: shown(sheet.headings), numeric: shown(sheet.numeric), lines }
 }))
 const yuan = (amount: number) => (amount < 10_000 ? `${amount} 元` : `${amount / 10_000} 万元`)
 

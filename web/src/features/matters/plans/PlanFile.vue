@@ -12,6 +12,7 @@ import { useLoad } from '@/ui/useLoad'
 import { act } from '@/ui/say'
 import { fullText } from '@/ui/words'
 import PlanChart from './PlanChart.vue'
+import { byQuarter, quarters, situation, sum, type Line } from './progress'
 import QuarterCells from './QuarterCells.vue'
 
 /** Planned, sent and made visits, by county, industry, matter and quarter. */
@@ -21,19 +22,7 @@ const progress = useLoad(() => get(`/api/year-plans/${id}/progress`))
 const byMatter = useLoad(() => get(`/api/year-plans/${id}/matters`))
 const byIndustry = useLoad(() => get(`/api/year-plans/${id}/industries`))
 useLive('tasks', () => { for (const load of [progress, byMatter, byIndustry]) void load.reload() }, 5000)
-const quarters = ['一季度', '二季度', '三季度', '四季度']
-
-interface Line { name: string, quarters: readonly number[] }
-const sum = (counts: readonly number[]) => counts.reduce((all, one) => all + one, 0)
 const made = computed(() => progress.data.value ?? [])
-const chart = (lines: readonly Line[]) => quarters.map((name, at) => ({
-  name, planned: sum(lines.map(one => one.quarters[at]!)), sent: sum(made.value.map(one => one.sent[at]!)), done: sum(made.value.map(one => one.done[at]!)),
-}))
-function situation(lines: readonly Line[]) {
-  const planned = `计划检查 ${sum(lines.flatMap(line => line.quarters))} 家次`
-  const sent = sum(made.value.flatMap(one => one.sent))
-  return progress.data.value ? `${planned}，已检查 ${sum(made.value.flatMap(one => one.done))} 家次${sent ? `，另有 ${sent} 家次已派发、尚未检查` : ''}` : planned
-}
 
 /** A draft is changed by whoever dispatches, an approved plan corrected by whoever approves. */
 const changeOf = (state: string) =>
@@ -49,12 +38,13 @@ async function begin(line: Line, state: string) {
 </script>
 
 <template>
-  <LifePage :path="`/api/year-plans/${id}`" topic="year-plans" :title="it => `${it.year} 年现场检查计划`" :subtitle="it => situation(it.lines)"
+  <LifePage :path="`/api/year-plans/${id}`" topic="year-plans" :title="it => `${it.year} 年现场检查计划`"
+    :subtitle="it => situation(it.lines, progress.data.value)"
     :state="it => words.PlanState[it.state]" :beside="['change', 'revise']" :looks="{ approve: { primary: true }, drop: { danger: true } }"
     :facts="it => [['编制', `${it.madeByName}，${fullText(it.madeAt)}`], ['在产企业', `${sum(it.lines.map(line => line.enterprises))} 家`]]">
     <template #default="{ thing, reload }">
       <h3>各季度进度 <span class="hint">检查人员反馈后才算已检查；线索核查和回头看不在计划内</span></h3>
-      <PlanChart :quarters="chart(thing.lines)" />
+      <PlanChart :quarters="byQuarter(thing.lines, made)" />
       <h3>按区县 <span class="hint">已检查 / 计划（家次）；初稿是本级双随机抽查每季度的最低家数，按企业数分到各区县</span></h3>
       <div class="scroll"><table>
         <thead><tr>

@@ -1,10 +1,22 @@
 <script setup lang="ts">
+import { get } from '@/api/client'
 import AskButton from '@/ui/AskButton.vue'
 import ListPage from '@/ui/ListPage.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
 import { thisYear, today } from '@/ui/words'
+import PlanChart from './PlanChart.vue'
+import { byQuarter, situation } from './progress'
 
 // 年度现场检查计划. The next year's is drafted in the last quarter.
 const given = () => ({ year: today() < `${thisYear()}-10-01` ? thisYear() : thisYear() + 1 })
+
+const running = useLoad(async () => {
+  const plan = (await get('/api/year-plans', { state: 'approved' })).items.find(one => one.year === thisYear())
+  return plan ? { plan, made: await get(`/api/year-plans/${plan.id}/progress`) } : null
+})
+const current = running.data
+useLive(['tasks', 'year-plans'], () => void running.reload(), 5000)
 </script>
 
 <template>
@@ -13,5 +25,19 @@ const given = () => ({ year: today() < `${thisYear()}-10-01` ? thisYear() : this
     <template #actions="{ reload }">
       <AskButton path="/api/year-plans" word="编制计划" next="按企业档案和抽查比例算出初稿。" duty="dispatchTasks" :given="given" @done="reload" />
     </template>
+    <template v-if="current" #above>
+      <section class="current">
+        <h2>
+          今年{{ situation(current.plan.lines, current.made) }}
+          <RouterLink :to="`/year-plans/${current.plan.id}`">看各区县和行业 ›</RouterLink>
+        </h2>
+        <PlanChart :quarters="byQuarter(current.plan.lines, current.made)" />
+      </section>
+    </template>
   </ListPage>
 </template>
+
+<style scoped>
+.current { padding: var(--gap-3) var(--gap-4); }
+h2 { margin-bottom: var(--gap-2); font-size: 15px; } h2 a { margin-left: var(--gap-2); font-size: 13px; font-weight: 400; }
+</style>

@@ -22,7 +22,7 @@ import DutyDesk from './DutyDesk.vue'
 import type { Alarm } from './duty'
 import { makeBell } from './sound'
 
-/** 值守: what unfolds now, newest on top; the person on duty answers each with a note. */
+/** 值守: what unfolds now, the gravest on top and then the newest; the person on duty answers each with a note. */
 const session = useSession()
 const divisions = useDivisions()
 const clock = useNow()
@@ -30,6 +30,9 @@ const now = useLoad(() => get('/api/duty/now'))
 const alarms = useLoad(() => get('/api/duty/alarms', { state: 'open', size: 100, division: divisions.chosen || undefined }))
 useLive('duty', () => { void alarms.reload(); void now.reload() })
 watch(() => divisions.chosen, () => void alarms.reload())
+
+const levels = ['blue', 'yellow', 'orange', 'red']
+const gravestFirst = (all: readonly Alarm[]) => [...all].sort((one, other) => levels.indexOf(other.colour) - levels.indexOf(one.colour))
 
 const bell = makeBell()
 const loud = ref(false)
@@ -89,7 +92,7 @@ function done() {
         <template #default="{ data }">
           <StateBox v-if="data.items.length === 0" kind="empty" title="没有未处置的警情" detail="超标、断线、数据缺失和督办逾期一出现就显示在这里，并可用声音提醒。" />
           <ol v-else class="alarms">
-            <li v-for="alarm in data.items" :key="alarm.id" :class="`level-${alarm.colour}`">
+            <li v-for="alarm in gravestFirst(data.items)" :key="alarm.id" :class="`level-${alarm.colour}`">
               <input v-if="session.may('standDuty')" v-model="chosen" type="checkbox" :value="alarm.id"
                 :aria-label="`选择 ${alarm.enterpriseName} ${alarm.title}`">
               <button type="button" class="row" :aria-expanded="opened === alarm.id" @click="opened = opened === alarm.id ? '' : alarm.id">

@@ -29,8 +29,12 @@ const asked = computed(() => page.route.query)
 const text = (key: string) => (typeof asked.value[key] === 'string' ? String(asked.value[key]) : '')
 const state = computed(() => text('state') as LatestState | 'within' | '')
 const kind = computed(() => (text('kind') in kindWords ? text('kind') as LatestKind : 'hour'))
-// A link to all outlets in a state shows them all; who comes by the menu begins with waste gas.
-const medium = computed(() => (text('medium') in mediumWords ? text('medium') as Medium : state.value || text('medium') === 'all' ? '' : 'air'))
+// A link to all outlets in a state shows them all. Who comes by the menu begins with waste gas, unless only waste water exceeds its limits.
+const first = ref<Medium>()
+const medium = computed(() => {
+  if (text('medium') in mediumWords) return text('medium') as Medium
+  return state.value || text('medium') === 'all' ? '' : first.value ?? 'air'
+})
 const q = ref(text('q'))
 
 function go(change: Record<string, string>) {
@@ -52,6 +56,8 @@ const before = new Map<string, number | null>()
 watch(() => load.data.value, answer => {
   if (!answer) return
   loadedAt.value = Date.now()
+  const over = (key: Medium) => answer.items.some(row => row.medium === key && row.state === 'over')
+  first.value ??= over('water') && !over('air') ? 'water' : 'air'
   const changed = new Set<string>()
   for (const row of answer.items) for (const value of row.values) {
     const key = `${row.id}.${value.code}`

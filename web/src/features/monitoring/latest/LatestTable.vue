@@ -101,7 +101,7 @@ defineExpose({
 <style scoped>
 .box { flex: 1; min-height: 0; overflow: auto; }
 table { width: 100%; min-width: 1120px; table-layout: fixed; border-collapse: separate; border-spacing: 0; font-size: 13px; }
-.outlet { width: 116px; } .state { width: 70px; } .value { width: 110px; } .named { width: 134px; } .wide { width: 17%; } .beside { width: 62px; }
+.outlet { width: 116px; } .state { width: 88px; } .value { width: 110px; } .named { width: 134px; } .wide { width: 17%; } .beside { width: 62px; }
 .curve { width: 162px; } .when { width: 70px; }
 thead th {
   position: sticky; z-index: 2; top: 0; height: 32px; padding: 0 6px; background: #f0f4f2; color: var(--ink-2); font-weight: 600;

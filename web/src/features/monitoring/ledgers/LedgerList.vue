@@ -14,6 +14,10 @@ import { mediumTabs, type LedgerRow } from './ledger'
 const session = useSession()
 const router = useRouter()
 const list = ref<{ reload: () => Promise<void> }>()
+const empty = {
+  title: '暂无台账。不烧煤、不处理污水的单位不用填报',
+  detail: '燃煤单位每日填燃煤量、全硫分和脱硫效率，污水处理单位填进水量和进水化学需氧量。系统据此核对自动监测的排放量，更正会留痕。',
+}
 const entering = ref(false)
 const row = ref<LedgerRow>()
 function enter(of?: LedgerRow) {
@@ -25,8 +29,7 @@ function enter(of?: LedgerRow) {
 <template>
   <ListPage read-back ref="list" name="ledgers" path="/api/ledgers" :states="mediumTabs" search-for="企业、排放口、填报人"
     :initial="{ from: '', to: '', outletId: '' }" :row-title="one => `${one.outletName} ${one.day}`"
-    :empty="{ title: '暂无台账', detail: '企业每日填报燃煤量、全硫分、脱硫效率，或者进水量、进水化学需氧量，系统与自动监测的排放量衡算。' }">
-    <template #above><p class="hint note">企业按排放口逐日填报，每个排放口每日一条；更正保留原数值并记入干预留痕。与自动监测不符的，成为异常发现“物料衡算不符”。</p></template>
+    :empty="empty">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template v-if="session.may('markData')" #actions>
       <el-button @click="router.push('/ledgers/import')">导入</el-button>
@@ -45,7 +48,6 @@ function enter(of?: LedgerRow) {
 </template>
 
 <style scoped>
-.note { padding: var(--gap-2) var(--gap-4); }
 .card { display: flex; flex-direction: column; gap: var(--gap-2); }
 .card p { margin: 0; }
 </style>

@@ -29,7 +29,7 @@ watch(stop, (now, before) => { if (now && (before || step.value === 0)) void rou
         <b>第 {{ step + 1 }} 步，共 {{ stops?.length }} 步：{{ stop.title }}</b>
         {{ stop.text }}
         <a v-if="stop.outside" :href="stop.outside.href" target="_blank" rel="noopener">{{ stop.outside.word }}</a>
-        <RouterLink v-if="route.path !== stop.path" :to="stop.path">回到这一步的页面</RouterLink>
+        <RouterLink v-if="route.path !== stop.path.split('?')[0]" :to="stop.path">回到这一步的页面</RouterLink>
       </template>
       <template v-else-if="!may">这个岗位不能查看案件。请退出登录，在登录页点“从这里开始”。</template>
       <template v-else-if="problem">{{ problem.title }}</template>

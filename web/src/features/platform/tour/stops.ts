@@ -18,7 +18,11 @@ const decisionCode = 'DOC25'
 
 /** The pages of that matter in their order, then those of the bureau's own search; none until its decision is published. */
 export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
-  const [complaints, decisions] = await Promise.all([get('/api/complaints', { q: firm }), get('/api/public/decisions', { q: firm })])
+  const [complaints, decisions, hits] = await Promise.all([
+    get('/api/complaints', { q: firm }), get('/api/public/decisions', { q: firm }), get('/api/cross-hits', { q: 'X14' }),
+  ])
+  // The manifests of hazardous waste need the least explaining.
+  const crossCheck = `/cross-checks${hits.items[0] ? `?hit=${hits.items[0].id}` : ''}`
   for (const complaint of complaints.items) {
     if (!complaint.clueId) continue
     const clue = await get(`/api/clues/${complaint.clueId}`)
@@ -31,7 +35,7 @@ export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
     const outside = { href: `/public/decisions/${published.id}`, word: '到公开网站上看' }
     const publication = { title: '向社会公开', path: `/publication/${published.id}`, text: '系统隐去个人信息，经人核对后公开，群众不用登录就能查到。', outside }
     return [
-      { title: '群众举报', path: `/complaints/${complaint.id}`, text: `有人打热线反映${firm}扬尘。当天受理，下一个工作日到场，举报人的身份不显示。` },
+      { title: '群众举报', path: `/complaints/${complaint.id}`, text: `有人打热线反映${firm}扬尘。上午受理，下午到场，举报人的身份不显示。` },
       {
         title: '带手机到现场',
         path: `/tasks/${clue.taskId}`,
@@ -44,12 +48,12 @@ export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
       {
         title: '作出决定',
         path: `/papers/${decision.id}`,
-        text: '局领导作出决定时，系统用案卷里的事实、证据和条款写成决定书，并编上文号。',
+        text: '局领导作出决定时，系统用案卷里的事实、证据和条款写成决定书，并编上文号。这一份是打印后盖章的，也可以用电子印章。',
         outside: readsPublicity ? undefined : outside,
       },
       ...readsPublicity ? [publication] : [],
       { title: '在线监控', path: '/readings/latest', text: '不等举报也能发现问题。各排放口的数采仪实时上报，系统对照限值判定，超标的自动向企业发出督办。' },
-      { title: '数据碰撞', path: '/cross-checks', text: '把其他部门和系统的表格放在一起比对，对不上的列在这里，经人核实后转为线索。' },
+      { title: '数据碰撞', path: crossCheck, text: '把其他部门和系统的表格放在一起比对，对不上的列在这里，经人核实后转为线索。' },
     ]
   }
   return []

@@ -22,7 +22,7 @@ const things = computed(() => props.row.items.map(item => ({ id: item.id, name: 
 
 <template>
   <li class="row" :class="clock.state">
-    <span class="clock">{{ clock.word }}</span>
+    <span class="clock" :title="row.items[0]!.dueAt ? `“${row.items[0]!.step}”这一步的期限` : undefined">{{ clock.word }}</span>
     <button v-if="several" type="button" class="what" :aria-expanded="open" @click="open = !open"><b>{{ row.lead }}</b><span>{{ row.about }}</span></button>
     <RouterLink v-else :to="row.items[0]!.path" class="what" :title="`${row.lead}\n${row.about}`"><b>{{ row.lead }}</b><span>{{ row.about }}</span></RouterLink>
     <span class="ends">

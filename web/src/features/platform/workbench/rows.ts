@@ -35,7 +35,10 @@ export const leadOf = (item: Item) => plainText(item.matter ?? whoseOf(item))
 
 /** The second line: whom it is about, from whom it came, its number. */
 export function aboutOf(item: Item) {
-  const parts = [item.matter ? whoseOf(item) : item.kind, item.from, numbered.exec(item.title)?.[1]]
+  // Title and matter of a complaint both begin with its kind.
+  const kind = /^[^：]+：/.exec(item.matter ?? '')?.[0] ?? ''
+  const whose = whoseOf(item).startsWith(kind) ? whoseOf(item).slice(kind.length) : whoseOf(item)
+  const parts = [item.matter ? whose : item.kind, item.from, numbered.exec(item.title)?.[1]]
   return plainText(parts.filter(part => part && part !== item.matter && !part.startsWith(item.tag ?? '\0')).join(' · '))
 }
 

@@ -1,13 +1,20 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useRouter } from 'vue-router'
+import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
 import MediaMissing from '@/ui/video/MediaMissing.vue'
 import CameraActs from './CameraActs.vue'
 import CameraView from './CameraView.vue'
 
 const router = useRouter()
 const session = useSession()
+const all = useLoad(() => get('/api/cameras', { size: 1 }))
+useLive(['sources', 'settings'], () => void all.reload())
+const noneConnected = computed(() => Boolean(all.data.value?.total) && all.data.value?.counts?.unconnected === all.data.value?.total)
 </script>
 
 <template>
@@ -16,12 +23,19 @@ const session = useSession()
     :empty="{ title: '暂无摄像机', detail: '在企业档案的“档案内容”中登记摄像机，或者把视频平台的地址清单成批导入。' }">
     <template #actions><el-button v-if="session.may('editSources')" @click="router.push('/cameras/import')">导入摄像机</el-button></template>
     <template #filters="{ filter }"><el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">只看一家企业</el-tag></template>
-    <template #above><div class="note"><MediaMissing /></div></template>
+    <template #above>
+      <div class="note">
+        <p v-if="noneConnected" class="none" role="status">
+          <b>已登记的摄像机都还没有接入，所以看不到画面。</b>请系统管理员在“系统设置 › 摄像机”中填写它们所在的网段；地址没有填写的，请在企业档案中补上。
+        </p>
+        <MediaMissing v-else />
+      </div>
+    </template>
     <template #bulk="{ rows, reload }"><CameraActs :cameras="rows" @done="reload" /></template>
     <template #drawer="{ row }"><CameraView :key="row.id" :camera="row" /></template>
   </ListPage>
 </template>
 
 <style scoped>
-.note :deep(p) { padding: var(--gap-2) var(--gap-4); }
+.note :deep(p) { padding: var(--gap-2) var(--gap-4); } .none { background: #fdf6e3; color: var(--near-text); }
 </style>

@@ -1,0 +1,34 @@
+using System.Linq.Expressions;
+using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore.Query.SqlExpressions;
+using SQLitePCL;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Sorts texts by their bytes in GB 18030, where the 3,755 common characters stand in the order of their pinyin, and the others before and after
+/// them. No collation of ICU is on every server, and SQLite has none.</summary>
+internal static class PinyinOrder
+{
+    private const string Function = "pinyin_order";
+
+    private static readonly Encoding Gb18030 = CodePagesEncodingProvider.Instance.GetEncoding("GB18030")!;
+
+    /// <summary>The same order by pinyin, if it is one of texts.</summary>
+    public static Expression<Func<T, object?>> Of<T>(Expression<Func<T, object?>> order) =>
+        (order.Body is UnaryExpression { NodeType: ExpressionType.Convert } widened ? widened.Operand : order.Body) is var key && key.Type == typeof(string)
+            ? Expression.Lambda<Func<T, object?>>(Expression.Call(((Delegate)Key).Method, key), order.Parameters)
+            : order;
+
+    public static void Map(ModelBuilder model) =>
+        model
+            .HasDbFunction(((Delegate)Key).Method)
+            .HasTranslation(given => new SqlFunctionExpression(Function, given, nullable: true, [true], typeof(string), given[0].TypeMapping));
+
+    /// <summary>It stays on the native connection. PostgreSQL has the function from a migration.</summary>
+    public static void AddTo(SqliteConnection connection) =>
+        raw.sqlite3_create_function(connection.Handle, Function, 1, raw.SQLITE_DETERMINISTIC, null, (context, _, given) =>
+            raw.sqlite3_result_text(context, Key(raw.sqlite3_value_text(given[0]).utf8_to_string()))
+        );
+
+    private static string? Key(string? text) => text is null ? null : Convert.ToHexStringLower(Gb18030.GetBytes(text));
+}

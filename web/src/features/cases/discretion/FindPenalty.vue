@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import { get } from '@/api/client'
+import LoadState from '@/ui/LoadState.vue'
+import TableColumn from '@/ui/TableColumn.vue'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
+
+/** The article and the range of the fine for an offence, by the law in force today. */
+const q = ref('')
+const causes = useLoad(() => get('/api/causes', { q: q.value, state: 'holds', size: 5 }))
+watch(q, () => void causes.reload())
+</script>
+
+<template>
+  <section class="card">
+    <h2>
+      怎么罚，依据哪一条
+      <el-input v-model="q" clearable placeholder="输入违法行为或者条款，如：暗管、扬尘、未批先建" aria-label="查违法行为的条款和罚款" />
+      <RouterLink :to="{ path: '/causes', query: q ? { q } : {} }">在案由库里看全部 {{ causes.data.value?.total }} 项 ›</RouterLink>
+    </h2>
+    <LoadState v-slot="{ data }" :load="causes">
+      <el-table :data="data.items" size="small" empty-text="现行的案由里没有找到，请换一个说法。">
+        <TableColumn v-slot="{ row }" :of="data.items" label="违法行为"><RouterLink :to="`/causes/${row.id}`">{{ plainText(row.name) }}</RouterLink></TableColumn>
+        <TableColumn v-slot="{ row }" :of="data.items" label="处罚依据">{{ plainText(row.penalties) }}</TableColumn>
+        <TableColumn v-slot="{ row }" :of="data.items" label="罚款">{{ row.fines }}</TableColumn>
+      </el-table>
+    </LoadState>
+  </section>
+</template>
+
+<style scoped>
+h2 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); margin-bottom: var(--gap-2); font-size: 15px; }
+h2 .el-input { flex: 0 1 420px; } h2 a { margin-left: auto; font-size: 13px; font-weight: 400; }
+</style>
