@@ -3,9 +3,7 @@ namespace Qingjian.Simulator.Past;
 /// <summary>The cases that are under way on the first day. None is late, and none is at legal review, since they have no evidence.</summary>
 internal static class OpenCases
 {
-    public const string Dumping = "商南启明表面处理",
-        Bypass = "柞水碧潭表面处理",
-        Contested = "山阳松涧钢铁",
+    public const string Contested = "山阳松涧钢铁",
         Digger = "郑某",
         Garage = "商州顺达汽车修理部";
 
@@ -14,13 +12,11 @@ internal static class OpenCases
         + "告知书文号,告知书送达日期,是否告知听证权,陈述申辩,决定书文号,决定日期,决定书送达日期";
 
     /// <param name="Age">Working days since the filing.</param>
-    private sealed record Open(string Party, string Step, int Age, string Cause, int? Fine = null, string? Facts = null, string? Element = null);
+    private sealed record Open(string Party, string Step, int Age, string Cause, int? Fine = null);
 
     // Each county has one notice and one decision at most, which take its next numbers.
     private static readonly Open[] All =
     [
-        new(Dumping, "调查取证", 4, "V039", Facts: "将电镀污泥4.2吨倾倒在厂外沟道", Element: "固体废物"),
-        new(Bypass, "调查取证", 9, "V005", Facts: "通过暗管排放没有处理的含镍废水", Element: "水"),
         new(Digger, "调查取证", 6, "V215"),
         new("镇安云台纸业", "案件审查", 16, "V044", 60_000),
         new(Garage, "案件审查", 17, "V056", 4_000),
@@ -37,8 +33,8 @@ internal static class OpenCases
         foreach (var open in All)
         {
             var party = parties.First(each => each.Name.Contains(open.Party, StringComparison.Ordinal));
-            var usual = Array.Find(Violation.All, each => each.Cause == open.Cause);
-            var (facts, filed) = (open.Facts ?? usual!.Facts, workdays.After(today, -open.Age));
+            var usual = Violation.All.First(each => each.Cause == open.Cause);
+            var (facts, filed) = (usual.Facts, workdays.After(today, -open.Age));
             var (found, crew) = (workdays.After(filed, -2), "秦雪峰、陶雨桐");
             var (told, decided) = (Reached(18), Reached(28));
             object?[] notice = told is { } on
@@ -47,7 +43,7 @@ internal static class OpenCases
             object?[] decision = [decided is { } day ? year.Decisions.NextNumber(party, day) : null, decided, Reached(30)];
             object?[] filing = [open.Step, crew, open.Cause, facts, "上级转办", found, party.Kind, party.Place, party.Place];
             table.Add(party, filed, [.. filing, open.Fine, Reached(15), .. notice, .. decision]);
-            year.Visits.Add(party, found, "线索核查", open.Element ?? usual!.Element, crew, "是", facts, "立案调查");
+            year.Visits.Add(party, found, "线索核查", usual.Element, crew, "是", facts, "立案调查");
 
             DateOnly? Reached(int days) => days < open.Age ? workdays.After(filed, days) : null;
         }

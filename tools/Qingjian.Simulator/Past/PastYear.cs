@@ -76,7 +76,7 @@ internal sealed class PastYear(DateOnly today, IReadOnlyList<Party> parties, Wor
         var found = Visit(party, violation, visited, "线索核查", percentFound: 35);
         var (proved, reply) = found ? ("属实", $"经查，{violation.Facts}，已责令改正。") : ("不属实", "已到现场检查，没有发现所反映的情况。");
         var channel = OneOf("12345热线", "12345热线", "12345热线", "12345热线", "12369热线", "12369热线", "网上", "网上", "来信", "来访", "上级交办");
-        var text = $"{party.Name}{violation.Noticed}，{OneOf("请查处", "已经有半个月了", "希望派人来看看", "找过他们也没有改")}。";
+        var text = $"{violation.Noticed}，{OneOf("请查处", "已经有半个月了", "希望派人来看看", "找过他们也没有改")}。";
         var rating = !found && chance.Next(12) == 0 ? "不满意" : OneOf("满意", "满意", "满意", "基本满意", "");
         Complaints.Add(party, day, channel, violation.Nuisance, party.Place, text, proved, reply, answered, workdays.After(day, 15), rating);
     }

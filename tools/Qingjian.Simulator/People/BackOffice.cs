@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>Work at the desk: a check from afar, a citizen's doubt about a figure, the list of duties, an own checklist and the reports.</summary>
+/// <summary>Work at the desk: a check from afar, a citizen's doubt, the list of duties, an own checklist, corrections, a recusal and the reports.</summary>
 internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
 {
     private const string Duties = "完成重点排污单位的年度检查，市支队\n排查整治工业园区的扬尘问题，商州分局\n排查尾矿库的环境风险，山阳分局";
@@ -26,7 +26,7 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
             """;
 
     public Matter[] Matters(CancellationToken stop) =>
-        [new("Lists", 30, DrawUpLists(stop)), new("Doubt", 11, AnswerDoubt(stop)), new("RemoteCheck", 9, CheckRemotely(stop))];
+        [new("Lists", 30, DrawUpLists(stop)), new("Doubt", 11, AnswerDoubt(stop)), new("RemoteCheck", 9, CheckRemotely(stop)), new("Slips", 8, Correct(stop))];
 
     public async Task Work(CancellationToken stop)
     {
@@ -79,6 +79,36 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
         foreach (var (at, duty) in (await lead.Rows("api/duties", stop)).Index())
             await lead.Take($"api/duties/{duty.Text("id")}", "progress", new { percent = 20 + 15 * at, progress = "已排定名单，正在逐家检查。" }, stop);
         await lead.Post("api/checklists/drafts", new { copyOf = "CK-CEM" }, stop);
+    }
+
+    // Both complaints are answered, so the head has to approve. The second request waits for him.
+    private async IAsyncEnumerable<Pause> Correct([EnumeratorCancellation] CancellationToken stop)
+    {
+        var (lead, officer) = (await signIn("zhidui", stop), await signIn("zhifa3", stop));
+        if (await lead.SeesAny("api/corrections", stop))
+            yield break;
+        var enterpriseId = await officer.Find("api/sources", "洛南八达药业", stop);
+        await officer.Post("api/recusals", new { enterpriseId, reason = "配偶在该公司任会计。" }, stop);
+        var first = await Ask("冷库机组夜间噪声扰民", "商南县城关街道演示食品厂东侧");
+        yield return new(Workdays: 1);
+        await (await signIn("juzhang", stop)).Take(first, "approve", new { }, stop);
+        yield return new(Workdays: 6);
+        await Ask("夜间有恶臭，附近的住户", "洛南县城关街道演示食品厂污水站");
+
+        async Task<string> Ask(string words, string place)
+        {
+            var complaint = (await lead.Rows($"api/complaints?q={words}", stop)).First();
+            var slip = new
+            {
+                objectId = complaint.Text("id"),
+                version = (await lead.Get($"api/complaints/{complaint.Text("id")}", stop)).GetProperty("version"),
+                purpose = "correct",
+                values = new[] { new { key = "place", value = place } },
+                cause = "typo",
+                reason = "登记时把企业名称填成了事发地点。",
+            };
+            return await lead.Add("api/corrections", slip, stop);
+        }
     }
 
     private async IAsyncEnumerable<Pause> AnswerDoubt([EnumeratorCancellation] CancellationToken stop)

@@ -8,6 +8,12 @@ internal enum Reach
 {
     OnSpot,
     Filed,
+
+    /// <summary>Handed to the police.</summary>
+    Transferred,
+
+    /// <summary>Its line is sealed, and the police decline the case.</summary>
+    Disputed,
     Ordered,
     LegalReview,
     Decided,
@@ -18,7 +24,15 @@ internal enum Reach
 /// <param name="Cause">Its code in <c>law/causes</c>.</param>
 /// <param name="Picture">What the officers photograph.</param>
 /// <param name="Fine">Yuan, below what calls for a hearing.</param>
-internal sealed record Offence(string Cause, string Facts, string Picture, int Fine, Reach Reach);
+internal sealed record Offence(string Cause, string Facts, string Picture, int Fine, Reach Reach)
+{
+    /// <summary>What the record says of the site.</summary>
+    public string? Seen { get; init; }
+
+    /// <summary>What the party answers when it is asked why. Without it nobody is interviewed.</summary>
+    public string? Excuse { get; init; }
+    public bool Sampled { get; init; }
+}
 
 /// <summary>Takes what one visit found to a penalty on the spot or through a case.</summary>
 /// <param name="receiver">Who takes the papers for the party.</param>
@@ -71,7 +85,10 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
     /// <summary>From the filing to the closing takes 30 working days.</summary>
     public async IAsyncEnumerable<Pause> Pursue([EnumeratorCancellation] CancellationToken stop)
     {
-        if (offence.Reach <= Reach.Filed)
+        if (offence.Reach is Reach.Transferred or Reach.Disputed)
+            await foreach (var pause in new CrimeOffice(signIn, officer, File, clock).Pursue(offence, stop))
+                yield return pause;
+        if (offence.Reach < Reach.Ordered)
             yield break;
         var leader = await signIn("juzhang", stop);
         yield return new(Workdays: 1);
@@ -202,8 +219,8 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
         );
         var report = new
         {
-            course = "现场检查并拍照取证。",
-            conclusion = $"{offence.Facts}，事实清楚。",
+            course = "执法人员到现场检查，制作笔录并拍照。立案后责令改正，调取了营业执照和当事人的情况说明，并到现场复查。",
+            conclusion = "违法事实清楚，证据充分。当事人是初次违法，配合调查，复查时已经改正，建议处以罚款。",
             warning = false,
             withFine = true,
             other = none,

@@ -23,8 +23,9 @@ internal sealed class Diary(Workdays workdays, TimeProvider clock, Action<DateTi
     public async Task Play(IEnumerable<Matter> matters, DateOnly today)
     {
         var due = new PriorityQueue<(string Name, IAsyncEnumerator<Pause> Steps), DateTimeOffset>();
+        // Each begins in the morning, so that a visit of the same day ends before the evening.
         foreach (var matter in matters)
-            due.Enqueue((matter.Name, matter.Steps.GetAsyncEnumerator()), FirstHourOn(workdays.After(today, -matter.Age)));
+            due.Enqueue((matter.Name, matter.Steps.GetAsyncEnumerator()), FirstHourOn(workdays.After(today, -matter.Age), morning: true));
         while (due.TryDequeue(out var matter, out var at))
         {
             moveTo(at);
@@ -41,7 +42,6 @@ internal sealed class Diary(Workdays workdays, TimeProvider clock, Action<DateTi
             : at;
     }
 
-    // Early enough for a visit to end before the lunch break or the evening.
-    private DateTimeOffset FirstHourOn(DateOnly day) =>
-        new DateTimeOffset(day, chance.Next(3) == 0 ? new(14, 0) : new(8, 40), Beijing).AddSeconds(chance.Next(30 * 60));
+    private DateTimeOffset FirstHourOn(DateOnly day, bool morning = false) =>
+        new DateTimeOffset(day, !morning && chance.Next(3) == 0 ? new(14, 0) : new(8, 40), Beijing).AddSeconds(chance.Next(30 * 60));
 }

@@ -27,15 +27,31 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     /// <summary>The guided tour finds its matter by this name, so the firm has no other complaint, clue, task or case.</summary>
     public const string Toured = "商州平湖矿业";
 
-    private const string Contact = "吴某";
-
-    private static readonly Offence Dust = new("V030", "破碎车间没有密闭，粉尘直接外排", "crusher.jpg", 46_000, Reach.Closed),
+    private static readonly Offence Dust =
+            new("V030", "破碎车间没有密闭，粉尘直接外排", "crusher.jpg", 46_000, Reach.Closed)
+            {
+                Seen = "颚式破碎机和振动筛正在运转，车间东、南两面敞开，没有安装集气罩，喷淋没有开启。出料口的粉尘飘向厂界以外。",
+                Excuse = "上个月更换破碎机时拆了围挡和集气罩，新的还没有到货。为了赶订单，没有停产。",
+            },
+        Bypass =
+            new("V005", "通过暗管排放没有处理的含镍废水", "pipe.jpg", 0, Reach.Disputed)
+            {
+                Seen = "镀镍生产线正在运行，废水处理站没有进水。车间地沟接有一根埋地的塑料管，在厂外沟道露头，正在排出绿色的废水。",
+                Excuse = "这根管子是租厂房时就有的，我不清楚是谁接上的。",
+            },
+        Dumping =
+            new("V039", "将电镀污泥4.2吨倾倒在厂外沟道", "sludge.jpg", 0, Reach.Transferred)
+            {
+                Seen = "厂区北侧的沟道里堆有袋装和散落的绿色污泥，没有防渗措施，经称重为4.2吨。危险废物贮存间的库存比台账少。",
+                Excuse = "贮存间放不下了，处置单位一直没有来拉，车间就把污泥运到了沟里。",
+            },
         HallSmell = new("V032", "卸料大厅的除臭设施停用，厂界恶臭明显", "hall.jpg", 24_000, Reach.Published),
         NoRecords = new("V007", "没有保存自行监测的原始记录", "shelf.jpg", 32_000, Reach.Decided),
         PoolSmell = new("V032", "污水站没有加盖除臭，厂界恶臭明显", "pool.jpg", 18_000, Reach.LegalReview),
         Rock = new("V043", "废石堆场没有防渗、防流失措施", "rock.jpg", 0, Reach.Ordered),
         Solvent = new("V029", "溶剂回收工段的废气没有密闭收集", "tanks.jpg", 0, Reach.Filed),
-        NewLine = new("V019", "新增的生产线没有填报排污登记信息", "line.jpg", 2_000, Reach.OnSpot);
+        Sand = new("V031", "砂石露天堆放，没有苫盖", "sand.jpg", 0, Reach.Filed),
+        NewLine = new("V019", "新增的生产线没有填报排污登记信息", "line.jpg", 2_000, Reach.OnSpot) { Sampled = true };
 
     private static readonly Visit[] Visits =
     [
@@ -46,10 +62,12 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         new(20, "商州天池热力", "zhifa1", "秦佳佳、秦雪峰", "air", "检查脱硫、除尘设施"),
         new(17, "商南久安食品", "zhifa1", "秦雪峰、陶雨桐", "noise", "冷库机组夜间噪声扰民", "hotline", "noise"),
         new(14, "洛南八达药业", "zhifa1", "谢晓明、秦雪峰", "water", "检查废水处理设施和台账"),
+        new(13, "柞水碧潭表面处理", "zhifa1", "秦雪峰、陶雨桐", "water", "厂外沟道的水发绿", "cityLine", "sewage", Bypass),
         new(12, "镇安东峪食品", "zhifa2", "陶雨桐、秦雪峰", "water", "厂外水沟发黑", "web", "sewage"),
         new(10, "山阳千山热力", "zhifa2", "钱春、陶雨桐", "air", "检查脱硫、除尘设施"),
         new(7, "丹凤梅坞矿业", "zhifa2", "陶雨桐、秦雪峰", "solid", "废石露天堆放", "letter", "waste", Rock),
         new(6, "山阳三桥矿业", "zhifa2", "钱春、陶雨桐", "solid", "检查尾矿库的防渗和巡查记录"),
+        new(5, "商南启明表面处理", "zhifa1", "秦雪峰、陶雨桐", "solid", "沟里有人倒污泥", "hotline", "waste", Dumping),
         new(4, "柞水白露药业", "zhifa1", "秦雪峰、陶雨桐", "air", "检查废气治理设施", Found: Solvent),
         new(2, "商州长虹食品", "zhifa2", "秦佳佳、陶雨桐", "water", "核对排污登记", Found: NewLine),
     ];
@@ -66,19 +84,8 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             await Diary.AtOnce(matter.Steps);
     }
 
-    /// <summary>Two officers of the city go where a clue about a monitor leads.</summary>
-    /// <param name="found">What they find; null for nothing.</param>
-    public async Task LookInto(Person lead, string clue, string? found, CancellationToken stop)
-    {
-        var officer = await signIn("zhifa1", stop);
-        var task = await Verify(lead, clue, stop);
-        await Triage(lead, task, stop);
-        await Send(lead, task, "秦雪峰、陶雨桐", stop);
-        await Diary.AtOnce(Inspect(officer, task, found, "analyser.jpg", sampled: false, stop));
-        await lead.Take(task, "verify", new { }, stop);
-        if (found is null)
-            await lead.Take(task, "close", new { }, stop);
-    }
+    /// <summary>A clue becomes a task, which waits for its officers.</summary>
+    public async Task LookInto(Person lead, string clue, CancellationToken stop) => await Triage(lead, await Verify(lead, clue, stop), stop);
 
     /// <summary>Two officers go where a clue leads, together with whoever reported it. Their record waits for the head.</summary>
     public async IAsyncEnumerable<Pause> GoWith(Person lead, string clue, string personId, [EnumeratorCancellation] CancellationToken stop)
@@ -90,7 +97,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         await Triage(lead, task, stop);
         await Send(lead, task, "陶雨桐、秦雪峰", stop);
         await lead.Take(task, "invite", new { personId, joining = "partner" }, stop);
-        await foreach (var pause in Inspect(officer, task, "砂石露天堆放，没有苫盖", "sand.jpg", sampled: false, stop, party: "演示商州河湾建材有限公司"))
+        await foreach (var pause in new SiteVisit(officer, task, clock).Make(Sand, stop, party: "演示商州河湾建材有限公司"))
             yield return pause;
     }
 
@@ -131,13 +138,13 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         }
         yield return new(Minutes: 15);
         await Send(lead, task, visit.Crew, stop);
-        await foreach (var pause in Inspect(officer, task, found?.Facts, found?.Picture, found == NewLine, stop))
+        await foreach (var pause in new SiteVisit(officer, task, clock).Make(found, stop))
             yield return pause;
         if (visit.Source is null)
-            await officer.Take(task, "outreach", new { matter = "排污单位的台账和自行监测要求", people = 3 }, stop);
+            await officer.Take(task, "outreach", new { matter = Taught(visit.Element), people = 2 + visit.Age % 4 }, stop);
         yield return new(Minutes: found?.Reach is Reach.OnSpot ? 5 : 70);
         await lead.Take(task, "verify", new { }, stop);
-        var office = found is null ? null : new CaseOffice(signIn, officer, found, Contact, clock);
+        var office = found is null ? null : new CaseOffice(signIn, officer, found, SiteVisit.Contact, clock);
         if (office is not null)
             await foreach (var pause in office.Open(await Clue(lead, visit, stop), stop))
                 yield return pause;
@@ -159,11 +166,21 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         await (await signIn("juzhang", stop)).Take($"api/rewards/{reward.Text("id")}", "approve", new { }, stop);
     }
 
+    private static string Taught(string element) =>
+        element switch
+        {
+            "air" => "废气治理设施的运行和台账要求",
+            "water" => "按证排污和自行监测的要求",
+            _ => "固体废物贮存和尾矿库巡查的要求",
+        };
+
     private static async Task<bool> IsKnown(Person lead, Visit visit, CancellationToken stop) =>
         visit.Source is null
             ? (await lead.Rows($"api/tasks?q={visit.Firm}&size=200", stop)).Exists(task => task.Text("importedOn") is "" && task.Says("title", "日常检查"))
         : visit.Nuisance is null ? (await lead.Rows($"api/clues?q={visit.Firm}&size=200", stop)).Exists(clue => clue.Says("content", visit.Matter))
-        : await lead.SeesAny($"api/complaints?q={visit.Matter}", stop);
+        : await lead.SeesAny($"api/complaints?q={Told(visit)}", stop);
+
+    private static string Told(Visit visit) => $"{visit.Matter}，附近的住户意见很大，请查处。";
 
     private static async Task<string> Complain(Person lead, Visit visit, JsonElement firm, CancellationToken stop)
     {
@@ -173,7 +190,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             kind = visit.Nuisance,
             division = firm.Text("division"),
             place = firm.Text("name"),
-            text = $"{firm.Text("name")}{visit.Matter}，请查处。",
+            text = Told(visit),
             // Only somebody who gives his name is rewarded.
             name = visit.Firm == Toured ? "王某" : null,
             phone = visit.Firm == Toured ? "13900000401" : null,
@@ -227,132 +244,6 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, stop);
         await Approve(task, stop);
     }
-
-    /// <param name="party">Whose the place turns out to be, where it is no registered source.</param>
-    private async IAsyncEnumerable<Pause> Inspect(
-        Person officer,
-        string task,
-        string? found,
-        string? picture,
-        bool sampled,
-        [EnumeratorCancellation] CancellationToken stop,
-        string? party = null
-    )
-    {
-        yield return new(Minutes: 10);
-        await officer.Take(task, "accept", new { }, stop);
-        yield return new(Workdays: 1);
-        var record = $"api/inspections/{(await officer.Take(task, "arrive", new { }, stop)).Text("id")}";
-        var blank = await officer.Get(record, stop);
-        var startedAt = blank.GetProperty("startedAt");
-        var content = blank.GetProperty("content").EnumerateObject().ToDictionary(field => field.Name, object (field) => field.Value);
-        if (party is not null)
-            content["partyName"] = party;
-        content["siteContact"] = Contact;
-        content["siteContactDuty"] = "环保负责人";
-        content["certificateShownAt"] = content["rightsReadAt"] = startedAt;
-        content["partyConfirmed"] = true;
-        content["production"] = "检查时正常生产。";
-        content["permits"] = "环评批复和排污许可证齐全。";
-        content["treatment"] = "逐一查看了产污工段和治理设施。";
-        content["sampling"] = sampled ? "在废水总排口采样一瓶，当场加封。" : "未采样。";
-        if (sampled)
-        {
-            var code = record[^6..].ToUpperInvariant();
-            content["samples"] = new[]
-            {
-                new
-                {
-                    bottle = $"YS{code}",
-                    seal = $"FT{code}",
-                    point = "废水总排口",
-                    factors = "化学需氧量、氨氮",
-                    at = startedAt,
-                },
-            };
-        }
-        content["found"] = found is not null;
-        content["violation"] = found ?? "未发现违法行为";
-        content["measures"] = found is null ? "" : "责令改正。";
-        content["answers"] = Answers(blank.GetProperty("checklist"));
-        yield return new(Minutes: 75);
-        // A record ends after it began.
-        while (clock.GetUtcNow() <= startedAt.GetDateTimeOffset().AddMilliseconds(50))
-            await Task.Delay(TimeSpan.FromMilliseconds(50), clock, stop);
-        await officer.Put(
-            record,
-            new
-            {
-                version = blank.GetProperty("version"),
-                startedAt,
-                endedAt = clock.GetUtcNow(),
-                content,
-            },
-            stop
-        );
-        if (found is not null)
-            await officer.Post(
-                $"{record}/photos",
-                new
-                {
-                    fileId = await officer.Upload(picture!, stop),
-                    subject = "现场",
-                    proves = found,
-                    takenAt = startedAt,
-                },
-                stop
-            );
-        var fileId = await officer.Upload("signature.png", stop);
-        foreach (var one in (await officer.Get(task, stop)).GetProperty("crew").EnumerateArray())
-            await officer.Take(
-                record,
-                "signatures",
-                new
-                {
-                    role = "officer",
-                    personId = one.Text("personId"),
-                    fileId,
-                    refused = false,
-                },
-                stop
-            );
-        await officer.Take(
-            record,
-            "signatures",
-            new
-            {
-                role = "party",
-                name = Contact,
-                fileId,
-                refused = false,
-            },
-            stop
-        );
-        await officer.Take(record, "seal", new { }, stop);
-    }
-
-    private static List<object> Answers(JsonElement checklist) =>
-        checklist.ValueKind is JsonValueKind.Null
-            ? []
-            :
-            [
-                .. from item in checklist.GetProperty("items").EnumerateArray()
-                let answer = item.Text("answerType") switch
-                {
-                    "yes_no_na" => "na",
-                    "number" => "1",
-                    "day" => "2030-12-31",
-                    "choice" => item.GetProperty("choices")[0].GetString(),
-                    _ => "本次不涉及",
-                }
-                where item.GetProperty("key").GetBoolean()
-                select new
-                {
-                    itemId = item.Text("id"),
-                    answer,
-                    note = "演示",
-                },
-            ];
 
     // The firm's loggers may have brought clues of their own.
     private static async Task<string> Clue(Person lead, Visit visit, CancellationToken stop) =>

@@ -2,11 +2,10 @@ using System.Text.Json;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>The demo city follows its models up: parks are drawn, hits become clues, officers go and see, and a list to inspect is made. What they find is
-/// invented, and says nothing about any model.</summary>
+/// <summary>The demo city follows its models up: parks are drawn, hits become clues and tasks, and a list to inspect is made.</summary>
 internal sealed class ModelDesk(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
 {
-    private const int Visits = 6;
+    private const int Tasks = 3;
 
     private const string Parks = """
         名称,类别,边界
@@ -27,12 +26,15 @@ internal sealed class ModelDesk(Func<string, CancellationToken, Task<Person>> si
         var hits = await lead.Rows("api/findings?state=standing&sort=-score&size=200", stop);
         if (hits.Count == 0)
             return false;
-        var done = (await lead.Rows("api/datasets/model-clues/rows?measure=precision&size=200", stop)).Count;
+        var done = 0;
         var toured = await lead.Find("api/sources", FieldOffice.Toured, stop);
         var field = new FieldOffice(signIn, clock);
         foreach (var hit in hits.OrderByDescending(each => each.Text("code")[0]).DistinctBy(each => each.Text("enterpriseId")))
-            if (done < Visits && hit.Text("enterpriseId") != toured && await ClueOf(lead, hit, stop) is { } clue)
-                await field.LookInto(lead, $"api/clues/{clue}", done++ % 3 == 1 ? null : $"{hit.Text("factorName")}自动监测设备没有正常运行", stop);
+            if (done < Tasks && hit.Text("enterpriseId") != toured && await ClueOf(lead, hit, stop) is { } clue)
+            {
+                await field.LookInto(lead, $"api/clues/{clue}", stop);
+                done++;
+            }
         await lead.Post("api/target-lists", new { size = 10 }, stop);
         return true;
     }

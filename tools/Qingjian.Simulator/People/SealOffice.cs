@@ -3,12 +3,13 @@ namespace Qingjian.Simulator.People;
 /// <summary>The head of the bureau enables a seal with trial certificates, and an order to rectify waits for his approval to be stamped.</summary>
 internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> signIn, DateOnly today)
 {
-    private static readonly string[] CannotPrint = ["no-libreoffice", "no-chinese-font"];
+    private static readonly string[] CannotPrint = ["no-libreoffice", "no-chinese-font", "seal-no-font"];
 
     public async Task Work(CancellationToken stop)
     {
         var (leader, officer) = (await signIn("juzhang", stop), await signIn("zhifa1", stop));
-        if (await leader.SeesAny("api/official-seals", stop))
+        // A server that cannot print has the keys, but no seal.
+        if ((await leader.Get("api/signing-keys", stop)).GetArrayLength() > 0)
             return;
         var agency = (await leader.Get("api/official-seals/choices", stop))[0];
         var seal = new
@@ -20,10 +21,9 @@ internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> s
             approverIds = Ids("沈卫东", "罗文静"),
             draw = true,
         };
-        var registered = await leader.Add("api/official-seals", new { agencyId = agency.Text("id"), seal }, stop);
         try
         {
-            await leader.Take(registered, "enable", new { }, stop);
+            await leader.Take(await leader.Add("api/official-seals", new { agencyId = agency.Text("id"), seal }, stop), "enable", new { }, stop);
         }
         catch (HttpRequestException fault) when (CannotPrint.Any(code => fault.Message.Contains(code, StringComparison.Ordinal)))
         {

@@ -126,7 +126,12 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
         await Take(people["shangzhou"], coming, "enrol", stop);
         await Take(centre, coming, "enrol", stop);
 
-        var held = await Plan(basics, now.AddHours(-7), [await Order("shangzhou", basics, 5), await Order("luonan", basics, 4)]);
+        // Attendance is taken while a class lasts, so this one began at the last nine o'clock.
+        var held = await Plan(
+            basics,
+            new DateTimeOffset(now.UtcDateTime.AddHours(-1).Date.AddHours(1), TimeSpan.Zero),
+            [await Order("shangzhou", basics, 5), await Order("luonan", basics, 4)]
+        );
         foreach (var name in Pupils)
             await Take(people[name], held, "enrol", stop);
         var presentIds = (await centre.Get($"{held}/roll", stop))
@@ -208,7 +213,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                 manner = "inPerson",
                 place = "市执法实训基地",
                 startsAt,
-                endsAt = startsAt.AddHours(8),
+                endsAt = startsAt.AddHours(startsAt.AddHours(7) > now ? 8 : 32),
                 seats = 20,
                 trainerId,
                 orderIds,

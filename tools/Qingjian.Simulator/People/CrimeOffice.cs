@@ -1,0 +1,126 @@
+using System.Runtime.CompilerServices;
+
+namespace Qingjian.Simulator.People;
+
+/// <summary>Takes a case that may be a crime to the police.</summary>
+/// <param name="file">Path of the case.</param>
+internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> signIn, Person officer, string file, TimeProvider clock)
+{
+    /// <summary>The transfer takes a working day, and a dispute about it five more.</summary>
+    public async IAsyncEnumerable<Pause> Pursue(Offence offence, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var leader = await signIn("juzhang", stop);
+        var number = (await officer.Get(file, stop)).GetProperty("case").Text("number");
+        if (offence.Reach is Reach.Disputed)
+            await foreach (var pause in Seize(leader, number, stop))
+                yield return pause;
+        yield return new(Workdays: 1);
+        var proposal = new
+        {
+            charge = "污染环境罪",
+            basis = "《中华人民共和国刑法》第三百三十八条",
+            facts = $"{offence.Facts}。",
+            suspects = $"{SiteVisit.Contact}，该公司环保负责人。",
+        };
+        await officer.Take(file, "propose-crime-transfer", proposal, stop);
+        var id = await officer.Find("api/crime-transfers", number, stop);
+        var transfer = $"api/crime-transfers/{id}";
+        yield return new(Minutes: 120);
+        var approval = new
+        {
+            reason = "同意移送。",
+            presides = true,
+            items = await Ticks(leader, id, stop),
+        };
+        await leader.Take(transfer, "approve", approval, stop);
+        yield return new(Minutes: 60);
+        string[] fileIds = [await officer.Upload("paper.jpg", stop)];
+        foreach (var line in (await officer.Get($"{transfer}/parts", stop)).GetProperty("materials").EnumerateArray())
+            if (line.GetProperty("missing").GetBoolean())
+                await officer.Take(transfer, "enclose", new { material = line.Text("material"), fileIds }, stop);
+        var receivers = new
+        {
+            police = "演示市公安局",
+            procuratorate = "演示市人民检察院",
+            toCounty = false,
+        };
+        await officer.Take(transfer, "deliver", receivers, stop);
+        if (offence.Reach is Reach.Disputed)
+            await foreach (var pause in Dispute(transfer, stop))
+                yield return pause;
+    }
+
+    private async IAsyncEnumerable<Pause> Seize(Person leader, string number, [EnumeratorCancellation] CancellationToken stop)
+    {
+        yield return new(Minutes: 20);
+        var proposal = new
+        {
+            kind = "sealing",
+            groundId = "evasion",
+            reason = "镀镍生产线的废水经暗管直接外排。",
+            things = new[]
+            {
+                new
+                {
+                    name = "镀镍生产线配电柜",
+                    quantity = "1台",
+                    model = "XL-21",
+                    place = "电镀车间",
+                    sort = "设备",
+                },
+            },
+            related = true,
+            notSeizedElsewhere = true,
+        };
+        await officer.Take(file, "propose-seizure", proposal, stop);
+        var id = await officer.Find("api/seizures", number, stop);
+        yield return new(Minutes: 40);
+        await leader.Take($"api/seizures/{id}", "approve", new { reason = "同意查封。", items = await Ticks(leader, id, stop) }, stop);
+        yield return new(Minutes: 120);
+        string[] seals = ["演环封001号"];
+        var at = clock.GetUtcNow();
+        var done = new
+        {
+            at,
+            until = at,
+            seals,
+            presence = "signed",
+            rightsTold = true,
+            haltsDischarge = true,
+            attendee = SiteVisit.Contact,
+            statement = "没有意见。",
+        };
+        await officer.Take($"api/seizures/{id}", "seize", done, stop);
+    }
+
+    // The police decline, and the bureau turns to the procuratorate.
+    private async IAsyncEnumerable<Pause> Dispute(string transfer, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var police = await signIn("gongan", stop);
+        yield return new(Minutes: 45);
+        await police.Take(transfer, "receive", new { text = "材料已收到。" }, stop);
+        yield return new(Workdays: 3);
+        string[] fileIds = [await police.Upload("paper.jpg", stop)];
+        await police.Take(
+            transfer,
+            "decline",
+            new
+            {
+                text = "现有证据不能证明暗管由该公司设置。",
+                number = $"演公不立〔{clock.GetUtcNow().Year}〕1号",
+                fileIds,
+            },
+            stop
+        );
+        yield return new(Workdays: 2);
+        await officer.Take(transfer, "ask-supervision", new { reason = "暗管起点在该公司车间内，建议监督立案。" }, stop);
+    }
+
+    private static async Task<object> Ticks(Person approver, string id, CancellationToken stop) =>
+        (await approver.Rows($"api/approvals/{id}/approve", stop)).ConvertAll(item => new
+        {
+            name = item.Text("name"),
+            passed = true,
+            note = "",
+        });
+}
