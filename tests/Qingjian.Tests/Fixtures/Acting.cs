@@ -19,11 +19,15 @@ internal static class Acting
     }
 
     /// <summary>Ids of what lies in a box of his inbox.</summary>
-    public static async Task<List<string>> Box(this HttpClient who, string box) =>
-        [
-            .. (await who.GetFromJsonAsync<JsonElement>($"/api/inbox?box={box}&size=200"))
-                .GetProperty("items")
-                .EnumerateArray()
-                .Select(item => item.GetProperty("id").GetString()!),
-        ];
+    public static async Task<List<string>> Box(this HttpClient who, string box)
+    {
+        const int size = 200;
+        List<string> ids = [];
+        for (var page = 1; ids.Count == (page - 1) * size; page++)
+        {
+            var items = (await who.GetFromJsonAsync<JsonElement>($"/api/inbox?box={box}&size={size}&page={page}")).GetProperty("items");
+            ids.AddRange(items.EnumerateArray().Select(item => item.GetProperty("id").GetString()!));
+        }
+        return ids;
+    }
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Simulator.People;
 
-/// <summary>A firm that patrols for the bureau gets its account and reports what it has seen.</summary>
-internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> signIn, Uri pages, string password, TimeProvider clock)
+/// <summary>A firm that patrols for the bureau gets its account and reports what it has seen. Nobody keeps its password.</summary>
+internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> signIn, Uri pages, TimeProvider clock)
 {
     private const string Name = "演示青山环保管家有限公司",
         Account = "guanjia";
@@ -9,11 +9,9 @@ internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> s
     public async Task Report(CancellationToken stop)
     {
         var keeper = await signIn("anquan", stop);
-        if (!await keeper.SeesAny($"api/accounts?q={Account}", stop))
-            await Admit(keeper, stop);
-        var patrol = await signIn(Account, stop);
-        if (await patrol.SeesAny("api/third-party-findings", stop))
+        if (await keeper.SeesAny($"api/accounts?q={Account}", stop))
             return;
+        using var patrol = Person.Of(pages, Account, await Admit(keeper, stop));
         var finding = new
         {
             target = "演示山阳松涧钢铁有限公司",
@@ -21,13 +19,14 @@ internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> s
             place = "厂区北侧的原料场",
             foundAt = clock.GetUtcNow().AddMinutes(-50),
             element = "air",
-            content = "原料露天堆放，苫盖的防尘网破损。",
+            content = "原料露天堆放，没有苫盖。",
             fileIds = new[] { await patrol.Upload("sand.jpg", stop) },
         };
         await patrol.Post("api/third-party-findings", finding, stop);
     }
 
-    private async Task Admit(Person keeper, CancellationToken stop)
+    // Answers the password, which has to replace the one that the administrator gives.
+    private async Task<string> Admit(Person keeper, CancellationToken stop)
     {
         var officer = await signIn("jianguan", stop);
         if (!await officer.SeesAny($"api/third-parties?q={Name}", stop))
@@ -40,16 +39,20 @@ internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> s
             division = "611000",
             divisionName = "演示市",
         };
-        var first = $"{password}-1";
+        var (given, password) = (NewPassword(), NewPassword());
         var account = new
         {
             userName = Account,
-            password = first,
+            password = given,
             name = "冯青",
             post,
         };
         await keeper.Post("api/accounts", account, stop);
-        using var newcomer = Person.Of(pages, Account, first);
-        await newcomer.Post("api/session/password", new { current = first, password }, stop);
+        using var newcomer = Person.Of(pages, Account, given);
+        await newcomer.Post("api/session/password", new { current = given, password }, stop);
+        return password;
     }
+
+    // In pairs, so that chance makes no run of digits that the rules for passwords refuse.
+    private static string NewPassword() => $"Xc7-{BitConverter.ToString(System.Security.Cryptography.RandomNumberGenerator.GetBytes(8))}";
 }

@@ -111,7 +111,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
             new("PlanningOffice", new PlanningOffice(As, clock).Prepare, () => Today.Year),
             new("LegalOffice", stop => new LegalOffice(As, Today).Work(stop)),
             new("FirmOffices", stop => new FirmOffices(As, Today).Work(stop)),
-            new("Contractor", new Contractor(As, pages, password, clock).Report),
+            new("Contractor", new Contractor(As, pages, clock).Report),
             new("Draw", new PlanningOffice(As, clock).Draw),
             new("Inspectorate", new Inspectorate(As, clock).Inspect),
             new("ExamWatch", stop => new ExamWatch(As, Today).Work(stop)),

@@ -17,7 +17,8 @@ const posts = 'xitong anquan shenji gongan jiancha wangge fagui anshen zhifa1 zh
 // One that burns no coal and treats no sewage keeps no ledger.
 const mayBeEmpty = ['shenji /', 'shangji /overview', 'qiye1 /samplers', 'yunwei /samplers', 'qiye1 /ledgers', 'yunwei /ledgers']
 const lists = 'past complaints cases problems draws listings publications seizures crime-transfers emergencies help-requests'.split(' ')
-const smallLists = 'credit-ratings doubts rewards remote-checks checklists duties upward-batches yearly-reports'.split(' ')
+const smallLists = 'credit-ratings doubts rewards remote-checks checklists duties upward-batches yearly-reports corrections recusals third-party-findings'
+  .split(' ')
 let folder, origin, server
 
 const logFile = () => join(folder, 'simulator.log')
@@ -112,6 +113,12 @@ async function touredCase(page) {
   const times = papers.map(paper => Date.parse(paper.issuedAt))
   expect(row.state).toBe('closed')
   expect((Math.max(...times) - Math.min(...times)) / 86_400_000).toBeGreaterThan(35)
+  const [record] = (await ask(page, '/api/inspections?q=商州平湖矿业')).items
+  const { signatures, content } = await ask(page, `/api/inspections/${record.id}`)
+  expect([signatures.length, content.interviews.length]).toEqual([3, 1])
+  const [transfer] = (await ask(page, '/api/crime-transfers?q=碧潭')).items
+  const days = (await ask(page, `/api/crime-transfers/${transfer.id}`)).steps.map(step => step.at.slice(0, 10))
+  expect(new Set(days).size).toBeGreaterThan(2)
   const { items } = await ask(page, '/api/credit-ratings?size=200')
   const lastYear = Math.max(...items.map(rating => rating.year))
   // In the last months of a year the imported decisions hardly reach into the year before.
