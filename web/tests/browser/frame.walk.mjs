@@ -114,10 +114,12 @@ async function byKeyboard() {
   const some = ['/', '/orders', '/readings', '/packets', '/cases', '/map']
   for (const path of (await menuOf(page)).filter(path => process.env.QINGJIAN_LONG || some.includes(path))) {
     await visit(page, path)
+    // Header and menu are the same on every page, so only the first round goes through them.
+    if (path !== '/') await page.locator('main').first().focus()
     const seen = new Set()
     let still = 0
     let before = ''
-    for (let step = 0; step < 60; step++) {
+    for (let step = 0; step < (path === '/' ? 60 : 30); step++) {
       await page.keyboard.press('Tab')
       const at = await page.evaluate(() => {
         const one = document.activeElement
@@ -145,7 +147,7 @@ async function byKeyboard() {
       before = at.key
       seen.add(at.key)
     }
-    if (seen.size < 8) faults.push(`${path}: only ${seen.size} places can be reached`)
+    if (seen.size < 5) faults.push(`${path}: only ${seen.size} places can be reached`)
   }
   await context.close()
   return [...new Set(faults)]

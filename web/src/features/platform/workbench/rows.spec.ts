@@ -11,6 +11,7 @@ const shape = (sections: ReturnType<typeof gather>) => sections.map(one => [one.
 
 it('leads with what is wrong, then names the firm, and the number last', () => {
   expect([leadOf(task('1', {})), aboutOf(task('1', {}))]).toEqual(['除尘器破损', '凌云水泥 · 曹建国 · 任〔2026〕1号'])
+  expect(aboutOf(task('1', { matter: '气味：有烧塑料的味道', title: '信访〔2027〕3号 气味：工业园北门' }))).toBe('工业园北门 · 曹建国 · 信访〔2027〕3号')
   expect(leadOf(task('1', { matter: null, title: '更正缴款（2026年10月9日，15,000.00 元）' }))).toMatch(/^更正缴款/)
 })
 
