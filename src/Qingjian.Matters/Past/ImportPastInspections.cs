@@ -136,7 +136,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
                     ClueId = reason == ByClue ? Elsewhere.Id : null,
                     ProblemId = reason == Recheck ? Elsewhere.Id : null,
                     Title = $"{target}：{reason ?? "现场检查"}（历史导入）",
-                    Facts = (reason ?? "未记载") + (Typed.Mention(cells.Text(Reason), "非现场") >= 0 ? "（非现场）" : ""),
+                    Facts = (reason ?? "未记载") + (Typed.Mention(cells.Text(Reason), "非现场") >= 0 ? $"（{FieldTask.OffSiteWord}）" : ""),
                     Element = element,
                     EnterpriseId = party.Source?.Id,
                     Target = target,

@@ -38,6 +38,7 @@ internal static class ListPermitDues
             { "missed", "逾期未完成", row => row.State == PermitDueState.Missed },
             { "soon", "将到期", row => row.State == PermitDueState.Soon },
             { "unknown", "未核对", row => row.State == PermitDueState.Unknown || row.State == PermitDueState.Claimed },
+            { "later", "未到期", row => row.State == PermitDueState.Later },
             { "done", "已了结", row => row.State == PermitDueState.Done || row.State == PermitDueState.Late || row.State == PermitDueState.Waived },
         },
         ["enterpriseName"] = new("企业", 32),

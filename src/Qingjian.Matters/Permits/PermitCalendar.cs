@@ -7,7 +7,7 @@ internal enum PermitDueState
     [Says("逾期未完成", Tone.Bad)]
     Missed,
 
-    [Says("将到期", Tone.Accent)]
+    [Says("将到期", Tone.Near)]
     Soon,
 
     [Says("企业称已完成", Tone.Blue)]

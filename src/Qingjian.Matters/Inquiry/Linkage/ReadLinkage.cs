@@ -15,10 +15,12 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     /// <summary>From the end of the exceeding hour to the task and to the gate.</summary>
     internal sealed record Quick(decimal LimitHours, int Alarms, int InTime, decimal? TaskMedian, decimal? GateMedian);
 
+    /// <summary>Imported checks are among the tasks, but have no times of their steps.</summary>
     internal sealed record Summary(
         DateOnly From,
         DateOnly Until,
         int Tasks,
+        int Imported,
         int Ended,
         int Visited,
         int Found,
@@ -76,8 +78,9 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
             from,
             until,
             tasks.Count,
+            tasks.Count(task => task.ImportedOn is not null),
             tasks.Count(task => TaskLife.Ended.Contains(task.State)),
-            tasks.Count(task => task.ArrivedAt is not null),
+            tasks.Count(task => task.ImportedOn is null ? task.ArrivedAt is not null : !task.Facts.Contains(FieldTask.OffSiteWord)),
             tasks.Count(task => task.Found == true),
             tasks.Count(task => task.Reworks > 0),
             tasks.Sum(task => task.OutreachPeople ?? 0),

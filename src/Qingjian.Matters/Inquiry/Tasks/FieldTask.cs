@@ -66,6 +66,9 @@ internal sealed class FieldTask : ILiving<TaskState>, IShared, ITellsOfTask, IWi
     /// <summary>Beijing day on which it was imported from the time before this program; null for one that began here.</summary>
     public DateOnly? ImportedOn { get; init; }
 
+    /// <summary>The word in the facts of an imported check by which nobody went there.</summary>
+    public const string OffSiteWord = "非现场";
+
     // 统筹调度
     [Asks("紧急程度")]
     public TaskPriority Priority { get; set; } = TaskPriority.Normal;

@@ -107,7 +107,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                 ClueId = task.ClueId == null ? null : "",
                 ProblemId = task.ProblemId == null ? null : "",
                 CaseId = task.CaseId == null ? null : "",
-                OnSite = task.InspectionId != null && (task.ImportedOn == null || !task.Facts.Contains("非现场")),
+                OnSite = task.InspectionId != null && (task.ImportedOn == null || !task.Facts.Contains(FieldTask.OffSiteWord)),
                 Known = task.InspectionId != null && task.ImportedOn == null,
                 Joint = task.JointWith != null,
                 Coded = task.OfficialCode != null,

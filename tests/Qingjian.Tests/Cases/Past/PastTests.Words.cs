@@ -123,6 +123,21 @@ public abstract partial class PastTests
     }
 
     [Fact]
+    public async Task The_summary_of_tasks_counts_imported_visits_as_on_site_unless_they_say_otherwise()
+    {
+        var past = await PastStory.Begin(host);
+        string[] kinds = ["日常检查", "专项检查", "非现场检查"];
+        await past.Import(
+            "past-inspections",
+            string.Join('\n', kinds.Select((kind, at) => $"{past.Firm},2019.3.{at + 4},{kind}").Prepend("抽查对象,抽查日期,检查类型"))
+        );
+        var summary = await past.Lead.Read("/api/linkage?from=2019-03-04&to=2019-03-06");
+        (Count("tasks"), Count("imported"), Count("visited")).ShouldBe((3, 3, 2));
+
+        int Count(string name) => summary.GetProperty(name).GetInt32();
+    }
+
+    [Fact]
     public async Task A_term_in_words_gives_its_last_day_or_stays_in_words()
     {
         var past = await PastStory.Begin(host);

@@ -42,10 +42,15 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
+        <p class="card outcome">
+          这段时间逾期立案 <b :class="{ bad: data.filing[0]?.late.value }">{{ data.filing[0]?.late.value ?? 0 }}</b> 件，被纠正的决定
+          <b :class="{ bad: data.undone.length }">{{ data.undone.reduce((sum, ground) => sum + (ground.value ?? 0), 0) }}</b> 件。
+          <span class="hint">导入的历史案件不计入立案及时率和裁量偏离度；其处罚依据只有原表的文字，列为“历史导入（未归类）”。</span>
+        </p>
         <div class="cards">
           <section class="card">
-            <h2>各环节用时 <small>按决定日期，自然日；一半的案件在深色以内办完，90%的在浅色以内</small></h2>
-            <BarRows label="各环节用时" :heads="['一半 / 90%的案件', '案件']" :bars="data.steps.map(row =>
+            <h2>各环节用时 <small>按决定日期，自然日；深色是一般用时（中位数），浅色是九成案件的最长用时</small></h2>
+            <BarRows label="各环节用时" :heads="['一般 / 九成以内', '案件']" :bars="data.steps.map(row =>
               ({ name: row.cases.title, value: row.median, behind: row.p90, text: `${row.median} / ${row.p90} 日`, figures: [row.cases] }))" />
           </section>
           <section class="card">
@@ -98,6 +103,7 @@ header { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2);
 .cards { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); } .card { overflow-x: auto; }
 h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--gap-2); margin-bottom: var(--gap-2); font-size: 15px; }
 h2 small, h2 a { font-size: 13px; font-weight: 400; } h2 small { color: var(--ink-2); } h2 a { margin-left: auto; }
+.outcome { margin: 0; } .outcome b { font-size: 22px; } .outcome .bad { color: var(--overdue-text); } .outcome .hint { display: block; }
 .long { max-height: 320px; overflow-y: auto; margin: 0; padding: 0; list-style: none; font-size: 13px; } .below { margin-top: var(--gap-3); }
 summary { margin-top: var(--gap-2); color: var(--accent); font-size: 13px; cursor: pointer; }
 @media (max-width: 1100px) { .cards { grid-template-columns: minmax(0, 1fr); } }

@@ -32,7 +32,7 @@ const ofYear = (query: Record<string, string> = {}) => ({ path: '/complaints', q
 
 <template>
   <ListPage read-back name="complaints" path="/api/complaints" by-division sort="pressing" :row-path="row => `/complaints/${row.id}`"
-    search-for="内容、地点、企业或工单号" :behind="['from']" :many-forms="forms"
+    search-for="内容、地点、企业、工单号" :behind="['from']" :many-forms="forms"
     :shows="['text', 'dueAt', 'state', 'enterpriseName', 'kind', 'channel', 'place', 'receivedAt', 'county', 'number']"
     :looks="{
       text: { label: '反映的问题', minWidth: 260, text: row => row.gist + (row.importedOn ? '（历史导入）' : '') }, dueAt: { label: '期限' },

@@ -56,7 +56,7 @@ async function tryOut() {
   </ActDialog>
   <el-dialog v-else v-model="open" :title="plainText(check?.title ?? '')" width="min(620px, 94vw)" append-to-body>
     <p>{{ plainText(check?.rule ?? '') }}</p>
-    <p class="hint">容差是自定的，没有用真实数据试过。执法机构的负责人可以修改。</p>
+    <p class="hint">预设的容差不是法定标准，也未经真实数据检验，请按本地的查实情况调整。执法机构的负责人可以修改。</p>
   </el-dialog>
 </template>
 

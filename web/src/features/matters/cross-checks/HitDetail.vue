@@ -95,7 +95,7 @@ async function done() {
       <p class="hint rule">
         <b v-if="data.gone">有 {{ data.gone }} 行的导入已经撤销。</b>
         <b v-if="data.named > 200">这里是 {{ data.named }} 行中的 200 行，其余见比对表。</b>
-        {{ plainText(thing.ruleText) }}容差是自定的，没有用真实数据试过。查过的表：{{ data.searched.join('；') || '已经撤销' }}。
+        {{ plainText(thing.ruleText) }}容差不是法定标准，比对结果只作线索。查过的表：{{ data.searched.join('；') || '已经撤销' }}。
       </p>
       <div class="below">
         <div v-if="points.length">

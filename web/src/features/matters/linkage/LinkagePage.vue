@@ -34,6 +34,7 @@ const longest = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(ste
             <p><b>{{ data.tasks }}</b> 发起任务</p><p><b>{{ data.ended }}</b> 办结</p><p><b>{{ data.visited }}</b> 到现场</p><p><b>{{ data.found }}</b> 查实</p>
             <p><b>{{ data.reworked }}</b> 返工</p><p v-if="data.outreach"><b>{{ data.outreach }}</b> 普法人次</p>
           </div>
+          <p v-if="data.imported" class="hint">其中 {{ data.imported }} 件是导入的历史检查，没有各环节的时间，不计入下面的用时。</p>
           <section v-if="data.quick.alarms" class="quick">
             <h2>报警到派人</h2>
             <p>{{ data.quick.alarms }} 件由自动监测报警引起，{{ data.quick.inTime }} 件在 {{ hoursText(data.quick.limitHours) }}内发起任务。

@@ -100,6 +100,7 @@ function done() {
                 <b>{{ plainText(alarm.title) }}{{ alarm.times > 1 ? ` ${alarm.times}次` : '' }}</b><span class="who">{{ plainText(alarm.enterpriseName) }}</span>
                 <StateTag v-if="alarm.toldAt" word="已催办" tone="near" />
                 <span class="when">{{ spanText(clock - toMillis(alarm.at)) }}前</span>
+                <span v-if="opened !== alarm.id" class="gist">{{ plainText(alarm.sentence.split('\n')[0]!) }}</span>
               </button>
               <div v-if="opened === alarm.id" class="more">
                 <p v-for="line in alarm.sentence.split('\n')" :key="line">{{ plainText(line) }}</p>
@@ -146,6 +147,7 @@ function done() {
 }
 input { margin: 0 0 0 10px; } .alarms li > .row:first-child, .more { grid-column: 1 / -1; }
 .who { color: var(--ink-2); overflow-wrap: anywhere; }
+.gist { flex-basis: 100%; overflow: hidden; color: var(--ink-2); font-size: 13px; text-overflow: ellipsis; white-space: nowrap; }
 .when { margin-left: auto; color: var(--ink-3); white-space: nowrap; font-variant-numeric: tabular-nums; }
 .more { padding: 0 var(--gap-3) var(--gap-3); } .act { position: absolute; top: 8px; right: 8px; }
 .usual { display: flex; flex-wrap: wrap; gap: var(--gap-3); }

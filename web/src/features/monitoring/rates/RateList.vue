@@ -66,9 +66,9 @@ const summary = computed(() => load.data.value)
           <span class="hint">{{ summary.inTimeHour ? `次日${summary.inTimeHour}时前` : `${summary.windowDays}日内` }}到达的数据</span>
         </div>
         <p class="hint">
-          {{ summary.from }} 至 {{ summary.to }}；{{ summary.lastDay ? `已日结至 ${summary.lastDay}` : '尚未日结' }}。地区的率 = 各排放口分子之和 ÷
-          分母之和。{{ summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
-            summary.since ? `；${summary.since} 之前本系统尚未接收数据，不区分到达时间` : ''
+          {{ summary.from }} 至 {{ summary.to }}；{{ summary.lastDay ? `已日结至 ${summary.lastDay}` : '尚未日结' }}。地区的率按各排放口的合计数算出。{{
+            summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
+            summary.since ? `；本系统从 ${summary.since} 起接收数据，更早的数据不分即时和补传` : ''
           }}。依据：{{ summary.rule }}，{{ summary.clause }}（{{ trustWord[summary.trust] ?? '未载入' }}）。
         </p>
         <p v-if="summary.total.excused" class="hint">

@@ -9,7 +9,7 @@ const session = useSession()
 
 <template>
   <ListPage name="assistant-calls" path="/api/assistant-calls" search-for="用途、使用人、事项编号"
-    :empty="{ title: '暂无调用记录', detail: '每次使用智能助手，使用人、用途和结果都记在这里。' }">
+    :empty="{ title: '暂无调用记录', detail: '智能助手默认关闭，由管理员在系统设置里接入模型后才能使用。每次使用，使用人、用途和结果都记在这里。', from: '/settings' }">
     <template #drawer="{ row }">
       <p>{{ plainText(row.person) }}，{{ minuteText(row.at) }}</p>
       <p class="hint">模型 {{ plainText(row.model) }}，{{ row.service }}</p>

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { get } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
+import { useSession } from '@/frame/session'
 import AskButton from '@/ui/AskButton.vue'
 import { useLoad } from '@/ui/useLoad'
 import SubscriptionTable from './SubscriptionTable.vue'
 
+const session = useSession()
 const choices = useLoad(() => get('/api/messages/subscriptions'))
 const weCom = useLoad(() => get('/api/session/wecom'))
 </script>
@@ -12,7 +14,7 @@ const weCom = useLoad(() => get('/api/session/wecom'))
 <template>
   <div class="mine">
     <header class="card"><PageTitle /><p class="hint">按当前岗位订阅：岗位管辖范围内的事项才会提醒。消息只说类别、级别和编号，内容请登录平台查看。站内待办不用订阅。</p></header>
-    <section v-if="weCom.data.value" class="card wecom" aria-label="企业微信账号">
+    <section v-if="weCom.data.value && (session.plants.length || weCom.data.value.account)" class="card wecom" aria-label="企业微信账号">
       <div>
         <h2>企业微信账号 {{ weCom.data.value.account ?? '未填写' }}</h2>
         <p class="hint">企业人员填写后，本企业的督办、提醒和答复直接发到本人的企业微信，不用订阅。</p>
