@@ -13,6 +13,20 @@ export async function takePicture(page, file) {
   await page.waitForFunction(() => !document.querySelector('[aria-label=正在读取]') && !document.body.innerText.includes('正在查询'))
   // Charts and maps do not say when they are drawn.
   await page.waitForTimeout(3_000)
+  await save(page, file)
+}
+
+/** Puts screenshots of the office size into one picture, two in a row. */
+export async function saveTogether(context, screenshots, file) {
+  const page = await context.newPage()
+  await page.setViewportSize({ width: 1928, height: 608 * Math.ceil(screenshots.length / 2) - 8 })
+  const images = screenshots.map(png => `<img width="960" src="data:image/png;base64,${png.toString('base64')}">`)
+  await page.setContent(`<body style="margin: 0; display: flex; flex-wrap: wrap; gap: 8px; background: #555">${images.join('')}`)
+  await save(page, file)
+  await page.close()
+}
+
+async function save(page, file) {
   const browser = await page.context().newCDPSession(page)
   const { data } = await browser.send('Page.captureScreenshot', { format: file.split('.').pop(), quality: 75 })
   await browser.detach()

@@ -1,8 +1,9 @@
 // The tour of the demo city, and the way from a page to its place in the manual.
 import { expect as expectBriefly } from '@playwright/test'
 import { picture, press } from '../hands.mjs'
-import { patience, settled, visit } from '../house.mjs'
+import { patience, settled, sizes, visit } from '../house.mjs'
 import { expectText } from '../stations.mjs'
+import { saveTogether } from './pictures.mjs'
 
 const expect = expectBriefly.configure({ timeout: patience })
 
@@ -25,6 +26,7 @@ export async function takeTour(page, size) {
   const within = page.getByRole('region', { name: '演示导览' })
   await expect(within).toHaveCount(0)
   await press(page, '导览', { within: page })
+  const screenshots = []
   for (const [at, [address, text]] of stops.entries()) {
     if (at > 0) await press(page, '下一步', { within })
     await page.waitForURL(`**/${address}`)
@@ -32,11 +34,13 @@ export async function takeTour(page, size) {
     await expectText(page, text)
     if (address === 'tasks/*') await expect(within.getByRole('img')).toBeVisible()
     await picture(page, `tour-${size.width}-${at + 1}`)
+    screenshots.push(await page.screenshot())
     if (address !== 'publication/*') continue
     const published = await inNewTab(page, '到公开网站上看')
     await expectText(published, firm)
     await published.close()
   }
+  if (size === sizes.office) await saveTogether(page.context(), screenshots, 'tour.webp')
 
   await page.reload()
   await expect(within).toContainText(`第 ${stops.length} 步，共 ${stops.length} 步`)
