@@ -9,10 +9,13 @@ const expect = expectBriefly.configure({ timeout: patience })
 
 const firm = '商州平湖矿业'
 const stops = [
-  ...['complaints', 'tasks', 'inspections', 'cases', 'papers', 'publication'].map(list => [`${list}/*`, firm]),
+  ...['complaints', 'tasks', 'inspections', 'cases', 'papers', 'publication'].map(list => [`${list}/`, firm]),
   ['readings/latest', '洛南嘉禾热电'],
   ['cross-checks', '数据碰撞'],
 ]
+
+// A page may add what it has opened to its address at once, so only the path counts.
+const arrive = (page, address) => page.waitForURL(url => url.pathname.startsWith(`/${address}`))
 
 async function inNewTab(page, name) {
   const [tab] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name, exact: true }).click()])
@@ -29,13 +32,13 @@ export async function takeTour(page, size) {
   const screenshots = []
   for (const [at, [address, text]] of stops.entries()) {
     if (at > 0) await press(page, '下一步', { within })
-    await page.waitForURL(`**/${address}`)
+    await arrive(page, address)
     await settled(page)
     await expectText(page, text)
-    if (address === 'tasks/*') await expect(within.getByRole('img')).toBeVisible()
+    if (address === 'tasks/') await expect(within.getByRole('img')).toBeVisible()
     await picture(page, `tour-${size.width}-${at + 1}`)
     screenshots.push(await page.screenshot())
-    if (address !== 'publication/*') continue
+    if (address !== 'publication/') continue
     const published = await inNewTab(page, '到公开网站上看')
     await expectText(published, firm)
     await published.close()
@@ -45,7 +48,7 @@ export async function takeTour(page, size) {
   await page.reload()
   await expect(within).toContainText(`第 ${stops.length} 步，共 ${stops.length} 步`)
   await press(page, '上一步', { within })
-  await page.waitForURL('**/readings/latest')
+  await arrive(page, 'readings/latest')
   await press(page, '退出导览', { within })
   await page.reload()
   await settled(page)
