@@ -6,10 +6,11 @@ import { expectText, inOrder, openLine } from './stations.mjs'
 const { desk, walks } = openLine()
 
 async function setTarget(lead, leader) {
-  const post = async (who, path, body) => (await who.request.post(`${base}/api${path}`, { ...body, headers: asPages, failOnStatusCode: true })).json()
+  const post = (who, path, body) => who.request.post(`${base}/api${path}`, { ...body, headers: asPages, failOnStatusCode: true })
   const table = '文号,规划名称,发布机关,施行日期,规划期末年份,指标名称,目标值,属性\n演环发1号,执法规划,演示市生态环境局,2026-01-01,2030,执法人员持证上岗率,95,约束性'
-  const { id } = await post(lead, '/imports/plan-targets', { multipart: { file: { name: '规划指标.csv', mimeType: 'text/csv', buffer: Buffer.from(table) } } })
-  const { madePath } = await post(lead, `/imports/batches/${id}/take`, { data: {} })
+  const file = { name: '规划指标.csv', mimeType: 'text/csv', buffer: Buffer.from(table) }
+  const { id } = await (await post(lead, '/imports/plan-targets', { multipart: { file } })).json()
+  const { madePath } = await (await post(lead, `/imports/batches/${id}/take`, { data: {} })).json()
   await post(leader, `${madePath}/enact`, { data: { version: 1, reason: '逐项核对，与规划原文一致' } })
 }
 
