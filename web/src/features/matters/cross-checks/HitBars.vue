@@ -13,7 +13,8 @@ const said = computed(() => props.bars.map(bar => `${bar.month} ${bar.values.joi
 <template>
   <figure>
     <figcaption class="hint">
-      <span v-for="(name, at) in names" :key="name"><i :class="`of-${at}`" />{{ name }}</span><span>最高 {{ Number.isInteger(most) ? most : shortNumber(most) }}</span>
+      <span v-for="(name, at) in names" :key="name"><i :class="`of-${at}`" />{{ name }}</span>
+      <span>最高 {{ Number.isInteger(most) ? most : shortNumber(most) }}</span>
     </figcaption>
     <div class="bars" role="img" :aria-label="said">
       <div v-for="(bar, place) in bars" :key="bar.month" :title="`${bar.month}：${bar.values.join('、')}`">
