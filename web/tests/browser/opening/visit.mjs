@@ -94,6 +94,8 @@ export async function inspectWorkshop(phone, party = workshop) {
   }
   await phone.tap('封存笔录')
   await phone.see('服务器收到笔录')
+  // The server seals the record once it has every file, and a closed tab sends none.
+  await phone.see('证据传完，已有回执')
 }
 
 /** From the sealed record to the served order; answers its number. */

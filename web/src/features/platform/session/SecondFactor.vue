@@ -44,6 +44,8 @@ async function remove(wanted: boolean) {
 }
 
 async function leave() {
+  // The recovery codes are shown before the session is read again. Until then the factor still seems to be due.
+  if (due.value && recovery.value) await session.refresh()
   if (!due.value) return router.push(typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
   await act(() => session.signOut())
   return router.push('/sign-in')
