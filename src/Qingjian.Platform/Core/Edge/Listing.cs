@@ -188,7 +188,7 @@ public static class Listing
     public static Page<TView> ToPage<T, TView>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts, Func<T, TView> view) =>
         new([.. found.Skip(query.Skip).Take(query.Take).Select(view)], found.Count, Math.Max(1, query.Page), query.Take, counts);
 
-    /// <summary>Sorts by the asked order, and names by pinyin. Rows without a value come last in both directions. Without any order they stay as they are.</summary>
+    /// <summary>Sorts by the asked order, names by pinyin. Rows without a value come last in both directions. Without an order none moves.</summary>
     public static IQueryable<T> Sorted<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders)
     {
         if (orders.Count == 0)
