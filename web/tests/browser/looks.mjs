@@ -59,9 +59,12 @@ export const overlaps = page => page.evaluate(() => {
     const seen = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2)
     return seen && (control.contains(seen) || seen.contains(control) || seen.closest('a, button'))
   })
-  // A link that runs over two lines has a box in each. What lies below the end of the scrolling page is hidden.
+  // A link that runs over two lines has a box in each. What lies below the end of a scrolling page or list is hidden.
+  const endOf = holder => !holder
+    ? Infinity
+    : Math.min(/auto|scroll/.test(getComputedStyle(holder).overflowY) ? holder.getBoundingClientRect().bottom : Infinity, endOf(holder.parentElement))
   const boxesOf = control => [...control.getClientRects()].map(({ left, right, top, bottom }) =>
-    ({ left, right, top, bottom: Math.min(bottom, control.closest('#content')?.getBoundingClientRect().bottom ?? bottom) }))
+    ({ left, right, top, bottom: Math.min(bottom, endOf(control.parentElement)) }))
   const boxes = controls.map(boxesOf)
   for (let i = 0; i < controls.length; i++) {
     for (let j = i + 1; j < controls.length; j++) {
