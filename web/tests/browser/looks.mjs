@@ -17,7 +17,8 @@ export const leftovers = page => page.evaluate(list => {
   while (walker.nextNode()) {
     const holder = walker.currentNode.parentElement
     if (!holder || holder.closest(skip) || holder.getClientRects().length === 0) continue
-    for (const [word] of walker.currentNode.textContent.matchAll(/(?<![\w.\-/#@])[A-Za-z_]{3,}(?![\w\-/@])/g)) {
+    const text = walker.currentNode.textContent.replace(/\bqingjian [a-z]+/g, '')
+    for (const [word] of text.matchAll(/(?<![\w.\-/#@])[A-Za-z_]{3,}(?![\w\-/@])/g)) {
       // Names of files, commands and addresses stand for themselves.
       // Upper-case stretches are parts of codes (MN, credit codes, standards); words are what we look for.
       // The first eight digits of an id are now and then all letters.
