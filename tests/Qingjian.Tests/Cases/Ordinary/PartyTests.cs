@@ -23,14 +23,6 @@ public abstract class PartyTests(HostFixture host)
         Firm = "演示丹江水质净化有限公司",
         Home = "商州区沙河子镇演示村三组17号";
 
-    private static readonly object Manager = new
-    {
-        name = "丁大山",
-        position = "总经理",
-        idNumber = Identity,
-        address = Home,
-    };
-
     private static readonly object Report = new
     {
         course = "现场检查并询问",
@@ -98,8 +90,8 @@ public abstract class PartyTests(HostFixture host)
         var firms = story.Case;
         await Weigh(story, 300_000);
         (await story.Officer.Read($"/api/cases/{firms}")).GetProperty("goal").Each("lacks", "what").ShouldContain(LinkedCases.Step);
-        await story.Act(story.Officer, "file-responsible", new { persons = new[] { Manager }, reason = "他决定投产" });
-        await story.Refused(story.Officer, "file-responsible", new { persons = new[] { Manager }, reason = "又一次" }, "act-twice");
+        await story.Act(story.Officer, "file-responsible", new { persons = new[] { Manager(Identity) }, reason = "他决定投产" });
+        await story.Refused(story.Officer, "file-responsible", new { persons = new[] { Manager(Identity) }, reason = "又一次" }, "act-twice");
         var his = (await story.Officer.Read($"/api/cases/{firms}/linked")).Each("cases", "id").Single();
 
         (await story.Read(story.Leader))["responsiblePersons"]![0]!.ToString().ShouldBe("丁大山（总经理）");
@@ -169,8 +161,10 @@ public abstract class PartyTests(HostFixture host)
     [Fact]
     public async Task The_manager_alone_is_fined_in_his_own_range_and_a_firm_alone_needs_a_reason()
     {
+        // The manager of the test above has his own case for this act, and nobody is fined twice.
+        const string identity = "610102197908223313";
         var story = await CaseStory.Begin(host);
-        await File(story, new { persons = new[] { Manager }, alone = true });
+        await File(story, new { persons = new[] { Manager(identity) }, alone = true });
         var file = (await story.Read(story.Leader))["case"]!;
         (file["party"]!["name"]!.ToString(), file["enterpriseId"]).ShouldBe(("丁大山", null));
         await Weigh(story, 50_000);
@@ -178,7 +172,7 @@ public abstract class PartyTests(HostFixture host)
         await story.Act(story.Officer, "begin-interview", new { person = "丁大山", capacity = "party" });
         var talk = (await story.Read(story.Officer))["tracks"]!.AsArray()[^1]!["id"]!.ToString();
         var offered = (await story.Officer.Read($"/api/interviews/{talk}/draft")).GetProperty("text");
-        "identity address employer".Split(' ').Select(field => offered.GetProperty(field).ToString()).ShouldBe([Identity, Home, Firm]);
+        "identity address employer".Split(' ').Select(field => offered.GetProperty(field).ToString()).ShouldBe([identity, Home, Firm]);
 
         var other = await CaseStory.Begin(host);
         await File(other, null);
@@ -197,7 +191,7 @@ public abstract class PartyTests(HostFixture host)
         (await other.Text("DOC16")).ShouldContain("责任人员已死亡");
 
         // The seal of the firm's case takes in his.
-        await other.Act(other.Officer, "file-responsible", new { persons = new[] { Manager }, reason = "另有责任人员" });
+        await other.Act(other.Officer, "file-responsible", new { persons = new[] { Manager(identity) }, reason = "另有责任人员" });
         var his = (await other.Officer.Read($"/api/cases/{other.Case}/linked")).Each("cases", "id").Single();
         (await other.Reviewer.GetAsync($"/api/cases/{his}")).StatusCode.ShouldBe(HttpStatusCode.OK);
         var team = new
@@ -255,6 +249,15 @@ public abstract class PartyTests(HostFixture host)
         await story.Act(story.Officer, "basis", new { key = "V027/code", reason = "发生在法典施行之后" });
         await story.Act(story.Officer, "assess", Fine(yuan));
     }
+
+    private static object Manager(string idNumber) =>
+        new
+        {
+            name = "丁大山",
+            position = "总经理",
+            idNumber,
+            address = Home,
+        };
 
     private static object Fine(decimal confirmed) =>
         new

@@ -205,7 +205,7 @@ public abstract partial class ServiceAndInterviewTests
         foreach (var text in new[] { "住所：商州区工业路1号", "负责人：吕桐", $"当事人名称：{Firm}" })
             sent["lines"]!.AsArray().Insert(0, new JsonObject { ["kind"] = "flush", ["text"] = text });
         await Send(story, sent);
-        (await story.Legal.Read("/api/paper-numbers")).ToString().ShouldContain(number);
+        (await story.Legal.Read($"/api/paper-numbers?q={number}")).ToString().ShouldContain(number);
         var draft = await story.Officer.Read($"/api/clues/{story.Clue}/case-draft");
         (draft.GetProperty("party").Text("form"), draft.Text("orderedCause")).ShouldBe(("otherOrganisation", "V003/code"));
         draft.GetProperty("sources").Text("party").ShouldContain(number);

@@ -184,6 +184,7 @@ public abstract partial class PastTests(HostFixture host)
     public async Task Closed_complaints_and_problems_are_not_overdue_and_an_open_problem_goes_on()
     {
         var past = await PastStory.Begin(host);
+        var before = await past.Lead.Get("/api/complaints/rates");
         await past.Import(
             "past-complaints",
             $"""
@@ -207,7 +208,7 @@ public abstract partial class PastTests(HostFixture host)
         waiting.Intersect(rows["complaint"].Append(rows["problem"].Last())).ShouldBeEmpty();
         (await past.Counted("complaints", "in-time-rate")).ShouldBe(100);
         var rates = await past.Lead.Get("/api/complaints/rates");
-        (rates["received"].Amount(), rates["due"].Amount(), rates["looked"].Amount(), rates["proved"].Amount()).ShouldBe((2, 1, 2, 1));
+        "received due looked proved".Split(' ').Select(count => rates[count].Amount() - before[count].Amount()).ShouldBe([2, 1, 2, 1]);
         var open = await past.Lead.Get($"/api/problems/{rows["problem"].First()}");
         (open["thing"]!["state"].Word(), open["papers"]!.AsArray().Count).ShouldBe(("assigned", 0));
         (await past.Case.Party.Box("todo")).ShouldContain(rows["problem"].First());

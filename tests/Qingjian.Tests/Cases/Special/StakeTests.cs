@@ -134,7 +134,8 @@ public abstract class StakeTests(HostFixture host)
     [Fact]
     public async Task A_penalty_counts_alike_for_every_reader_after_a_merger_and_a_sealed_one_only_as_an_unnamed_earlier_offence()
     {
-        var story = await CaseStory.Begin(host);
+        // The merger frees the code. If it were the usual one, the next story would take it and be the same party.
+        var story = await CaseStory.Begin(host, creditCode: "91611002MA7000001X");
         await story.ToServed();
         using var engineer = await host.Engineer();
         using var city = await host.As(Role.EnforcementLead);
