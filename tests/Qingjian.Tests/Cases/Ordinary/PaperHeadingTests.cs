@@ -32,21 +32,9 @@ internal static class HeadingStory
             var db = all.GetRequiredService<RegistryDb>();
             var source = await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId);
             (source.Address, source.LegalRepresentative) = ("", "");
-            // Each scene on a shared host adds a bureau of the same name, and any of them may be the one that issues.
-            var bureaus = await db.Organisations.Where(each => each.Kind == OrganisationKind.Bureau).ToListAsync();
-            foreach (var bureau in bureaus)
-            {
-                (bureau.ReviewBody, bureau.Court, bureau.Bank) = ("演示市人民政府", "商州区人民法院", "演示银行");
-                (bureau.Address, bureau.Phone) = (
-                    bureau.Address is [_, ..] ? bureau.Address : "环城路1号",
-                    bureau.Phone is [_, ..] ? bureau.Phone : "0914-0000001"
-                );
-            }
-            foreach (var division in bureaus.Select(bureau => bureau.Division).Distinct())
-            {
-                if (!await NumberBook.IsChecked(db, division, default))
-                    NumberBook.BeginAtOne(db, division);
-            }
+            var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
+            (bureau.ReviewBody, bureau.Court, bureau.Bank) = (null, null, null);
+            db.RemoveRange(db.Set<NumberStart>());
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
@@ -66,14 +54,21 @@ internal static class HeadingStory
         host.InScope(async all =>
         {
             var db = all.GetRequiredService<RegistryDb>();
-            var bureau = await db.Organisations.FirstAsync(each => each.Kind == OrganisationKind.Bureau);
-            (bureau.ReviewBody, bureau.Court, bureau.Bank) = ("演示市人民政府", "商州区人民法院", "演示银行");
-            (bureau.Address, bureau.Phone) = (
-                bureau.Address is [_, ..] ? bureau.Address : "环城路1号",
-                bureau.Phone is [_, ..] ? bureau.Phone : "0914-0000001"
-            );
-            if (!await NumberBook.IsChecked(db, bureau.Division, default))
-                NumberBook.BeginAtOne(db, bureau.Division);
+            // Each scene on a shared host adds a bureau of the same name, and any of them may be the one that issues.
+            var bureaus = await db.Organisations.Where(each => each.Kind == OrganisationKind.Bureau).ToListAsync();
+            foreach (var bureau in bureaus)
+            {
+                (bureau.ReviewBody, bureau.Court, bureau.Bank) = ("演示市人民政府", "商州区人民法院", "演示银行");
+                (bureau.Address, bureau.Phone) = (
+                    bureau.Address is [_, ..] ? bureau.Address : "环城路1号",
+                    bureau.Phone is [_, ..] ? bureau.Phone : "0914-0000001"
+                );
+            }
+            foreach (var division in bureaus.Select(bureau => bureau.Division).Distinct())
+            {
+                if (!await NumberBook.IsChecked(db, division, default))
+                    NumberBook.BeginAtOne(db, division);
+            }
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return 0;
         });
