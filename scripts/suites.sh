@@ -10,8 +10,9 @@ suite() {
   while read -r a b; do p=$((p + a)); f=$((f + b)); done < <(
     sed -nE 's/^(Passed|Failed)! +- Failed: +([0-9]+), Passed: +([0-9]+).*/\3 \2/p; s/^([0-9]+) passed, ([0-9]+) failed$/\1 \2/p
       s/^ +Tests +([0-9]+) passed.*/\1 0/p; s/^ +Tests +([0-9]+) failed \| ([0-9]+) passed.*/\2 \1/p; s/^# pass ([0-9]+)$/\1 0/p; s/^# fail ([0-9]+)$/0 \1/p' "$log")
-  # dotnet test is content when its filter finds nothing.
+  # dotnet test ends with 0 also when its filter finds nothing, and when it is terminated before its summary.
   ! grep -q '^No test matches' "$log" || code=1
+  ! grep -q '^Test run for ' "$log" || grep -qE '^(Passed|Failed|Skipped)!' "$log" || code=1
   if [ $((p + f)) -eq 0 ] && [ $code -eq 0 ] && ! grep -q '^Skipped!' "$log"; then p=1; fi
   if [ $code -ne 0 ] && [ "$f" -eq 0 ]; then f=1; fi
   echo "$p $f" >".run/tests/$name.count"

@@ -63,6 +63,9 @@ const walks = list => conclude('walks browser', {
 
 test('a run without failures passes', () => assert.deepEqual(dotnet({}).end, ['10 passed, 0 failed', 0]))
 
+test('a run that was terminated before its summary fails, although it ends with 0', () =>
+  assert.deepEqual(dotnet({ first: `echo 'Test run for Demo.Tests.dll'; exit 0` }).end, ['0 passed, 1 failed', 1]))
+
 test('the tests of Vitest and of Node are counted one by one', () => {
   const counted = output => conclude(`mkdir -p .run/tests; suite units printf '${output}'`, {}).end
   assert.deepEqual(counted(' Test Files  2 passed (2)\\n      Tests  7 passed (7)\\n'), ['7 passed, 0 failed', 0])
