@@ -74,7 +74,8 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
                 var id = door.Shelf switch
                 {
                     null => "",
-                    "/api/imports" => kind,
+                    // Only the exports of readings come in many files.
+                    "/api/imports" => door.Pattern.EndsWith("/files", StringComparison.Ordinal) ? "series" : kind,
                     "/api/paper-templates/kinds" => PaperTemplate.General,
                     "/api/public/complaints" => code,
                     _ => throw new InvalidOperationException($"{door} takes a file: name here a thing that it may be sent to."),
