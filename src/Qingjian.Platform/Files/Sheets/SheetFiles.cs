@@ -59,7 +59,8 @@ public static class SheetFiles
             if (zip.GetEntry("[Content_Types].xml") is null && endings.Overlaps(Endings) && !endings.Overlaps([".shp", ".kml", ".geojson"]))
                 return zip;
         }
-        catch (InvalidDataException)
+        // The stream of an upload throws the second when a zip is shorter than the record at its end.
+        catch (Exception fault) when (fault is InvalidDataException or ArgumentOutOfRangeException)
         { /* the reader of sheets says that the file is broken */
         }
         zip?.Dispose();

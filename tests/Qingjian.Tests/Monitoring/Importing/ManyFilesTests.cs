@@ -78,6 +78,18 @@ public abstract class ManyFilesTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
+    public async Task A_zip_that_was_cut_off_after_a_few_bytes_waits_with_its_cause()
+    {
+        using var one = await Exports.Of(SupervisionScene.Kiln(host));
+        var cut = Zip(("甲.csv", "日期,COD"))[..12];
+        var files = $"/api/imports/batches/{(await one.Engineer.PostAsync("/api/imports/series/files", Lists.Form(cut, "日报.xlsx")).Done()).Id()}/files";
+        var view = await Worked(one, files, "check", new { answers = Array.Empty<object>() });
+        view.GetProperty("filesWaiting").GetInt32().ShouldBe(1);
+        view.GetProperty("shown")[0].GetProperty("check").Text("problem").ShouldContain("没有传完整");
+    }
+
+    [Fact]
     public async Task Of_two_files_that_differ_about_one_hour_the_second_is_handed_back_with_the_name_of_the_first()
     {
         using var one = await Exports.Of(SupervisionScene.Kiln(host));
