@@ -1,5 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Law;
 
 namespace Qingjian.Insight.Evaluation;
 
@@ -22,6 +23,10 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
             return tooMany;
 
         var (thresholds, reference) = (law.Thresholds.On(extent.To), law.Sources.On(extent.To));
+        var compared = LawPlaces.HoldsIn(extent.Division)(reference.Path);
+        List<RuleUsed> rules = [new(thresholds.Title, thresholds.From, thresholds.Sha256)];
+        if (compared)
+            rules.Add(new(reference.Title, reference.From, reference.Sha256));
         var breakdowns = new List<Breakdown>();
         foreach (var table in Gauges.Tables.Where(table => table.Measures.Any(reckoner.Offers)))
             breakdowns.Add(await Break(table, extent, stop));
@@ -40,13 +45,13 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
             clock.GetUtcNow(),
             gauges,
             breakdowns,
-            reference.Body.Name,
+            compared ? reference.Body.Name : "",
             [
                 await Sources("合计", null, source => source.CityCases + source.CountyCases),
                 await Sources("市级", "level:city", source => source.CityCases),
                 await Sources("区县级", "level:county", source => source.CountyCases),
             ],
-            [new(thresholds.Title, thresholds.From, thresholds.Sha256), new(reference.Title, reference.From, reference.Sha256)]
+            rules
         );
 
         async Task<SourceLevel> Sources(string level, string? where, Func<ReferenceSource, int> cases)
@@ -59,7 +64,7 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
                     source.Name,
                     cell,
                     Percent(cell.Rows, own.Total.Rows),
-                    Percent(theirs.Where(each => each.Code == source.Key).Sum(cases), theirs.Sum(cases))
+                    compared ? Percent(theirs.Where(each => each.Code == source.Key).Sum(cases), theirs.Sum(cases)) : null
                 );
             return new(level, own.Total, [.. shares]);
         }

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Evaluation;
 /// <summary>All figures of one area and period. A concluded evaluation keeps it as it is, definitions included.</summary>
 /// <param name="Before">The period that the gauges are compared with.</param>
 /// <param name="AsOf">When it was counted.</param>
-/// <param name="Reference">Whose case sources stand beside one's own.</param>
+/// <param name="Reference">Whose case sources stand beside one's own; empty where the area has no reference.</param>
 /// <param name="Rules">The law files that it was counted by.</param>
 internal sealed record EvaluationSheet(
     string Area,
@@ -61,7 +61,7 @@ internal sealed record BreakdownLine(string Key, string Name, IReadOnlyList<Coun
 internal sealed record SourceLevel(string Name, CountedCell Cases, IReadOnlyList<SourceShare> Shares);
 
 /// <param name="Percent">Of the level's cases; null where it has none.</param>
-/// <param name="Reference">The same of the reference.</param>
+/// <param name="Reference">The same of the reference; null without one.</param>
 internal sealed record SourceShare(string Name, CountedCell Cases, decimal? Percent, decimal? Reference);
 
 internal sealed record RuleUsed(string Title, DateOnly From, string Sha256);

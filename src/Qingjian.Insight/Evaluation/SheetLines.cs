@@ -45,7 +45,15 @@ internal static class SheetLines
             from line in new Line[]
             {
                 new($"案件来源（{level.Name}）", share.Name, "立案数", share.Cases.Value, "件"),
-                new($"案件来源（{level.Name}）", share.Name, "占比", share.Percent, "%", share.Reference, $"参照{sheet.Reference}"),
+                new(
+                    $"案件来源（{level.Name}）",
+                    share.Name,
+                    "占比",
+                    share.Percent,
+                    "%",
+                    share.Reference,
+                    sheet.Reference is "" ? "" : $"参照{sheet.Reference}"
+                ),
             }
             select line,
             .. from table in sheet.Breakdowns

@@ -58,20 +58,19 @@ internal static class EvaluationPaper
             new(sheet.Area, [.. all.Shares.Select(share => share.Percent ?? 0)], Green),
             new(sheet.Reference, [.. all.Shares.Select(share => share.Reference ?? 0)], Grey),
         ];
+        string[][] rows =
+        [
+            ["层级", "来源", "立案（件）", "占比（%）", "参照（%）"],
+            .. from level in sheet.Sources
+            where level.Cases.Rows > 0
+            from share in level.Shares
+            select new[] { level.Name, share.Name, Gauge.Number(share.Cases.Value), Gauge.Number(share.Percent), Gauge.Number(share.Reference) },
+        ];
+        var compared = sheet.Reference is not "";
         return
         [
-            new Diagram(new("各来源的案件占比（%）", [.. all.Shares.Select(share => share.Name)], shares), 60),
-            new DataTable(
-                [16, 30, 18, 18, 18],
-                [
-                    ["层级", "来源", "立案（件）", "占比（%）", "参照（%）"],
-                    .. from level in sheet.Sources
-                    where level.Cases.Rows > 0
-                    from share in level.Shares
-                    select new[] { level.Name, share.Name, Gauge.Number(share.Cases.Value), Gauge.Number(share.Percent), Gauge.Number(share.Reference) },
-                ],
-                2
-            ),
+            new Diagram(new("各来源的案件占比（%）", [.. all.Shares.Select(share => share.Name)], compared ? shares : shares[..1]), 60),
+            compared ? new DataTable([16, 30, 18, 18, 18], rows, 2) : new DataTable([20, 40, 20, 20], [.. rows.Select(row => row[..^1])], 2),
         ];
     }
 

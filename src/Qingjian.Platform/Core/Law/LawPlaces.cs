@@ -7,6 +7,7 @@ public static class LawPlaces
     {
         ["plan-indicators/2016-01-01.json"] = "50",
         ["plan-indicators/2021-01-01.json"] = "50",
+        ["case-sources/2022-01-01.json"] = "50",
         ["talent-goals/2022-01-01.json"] = "50",
         ["cards/shaanxi/2020-01-01.json"] = "61",
         ["complaint-rewards/2015-01-01.json"] = "61",

@@ -45,11 +45,24 @@ public abstract partial class EvaluationTests(HostFixture host)
         var sheet = await Read<EvaluationSheet>(quarter.City.Leader, Living);
         await Measures(quarter, sheet);
         await Breakdowns(quarter, sheet);
+        await Reference(quarter, sheet);
         await Hints(quarter);
         await Drills(quarter);
         await Conclusion(quarter);
         await Seal(quarter);
         await Tracks(quarter);
+    }
+
+    private async Task Reference(WorkedQuarter quarter, EvaluationSheet sheet)
+    {
+        (sheet.Reference, sheet.Rules.Count).ShouldBe(("", 1));
+        (await quarter.City.Leader.GetStringAsync($"/api/evaluation/export?{WorkedQuarter.Days}&format=csv")).ShouldNotContain("重庆");
+
+        using var there = await host.As(Role.BureauLeader, "500000");
+        var theirs = await Read<EvaluationSheet>(there, Living);
+        (theirs.Reference, theirs.Rules.Count).ShouldBe(("重庆市2015至2019年", 2));
+        theirs.Sources[1].Shares.Select(share => share.Reference).ShouldBe([0, 0.49m, 27.90m, 50.53m, 21.08m, 0]);
+        theirs.Sources[2].Shares.Select(share => share.Reference).ShouldBe([6.83m, 3.76m, 27.42m, 60.55m, 0.93m, 0.51m]);
     }
 
     private async Task Measures(WorkedQuarter quarter, EvaluationSheet sheet)
@@ -103,8 +116,7 @@ public abstract partial class EvaluationTests(HostFixture host)
             .ShouldBe(["洛南县 超标和举报12件，没有立案"]);
 
         sheet.Sources.Select(level => level.Cases.Rows).ShouldBe([3, 1, 2]);
-        sheet.Sources[1].Shares.Select(share => share.Reference).ShouldBe([0, 0.49m, 27.90m, 50.53m, 21.08m, 0]);
-        sheet.Sources[2].Shares.Select(share => share.Reference).ShouldBe([6.83m, 3.76m, 27.42m, 60.55m, 0.93m, 0.51m]);
+        sheet.Sources.SelectMany(level => level.Shares).ShouldAllBe(share => share.Reference == null);
         sheet.Sources[2].Shares.Select(share => share.Percent).ShouldBe([0, 0, 50, 0, 50, 0]);
         await Opens(
             quarter.City.Leader,
@@ -217,7 +229,10 @@ public abstract partial class EvaluationTests(HostFixture host)
         (await leader.GetStringAsync("/api/improvements/export?format=csv")).ShouldContain(",100,窦文博,已验收");
         using var paper = new ZipArchive(await leader.GetStreamAsync($"{evaluation}/paper"));
         using var text = new StreamReader(await paper.GetEntry("word/document.xml")!.OpenAsync());
-        (await text.ReadToEndAsync()).ShouldContain("责任人窦文博");
+        var printed = await text.ReadToEndAsync();
+        printed.ShouldContain("责任人窦文博");
+        printed.ShouldContain("占比（%）");
+        printed.ShouldNotContain("参照");
 
         Task<int> ShutOut(bool disabled) =>
             host.InScope(all =>

@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import CellLink from '../counting/CellLink.vue'
 import { valueText } from './figures'
 
-/** Where cases came from, by level, each share over that of the reference. */
+/** Where cases came from, by level, each share over that of the reference where the area has one. */
 const props = defineProps<{ levels: readonly Schemas['SourceLevel'][], reference: string }>()
 const chosen = ref(0)
 const level = computed(() => props.levels[chosen.value]!)
@@ -19,20 +19,20 @@ const level = computed(() => props.levels[chosen.value]!)
       </el-radio-group>
     </header>
     <table aria-label="案件来源">
-      <thead><tr><td colspan="2" /><th scope="col">立案（件）</th><th scope="col">占比</th><th scope="col">参照</th></tr></thead>
+      <thead><tr><td colspan="2" /><th scope="col">立案（件）</th><th scope="col">占比</th><th v-if="reference" scope="col">参照</th></tr></thead>
       <tbody>
         <tr v-for="share in level.shares" :key="share.name">
           <th scope="row">{{ share.name }}</th>
           <td class="plot" aria-hidden="true">
-            <i :style="{ width: `${share.percent ?? 0}%` }" /><i class="theirs" :style="{ width: `${share.reference ?? 0}%` }" />
+            <i :style="{ width: `${share.percent ?? 0}%` }" /><i v-if="reference" class="theirs" :style="{ width: `${share.reference ?? 0}%` }" />
           </td>
           <td><CellLink :cell="share.cases" /></td>
           <td>{{ valueText(share.percent, '%') }}</td>
-          <td>{{ valueText(share.reference, '%') }}</td>
+          <td v-if="reference">{{ valueText(share.reference, '%') }}</td>
         </tr>
       </tbody>
     </table>
-    <p class="hint">浅色细条为参照：{{ reference }}。层级按第一承办人所在的机构。</p>
+    <p class="hint"><template v-if="reference">浅色细条为参照：{{ reference }}。</template>层级按第一承办人所在的机构。</p>
   </section>
 </template>
 
