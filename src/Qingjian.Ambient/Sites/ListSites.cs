@@ -60,7 +60,7 @@ internal static class ListSites
         ["zone"] = new("功能区或用地类型") { Hidden = true },
         ["lake"] = new("湖库") { Hidden = true },
         ["mn"] = new("数采仪MN", 31) { Hidden = true },
-        ["latestAt"] = new("最近数据") { None = "还没有" },
+        ["latestAt"] = new("最近数据") { None = "无数据" },
         ["closed"] = new("状态", row => row.Closed ? "已停用" : "在用", 11),
         ["purpose"] = new("评价用途", 18) { None = "不适用" },
         ["purposeFrom"] = new("用途起始日期") { None = "不限", Hidden = true },

@@ -12,6 +12,7 @@ public static class SourceRulesModule
         return services
             .AddSingleton<ISourceRules, SourceRules>()
             .AddSingleton<ISourceConditions, LinkConditions>()
-            .AddScoped<ISourceConditions, OrderConditions>();
+            .AddScoped<OrderConditions>()
+            .AddScoped<ISourceConditions>(all => all.GetRequiredService<OrderConditions>());
     }
 }

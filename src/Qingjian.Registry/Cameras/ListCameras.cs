@@ -45,7 +45,7 @@ internal static class ListCameras
         Tabs = new()
         {
             { "all", row => true },
-            { "open", "待处理", row => row.Open },
+            { "open", "故障待查", row => row.Open },
             { "faulty", "异常", row => row.Since != null },
             { "account", "需要账号", row => row.Condition == CameraCondition.NeedsAccount },
             { "unconnected", "未接入", row => row.Condition == CameraCondition.Unconnected },

@@ -22,5 +22,5 @@ const text = computed(() => forms[props.form](props.value!))
 
 <style scoped>
 time { font-variant-numeric: tabular-nums; white-space: nowrap; }
-.tight { letter-spacing: -.35px; }
+.tight { letter-spacing: -.45px; word-spacing: 2px; }
 </style>

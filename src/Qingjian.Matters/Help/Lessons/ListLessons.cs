@@ -29,7 +29,7 @@ internal static class ListLessons
             23
         )
         {
-            None = "还没有",
+            None = "无人学习",
         },
         ["publishedBy"] = new("发布人", 14),
         ["publishedAt"] = new("发布时间"),

@@ -67,8 +67,11 @@ internal static class ListInspections
         ["crew"] = new("执法人员", 21),
         ["startedAt"] = new("开始时间"),
         ["endedAt"] = new("结束时间") { None = "未结束" },
-        ["found"] = new("检查结果", r => r.Unreadable ? EncryptedAttribute.Unreadable : Result(r.Found), 20),
-        ["putRight"] = new("当场改正（项）", r => r.Unreadable ? (int?)null : r.PutRight, 14),
+        ["found"] = new("检查结果", r => new Toned(r.Unreadable ? EncryptedAttribute.Unreadable : Result(r.Found), r.Found == true ? Tone.Bad : Tone.Plain), 20)
+        {
+            As = CellKind.State,
+        },
+        ["putRight"] = new("当场改正（项）", r => r.Unreadable ? (int?)null : r.PutRight, 14) { As = CellKind.Number },
         ["checklistTitle"] = new("检查清单", 29) { None = "无行业清单" },
         ["sealedAt"] = new("封存时间") { None = "未封存" },
         ["sha256"] = new("笔录摘要（SHA-256）", 29) { None = "未封存" },

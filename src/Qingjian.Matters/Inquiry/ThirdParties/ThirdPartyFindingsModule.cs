@@ -74,7 +74,7 @@ internal static class ThirdPartyFindingsModule
         ["target"] = new("单位名称", 28),
         ["content"] = new("发现的问题", 40),
         ["fate"] = new("办理结果", 18) { As = CellKind.State },
-        ["reply"] = new("答复", 28) { None = "还没有" },
+        ["reply"] = new("答复", 28) { None = "未答复" },
         ["foundAt"] = new("发现时间"),
         ["bodyName"] = new("机构", 24),
         ["reportedBy"] = new("上报人", 14) { Hidden = true },

@@ -36,7 +36,7 @@ internal static class ListViolations
         Sort = "-fromAt",
         OnlyOwnOrders = true,
         Orders = { ["fromAt"] = v => v.FromAt, ["enterpriseName"] = v => v.EnterpriseName },
-        Tabs = new Tabs<LinkageViolation, LinkageFault>(v => v.Fault),
+        Tabs = new Tabs<LinkageViolation, LinkageFault>(v => v.Fault) { ["goingOn"] = v => v.GoingOn },
         ["enterpriseName"] = new("企业", 31),
         ["linkageName"] = new("联动关系", 23),
         ["fault"] = new("情形", 18) { As = CellKind.State },

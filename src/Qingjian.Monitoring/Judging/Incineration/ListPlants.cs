@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
@@ -8,6 +9,7 @@ internal static class ListPlants
 {
     /// <param name="Low">Most low slots of a furnace today.</param>
     /// <param name="AccountLevel">Highest warning of an account: 0, 50, 80, 100.</param>
+    /// <param name="Supervision">The most pressing of its open orders, of any day; null without one.</param>
     internal sealed record Row(
         string Id,
         string EnterpriseName,
@@ -19,7 +21,8 @@ internal static class ListPlants
         int Allowed,
         int AccountLevel,
         int ExceedanceDays,
-        int Over
+        int Over,
+        SourceCondition? Supervision
     );
 
     private static readonly Register<Row, Row> Register = new("焚烧厂", Duty.ReadReadings, ("incineration.export", "plant", "list"), Found)
@@ -39,6 +42,7 @@ internal static class ListPlants
         },
         ["enterpriseName"] = new("焚烧厂", 37),
         ["divisionName"] = new("行政区", 20),
+        ["supervision"] = new("未办结的督办", row => row.Supervision?.Word ?? "无", 16),
         ["furnaces"] = new("焚烧炉", 10) { Hidden = true },
         ["live"] = new("炉温在线", 16),
         ["low"] = new("今日低温次数（最多的炉）", 20),
@@ -49,12 +53,18 @@ internal static class ListPlants
 
     public static void Map(RouteGroupBuilder incineration) => Register.Map(incineration, "/plants");
 
-    // It cuts the page itself, because equal plants stand in the order of their names.
-    private static async Task<Page<Row>> Found(ListQuery query, WatchPlant watch, ISources sources, Rulebook book, MonitoringDb db, CancellationToken stop) =>
-        (await Rows(query, watch, sources, book, db.Today, stop)).ToPage(query);
-
-    private static async Task<List<Row>> Rows(ListQuery query, WatchPlant watch, ISources sources, Rulebook book, DateOnly day, CancellationToken stop)
+    // It cuts the page itself, because equal plants stand by their open orders, then by their names.
+    private static async Task<Page<Row>> Found(
+        ListQuery query,
+        WatchPlant watch,
+        OrderConditions orders,
+        ISources sources,
+        Rulebook book,
+        MonitoringDb db,
+        CancellationToken stop
+    )
     {
+        var day = db.Today;
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
         var plants = (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop), day, stop))
             .Values.Where(duty =>
@@ -65,7 +75,7 @@ internal static class ListPlants
             .Select(duty => duty.Outlet.EnterpriseId)
             .Distinct()
             .ToList();
-        var rows = new List<Row>();
+        var (rows, supervised) = (new List<Row>(), await orders.Of(plants, stop));
         foreach (var plant in plants)
             if (await watch.Of(plant, day, stop) is { } view)
                 rows.Add(
@@ -80,11 +90,16 @@ internal static class ListPlants
                         view.Furnaces.Max(furnace => furnace.Allowed),
                         view.Furnaces.SelectMany(furnace => furnace.Accounts).Select(account => account.Level).DefaultIfEmpty(0).Max(),
                         view.ExceedanceDays,
-                        view.Furnaces.Sum(furnace => furnace.Pollutants.Count(factor => factor.Over))
+                        view.Furnaces.Sum(furnace => furnace.Pollutants.Count(factor => factor.Over)),
+                        supervised.GetValueOrDefault(plant)
                     )
                 );
         var down = query.Sort?.StartsWith('-') ?? true;
         var key = (Register.Orders.GetValueOrDefault(query.Sort?.TrimStart('-') ?? "") ?? Register.Orders["low"]).Compile();
-        return [.. (down ? rows.OrderByDescending(key) : rows.OrderBy(key)).ThenBy(row => row.EnterpriseName, StringComparer.Ordinal)];
+        return (down ? rows.OrderByDescending(key) : rows.OrderBy(key))
+            .ThenByDescending(row => row.Supervision?.Weight)
+            .ThenBy(row => row.EnterpriseName, StringComparer.Ordinal)
+            .ToList()
+            .ToPage(query);
     }
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.People.SignIn;
 
 internal enum ApiKeyState
 {
-    [Says("在用", Tone.Accent)]
+    [Says("有效", Tone.Accent)]
     InUse,
 
     [Says("已到期", Tone.Paused)]

@@ -26,7 +26,7 @@ public abstract class MeterTests(HostFixture host)
         host.Clock.SetBeijing(2026, 11, 18, 9);
         await scene.Scene.Run<WatchMeters>();
 
-        var found = (await scene.Get("/api/meters/violations"))
+        var found = (await scene.Get("/api/meters/violations?state=goingOn"))
             .GetProperty("items")
             .EnumerateArray()
             .Single(row => row.GetProperty("enterpriseId").GetString() == scene.Scene.EnterpriseId);
@@ -57,6 +57,10 @@ public abstract class MeterTests(HostFixture host)
             .ToList();
         rows.Select(row => (row.GetProperty("minutes").GetInt32(), row.GetProperty("goingOn").GetBoolean(), row.GetProperty("clue").GetBoolean()))
             .ShouldBe([(60, false, true), (60, false, false)]);
+        (await scene.Get("/api/meters/violations?state=goingOn"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .ShouldNotContain(row => row.GetProperty("enterpriseId").GetString() == scene.Scene.EnterpriseId);
         (
             await host.InScope(services => services.GetRequiredService<MattersDb>().Clues.CountAsync(clue => clue.EnterpriseId == scene.Scene.EnterpriseId))
         ).ShouldBe(1);

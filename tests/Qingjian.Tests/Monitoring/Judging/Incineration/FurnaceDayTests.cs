@@ -82,6 +82,12 @@ public abstract class FurnaceDayTests(HostFixture host)
         (order.GetProperty("title").GetString(), order.GetProperty("factorName").GetString(), order.GetProperty("value").GetDecimal()).ShouldBe(
             ("炉膛温度低于850℃超过5次", "炉膛温度", 6m)
         );
+        // The list counts today's low means, so yesterday's show only as the open order.
+        var listed = (await officer.GetFromJsonAsync<JsonElement>("/api/incineration/plants?size=100"))
+            .GetProperty("items")
+            .EnumerateArray()
+            .Single(row => row.GetProperty("id").GetString() == scene.EnterpriseId);
+        (listed.GetProperty("low").GetInt32(), listed.GetProperty("supervision").GetProperty("word").GetString()).ShouldBe((0, "督办中"));
 
         // 08:20 to 08:50 lie under a mark of start-up: the slots do not count.
         var made = await enterprise.PostAsJsonAsync(

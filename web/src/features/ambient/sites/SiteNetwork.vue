@@ -19,7 +19,7 @@ const area = computed(() => divisions.chosen.replace(/(00)+$/, ''))
 const open = computed(() => load.data.value?.filter(site => !site.closed && site.division.startsWith(area.value)) ?? [])
 const kinds = computed(() => Object.entries(words.SiteKind).filter(([kind]) => open.value.some(site => site.kind === kind)))
 const count = (kind: string, level: string) => open.value.filter(site => site.kind === kind && site.level === level).length
-const tones = { nation: 'bad', province: 'orange', city: 'blue', county: 'accent' } as const
+const tones = { nation: 'blue', province: 'accent', city: 'plain', county: 'paused' } as const
 const points = computed(() => open.value
   .filter(site => (!props.kind || site.kind === props.kind) && (!props.level || site.level === props.level))
   .map(site => ({
@@ -69,6 +69,6 @@ th:first-child { text-align: left; }
 thead th { font-weight: 600; }
 td a { padding: 2px 0 2px 16px; font-weight: 600; }
 i { display: inline-block; width: 9px; height: 9px; margin-right: 4px; }
-.bad { background: var(--alarm-red); } .orange { background: var(--alarm-orange); }
+.plain { background: var(--ink-2); } .paused { background: var(--paused); }
 .blue { background: var(--alarm-blue); } .accent { background: var(--accent); }
 </style>

@@ -74,12 +74,12 @@ useLive('cases', () => void lines.reload())
           <el-table :data="data" size="small">
             <TableColumn v-slot="{ row }" :of="data" label="处理" width="112"><StateTag v-bind="words.LeniencyKind[row.kind]" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="事项和条件">
-              <b>{{ row.name }}</b> <span class="hint">{{ row.conditions.join('；') }}</span>
+              <b>{{ row.name }}</b> <span class="hint">{{ row.conditions.filter(one => one !== row.name).join('；') }}</span>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="依据" width="186">{{ row.article }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="本局适用" width="110" align="right">
+            <TableColumn v-slot="{ row }" :of="data" label="本局已适用" width="110" align="right">
               <template v-if="row.decisions.value"><FigureLink :figure="row.decisions" /> 件，{{ row.enterprises }} 家</template>
-              <span v-else class="hint">没有</span>
+              <span v-else class="hint">0 件</span>
             </TableColumn>
           </el-table>
         </template>

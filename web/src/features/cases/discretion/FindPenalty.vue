@@ -23,7 +23,9 @@ watch(q, () => void causes.reload())
       <el-table :data="data.items" size="small" empty-text="现行的案由里没有找到，请换一个说法。">
         <TableColumn v-slot="{ row }" :of="data.items" label="违法行为"><RouterLink :to="`/causes/${row.id}`">{{ plainText(row.name) }}</RouterLink></TableColumn>
         <TableColumn v-slot="{ row }" :of="data.items" label="处罚依据">{{ plainText(row.penalties) }}</TableColumn>
-        <TableColumn v-slot="{ row }" :of="data.items" label="罚款">{{ row.fines }}</TableColumn>
+        <TableColumn v-slot="{ row }" :of="data.items" label="罚款">
+          {{ row.fines }} <RouterLink v-if="row.fines.includes('；')" :to="`/causes/${row.id}`">各档的适用情形</RouterLink>
+        </TableColumn>
       </el-table>
     </LoadState>
   </section>

@@ -88,7 +88,7 @@ const points = computed((): MapPoint[] => [
         <TrackMap v-model:selected="selected" v-model:look="look" class="picture" :region="data.region" :tracks="tracks" :fences="fences" :points="points" />
         <aside class="card side" aria-label="在外的执法人员">
           <PageTitle><small class="hint">{{ data.count }} 项任务{{ data.count > outings.length ? `，只列出 ${outings.length} 项` : '' }}</small></PageTitle>
-          <p v-if="watches" class="hint">位置只在本人开启轨迹、应用在屏幕上时才有。查看位置和轨迹记入审计。</p>
+          <p v-if="watches" class="hint">本人开启轨迹并且手机端在前台运行时才有位置。查看位置和轨迹记入审计。</p>
           <p v-else class="hint">图上是任务的地点。当班时可以给他们发消息、打电话；人员位置只对负责派发的人员和局领导开放。</p>
           <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
           <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosen }">

@@ -1,15 +1,23 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { call } from '@/api/client'
+import { ref, watch } from 'vue'
+import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
+import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import ActDialog from '@/ui/ActDialog.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import FormField from '@/ui/FormField.vue'
 import ListPage from '@/ui/ListPage.vue'
+import { useLive } from '@/ui/useLive'
+import { useLoad } from '@/ui/useLoad'
+import { plainText } from '@/ui/words'
 import { kwText, meterKinds, type MeterRow } from './meter'
 
 const session = useSession()
+const divisions = useDivisions()
+const goingOn = useLoad(() => get('/api/meters/violations', { ...divisions.scope, state: 'goingOn', size: 1 }))
+watch(() => divisions.scope, () => void goingOn.reload())
+useLive('meters', () => void goingOn.reload())
 
 const list = ref<{ reload: () => Promise<void> }>()
 const open = ref(false)
@@ -38,8 +46,15 @@ const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}
 <template>
   <ListPage ref="list" name="meters" path="/api/meters" search-for="企业、设备、MN" :row-path="row => `/meters/plants/${row.enterpriseId}`"
     :shows="['enterpriseName', 'name', 'kind', 'meterState', 'kw', 'ratedKw', 'at', 'code']" :looks="{ kw: { text: row => kwText(row.kw) } }"
-    :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪（系统类型44），再把每台生产、治理设施的设施编码登记成监控点，并设置联动关系。' }">
+    :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪，再把每台生产、治理设施的设施编码登记成监控点，并设置联动关系。' }">
     <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="begin()">登记监控点</el-button></template>
+    <template #above>
+      <p v-for="one in goingOn.data.value?.items" :key="one.id" class="going-on" role="status">
+        <b>现在有 {{ goingOn.data.value?.total }} 处治污设施未同步运行。</b>
+        最近的是{{ plainText(one.enterpriseName) }}，已持续 {{ one.minutes }} 分钟。
+        <RouterLink to="/meters/violations?state=goingOn">查看全部</RouterLink>
+      </p>
+    </template>
     <template #row-actions="{ row }">
       <button v-if="session.may('editSources')" type="button" class="as-link" @click.stop="begin(row)">修改</button>
       <RouterLink v-else :to="`/meters/plants/${row.enterpriseId}`">曲线</RouterLink>
@@ -66,3 +81,7 @@ const save = () => (editing.value ? call('PUT', `/api/meters/${editing.value.id}
     </FormField>
   </ActDialog>
 </template>
+
+<style scoped>
+.going-on { padding: var(--gap-2) var(--gap-4); } .going-on b { color: var(--overdue-text); }
+</style>

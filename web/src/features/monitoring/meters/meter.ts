@@ -2,6 +2,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { tabsOf } from '@/ui/list/columns'
 import type { StateWord } from '@/ui/tone'
+import { numberText } from '@/ui/words'
 
 export type MeterRow = Schemas['ListMetersRow']
 
@@ -17,7 +18,7 @@ export const faults: Record<ViolationRow['fault'], StateWord> = {
   lag: { word: '停止早', tone: 'near' },
 }
 
-export const faultTabs = tabsOf(faults)
+export const faultTabs = [{ key: 'goingOn', word: '仍在继续', across: true }, ...tabsOf(faults)]
 
 export type ControlResult = Schemas['ControlResult']
 
@@ -43,4 +44,4 @@ export const results: Record<ControlResult, StateWord> = {
 
 export const measureText = (order: Pick<ControlRow, 'measure' | 'limitShare'>) =>
   order.measure === 'stop' ? '停产' : `限产至${Math.round(order.limitShare * 100)}%`
-export const kwText = (value?: number | null) => (value === null || value === undefined ? '无数据' : value.toFixed(value < 100 ? 1 : 0))
+export const kwText = (value?: number | null) => (value === null || value === undefined ? '无数据' : numberText(value, value < 100 ? 1 : 0))

@@ -8,7 +8,7 @@ const { data: check } = useLoad(() => get('/api/rules/checked'))
 
 <template>
   <details v-if="check" class="checked">
-    <summary><b>随程序发布的法规核对到 {{ check.upTo }}</b>，此后的修改没有见到；已知缺少 {{ check.missing.length }} 项</summary>
+    <summary><b>随程序发布的法规核对到 {{ check.upTo }}</b>，不含此后的修改；已知缺少 {{ check.missing.length }} 项</summary>
     <p>{{ check.day }} 核对。{{ check.scope }}</p>
     <ul><li v-for="one in check.missing" :key="one">{{ one }}</li></ul>
   </details>

@@ -52,7 +52,7 @@ async function cancel() {
 <template>
   <main class="password card">
     <!-- No draft: a password must not stay on this machine. -->
-    <FormPage v-model="model" name="" title="修改口令" :save="save" :check="check" verb="修改" next="修改后，本账号的其他登录和个人令牌立即结束。" @saved="saved" @cancel="cancel">
+    <FormPage v-model="model" name="" title="修改口令" :save="save" :check="check" verb="修改" next="修改后，本账号的其他登录和个人令牌立即失效。" @saved="saved" @cancel="cancel">
       <p v-if="due" class="due" role="status">首次登录、口令被重设或到期后，须先修改口令才能继续使用。</p>
       <p class="hint">账号：{{ session.name }}</p>
       <FormField v-if="!known" v-slot="{ id }" field="current" label="原口令" required>

@@ -38,7 +38,7 @@ function undone() {
     <ul class="past">
       <li v-for="one in rows" :key="one.id">
         <span>{{ fullText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
-        <span>{{ plainText(one.fileName) }}，{{ all ? plainText(one.by ?? '') : '' }}收下 {{ one.taken }} 行</span>
+        <span>{{ plainText(one.fileName) }}，{{ all ? plainText(one.by ?? '') : '' }}导入 {{ one.taken }} 行</span>
         <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ fullText(one.undoneAt) }} 撤销</span>
         <span v-else-if="!one.canBeUndone" class="hint">没有可以撤销的内容</span>
         <JudgingProgress v-if="one.judging" :id="one.id" :known="one.judging" />

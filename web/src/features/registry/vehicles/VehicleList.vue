@@ -12,14 +12,14 @@ const session = useSession()
 const router = useRouter()
 const columns: Column<RowOf<'/api/vehicles'>>[] = [
   { key: 'id', label: '号牌', minWidth: 190 },
-  { key: 'plateKind', label: '号牌种类', minWidth: 110, none: '未登记' },
-  { key: 'kind', label: '类型', minWidth: 120, none: '未登记' },
-  { key: 'fuel', label: '燃料', width: 90, none: '未登记' },
-  { key: 'stage', label: '排放阶段', width: 100, none: '未登记' },
-  { key: 'owner', label: '所有人', minWidth: 180, none: '未登记' },
+  { key: 'plateKind', label: '号牌种类', minWidth: 110, none: '未填写' },
+  { key: 'kind', label: '类型', minWidth: 120, none: '未填写' },
+  { key: 'fuel', label: '燃料', width: 90, none: '未填写' },
+  { key: 'stage', label: '排放阶段', width: 100, none: '未填写' },
+  { key: 'owner', label: '所有人', minWidth: 180, none: '未填写' },
   { key: 'divisionName', label: '区划', minWidth: 130 },
-  { key: 'registeredOn', label: '登记日期', kind: 'date', none: '未登记' },
-  { key: 'checkedOn', label: '最近检验', kind: 'date', none: '没有' },
+  { key: 'registeredOn', label: '登记日期', kind: 'date', none: '未填写' },
+  { key: 'checkedOn', label: '最近检验', kind: 'date', none: '无记录' },
   { key: 'passed', label: '结论', width: 100 },
 ]
 </script>
@@ -29,7 +29,7 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
     :initial="{ every: '' }" :row-title="row => row.id"
     :empty="{ title: '没有找到车辆', detail: '机动车和非道路移动机械及其检验结果，用表格成批导入。' }">
     <template #filters="{ filter }">
-      <el-checkbox :model-value="filter.every === 'true'" label="连合格的一起列出" @change="on => { filter.every = on ? 'true' : '' }" />
+      <el-checkbox :model-value="filter.every === 'true'" label="包括检验合格的" @change="on => { filter.every = on ? 'true' : '' }" />
     </template>
     <template #above><p class="hint note">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
     <template #actions>
