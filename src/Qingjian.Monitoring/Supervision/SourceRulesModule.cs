@@ -12,7 +12,6 @@ public static class SourceRulesModule
         return services
             .AddSingleton<ISourceRules, SourceRules>()
             .AddSingleton<ISourceConditions, LinkConditions>()
-            .AddScoped<OrderConditions>()
-            .AddScoped<ISourceConditions>(all => all.GetRequiredService<OrderConditions>());
+            .AddScoped<ISourceConditions, OrderConditions>();
     }
 }

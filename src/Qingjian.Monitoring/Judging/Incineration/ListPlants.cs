@@ -1,5 +1,4 @@
 using Qingjian.Judgement;
-using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
@@ -9,7 +8,7 @@ internal static class ListPlants
 {
     /// <param name="Low">Most low slots of a furnace today.</param>
     /// <param name="AccountLevel">Highest warning of an account: 0, 50, 80, 100.</param>
-    /// <param name="Supervision">The most pressing of its open orders, of any day; null without one.</param>
+    /// <param name="Condition">As on the map of sources, so that an open order of an earlier day shows; null where nothing is known.</param>
     internal sealed record Row(
         string Id,
         string EnterpriseName,
@@ -22,7 +21,7 @@ internal static class ListPlants
         int AccountLevel,
         int ExceedanceDays,
         int Over,
-        SourceCondition? Supervision
+        SourceCondition? Condition
     );
 
     private static readonly Register<Row, Row> Register = new("焚烧厂", Duty.ReadReadings, ("incineration.export", "plant", "list"), Found)
@@ -42,7 +41,11 @@ internal static class ListPlants
         },
         ["enterpriseName"] = new("焚烧厂", 37),
         ["divisionName"] = new("行政区", 20),
-        ["supervision"] = new("未办结的督办", row => row.Supervision?.Word ?? "无", 16),
+        ["condition"] = new("当前状况", row => row.Condition is { } now ? new Toned(now.Word, Enum.Parse<Tone>(now.Tone, ignoreCase: true)) : null, 14)
+        {
+            As = CellKind.State,
+            None = "无数据",
+        },
         ["furnaces"] = new("焚烧炉", 10) { Hidden = true },
         ["live"] = new("炉温在线", 16),
         ["low"] = new("今日低温次数（最多的炉）", 20),
@@ -53,11 +56,11 @@ internal static class ListPlants
 
     public static void Map(RouteGroupBuilder incineration) => Register.Map(incineration, "/plants");
 
-    // It cuts the page itself, because equal plants stand by their open orders, then by their names.
+    // It cuts the page itself, because equal plants stand by their conditions, then by their names.
     private static async Task<Page<Row>> Found(
         ListQuery query,
         WatchPlant watch,
-        OrderConditions orders,
+        IEnumerable<ISourceConditions> rooms,
         ISources sources,
         Rulebook book,
         MonitoringDb db,
@@ -75,7 +78,9 @@ internal static class ListPlants
             .Select(duty => duty.Outlet.EnterpriseId)
             .Distinct()
             .ToList();
-        var (rows, supervised) = (new List<Row>(), await orders.Of(plants, stop));
+        var (rows, conditions) = (new List<Row>(), new List<IReadOnlyDictionary<string, SourceCondition>>());
+        foreach (var room in rooms)
+            conditions.Add(await room.Of(plants, stop));
         foreach (var plant in plants)
             if (await watch.Of(plant, day, stop) is { } view)
                 rows.Add(
@@ -91,13 +96,13 @@ internal static class ListPlants
                         view.Furnaces.SelectMany(furnace => furnace.Accounts).Select(account => account.Level).DefaultIfEmpty(0).Max(),
                         view.ExceedanceDays,
                         view.Furnaces.Sum(furnace => furnace.Pollutants.Count(factor => factor.Over)),
-                        supervised.GetValueOrDefault(plant)
+                        conditions.Select(each => each.GetValueOrDefault(plant)).MaxBy(each => each?.Weight)
                     )
                 );
         var down = query.Sort?.StartsWith('-') ?? true;
         var key = (Register.Orders.GetValueOrDefault(query.Sort?.TrimStart('-') ?? "") ?? Register.Orders["low"]).Compile();
         return (down ? rows.OrderByDescending(key) : rows.OrderBy(key))
-            .ThenByDescending(row => row.Supervision?.Weight)
+            .ThenByDescending(row => row.Condition?.Weight)
             .ThenBy(row => row.EnterpriseName, StringComparer.Ordinal)
             .ToList()
             .ToPage(query);

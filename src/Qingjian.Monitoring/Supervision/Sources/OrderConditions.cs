@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>Tells the lists and the map of open supervision orders: an exceedance that goes on before one that is overdue or only open.</summary>
+/// <summary>Tells the list and the map of open supervision orders: an exceedance that goes on before one that is overdue or only open.</summary>
 internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISourceConditions
 {
     private static readonly SourceCondition Exceeding = new("超标", "bad", 90),

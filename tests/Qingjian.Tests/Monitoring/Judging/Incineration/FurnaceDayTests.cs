@@ -87,7 +87,7 @@ public abstract class FurnaceDayTests(HostFixture host)
             .GetProperty("items")
             .EnumerateArray()
             .Single(row => row.GetProperty("id").GetString() == scene.EnterpriseId);
-        (listed.GetProperty("low").GetInt32(), listed.GetProperty("supervision").GetProperty("word").GetString()).ShouldBe((0, "督办中"));
+        (listed.GetProperty("low").GetInt32(), listed.GetProperty("condition").GetProperty("word").GetString()).ShouldBe((0, "督办中"));
 
         // 08:20 to 08:50 lie under a mark of start-up: the slots do not count.
         var made = await enterprise.PostAsJsonAsync(

@@ -1,11 +1,7 @@
 <script setup lang="ts">
-import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
-import type { Tone } from '@/ui/tone'
 import { levelTone } from './plant'
-
-const session = useSession()
 </script>
 
 <template>
@@ -18,20 +14,9 @@ const session = useSession()
       exceedanceDays: { text: row => `${row.exceedanceDays} 天` },
     }"
     :empty="{ title: '没有焚烧厂', detail: '排放口执行 GB 18485 或者 GB 18484 的企业列在这里。点开一家，查看炉温和工况标记的豁免时长。' }">
-    <template #cell-supervision="{ row }">
-      <template v-if="row.supervision">
-        <StateTag :word="row.supervision.word" :tone="row.supervision.tone as Tone" />
-        <RouterLink v-if="session.may('readOrders')" :to="{ path: '/orders', query: { q: row.enterpriseName } }" class="orders" @click.stop>查看</RouterLink>
-      </template>
-      <span v-else class="hint">无</span>
-    </template>
     <template #cell-low="{ row }"><StateTag :word="`${row.low} 次`" :tone="row.low > row.allowed ? 'bad' : row.low >= 3 ? 'near' : 'good'" /></template>
     <template #cell-accountLevel="{ row }">
       <StateTag :word="row.accountLevel ? `已过 ${row.accountLevel}%` : '未达预警'" :tone="levelTone(row.accountLevel)" />
     </template>
   </ListPage>
 </template>
-
-<style scoped>
-.orders { margin-left: var(--gap-2); }
-</style>
