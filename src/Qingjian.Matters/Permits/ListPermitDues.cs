@@ -45,7 +45,7 @@ internal static class ListPermitDues
         ["title"] = new("事项", 30),
         ["state"] = new("状态", 16) { As = CellKind.State },
         ["dueOn"] = new("期限"),
-        ["origin"] = new("期限依据", 24),
+        ["origin"] = new("期限来自", 24),
         ["remark"] = new("情况", 28),
         ["remindedOn"] = new("人工提醒") { Hidden = true },
         ["divisionName"] = new("区县", 16) { Hidden = true },
