@@ -7,6 +7,25 @@ public interface ISourceConditions
     Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken stop);
 }
 
+/// <summary>Joins what several <see cref="ISourceConditions"/> say.</summary>
+public static class SourceConditions
+{
+    /// <summary>The worst condition of each enterprise about which anything is known.</summary>
+    public static async Task<Dictionary<string, SourceCondition>> Worst(
+        this IEnumerable<ISourceConditions> rooms,
+        IReadOnlyCollection<string> ids,
+        CancellationToken stop
+    )
+    {
+        var worst = new Dictionary<string, SourceCondition>();
+        foreach (var room in rooms)
+        foreach (var (id, said) in await room.Of(ids, stop))
+            if (!worst.TryGetValue(id, out var before) || said.Weight > before.Weight)
+                worst[id] = said;
+        return worst;
+    }
+}
+
 /// <summary>How a source stands.</summary>
 /// <param name="Word">Chinese word shown, e.g. 超标.</param>
 /// <param name="Tone">good, near, bad, paused or plain: the colour that goes with the word.</param>

@@ -23,11 +23,7 @@ internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw 
 
     public async Task<Func<string, EnterpriseState, string, SourceCondition>> Of(IReadOnlyCollection<string> ids, CancellationToken stop)
     {
-        var worst = new Dictionary<string, SourceCondition>();
-        foreach (var room in rooms)
-        foreach (var (id, said) in await room.Of(ids, stop))
-            if (!worst.TryGetValue(id, out var before) || said.Weight > before.Weight)
-                worst[id] = said;
+        var worst = await rooms.Worst(ids, stop);
         var (kinds, silent) = (law.Now, await office.HasNoLoggers(stop) ? Operating : Unknown);
         return (id, state, kind) => state == EnterpriseState.Operating && kinds.HasOutlets(kind) ? worst.GetValueOrDefault(id, silent) : Of(state, kind, kinds);
     }

@@ -78,9 +78,7 @@ internal static class ListPlants
             .Select(duty => duty.Outlet.EnterpriseId)
             .Distinct()
             .ToList();
-        var (rows, conditions) = (new List<Row>(), new List<IReadOnlyDictionary<string, SourceCondition>>());
-        foreach (var room in rooms)
-            conditions.Add(await room.Of(plants, stop));
+        var (rows, conditions) = (new List<Row>(), await rooms.Worst(plants, stop));
         foreach (var plant in plants)
             if (await watch.Of(plant, day, stop) is { } view)
                 rows.Add(
@@ -96,7 +94,7 @@ internal static class ListPlants
                         view.Furnaces.SelectMany(furnace => furnace.Accounts).Select(account => account.Level).DefaultIfEmpty(0).Max(),
                         view.ExceedanceDays,
                         view.Furnaces.Sum(furnace => furnace.Pollutants.Count(factor => factor.Over)),
-                        conditions.Select(each => each.GetValueOrDefault(plant)).MaxBy(each => each?.Weight)
+                        conditions.GetValueOrDefault(plant)
                     )
                 );
         var down = query.Sort?.StartsWith('-') ?? true;
