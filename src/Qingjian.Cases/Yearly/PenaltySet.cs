@@ -21,6 +21,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
     private static readonly DatasetModel Described = new("penalties", "行政处罚（年报口径）", "决定日期", Duty.ReadCases)
     {
         OfEnterprises = true,
+        Imported = "Decision",
         Dimensions =
         [
             Dimension.One<Row>("kind", "最重的处罚种类", row => HeaviestKind.Of(row.Penalty)),

@@ -40,10 +40,13 @@ internal sealed record AnalysisRow(IReadOnlyList<Member> Members, IReadOnlyList<
 
 /// <param name="Before">The same number of the period that it is held against.</param>
 /// <param name="Change">Of a measure in percent the difference in points; else in percent of what it was, and null where that was nought.</param>
-internal sealed record AnalysisCell(CountedCell Now, CountedCell? Before, decimal? Change)
+/// <param name="Partial">Too little of its time is on record to compare it with anything.</param>
+internal sealed record AnalysisCell(CountedCell Now, CountedCell? Before, decimal? Change, bool Partial = false)
 {
-    public static AnalysisCell Of(Measure measure, CountedCell now, CountedCell? before) =>
-        new(now, before, measure.Unit == "%" ? now.Value - before?.Value : Percent(now.Value - before?.Value, before?.Value));
+    public static AnalysisCell Of(Measure measure, CountedCell now, CountedCell? before, bool partial = false) =>
+        partial
+            ? new(now, before, null, true)
+            : new(now, before, measure.Unit == "%" ? now.Value - before?.Value : Percent(now.Value - before?.Value, before?.Value));
 
     public static decimal? Percent(decimal? part, decimal? whole) =>
         part is { } some && whole is { } all and not 0 ? Math.Round(100 * some / Math.Abs(all), 1, MidpointRounding.AwayFromZero) : null;

@@ -12,7 +12,7 @@ internal static class AnalysisRows
 
     public static bool IsTime(Selection selection) => selection.By is [var first, ..] && Periods.Has(first.Key);
 
-    public static IReadOnlyList<AnalysisCell> Total(Selection now, Selection? before) => Beside(now, Whole(now), before is null ? null : Whole(before));
+    public static IReadOnlyList<AnalysisCell> Total(Selection now, Selection? before) => Beside(now, [], Whole(now), before is null ? null : Whole(before));
 
     /// <param name="expected">Members that have a row although nothing was counted under them.</param>
     public static Outcome<List<AnalysisRow>> Of(Selection now, Selection? before, IEnumerable<Member> expected)
@@ -27,7 +27,10 @@ internal static class AnalysisRows
             return why;
         var was = earlier?.Groups ?? [];
         if (IsTime(now))
-            return table.Groups.Select((group, at) => new AnalysisRow(group.Members, Beside(now, group.Cells, Counterpart(group, at)))).ToList();
+            return table
+                .Groups.Select((group, at) => new AnalysisRow(group.Members, Beside(now, group.Members, group.Cells, Counterpart(group, at))))
+                .Select(Marked)
+                .ToList();
 
         var (has, had) = (table.Groups.ToDictionary(group => KeyOf(group.Members)), was.ToDictionary(group => KeyOf(group.Members)));
         return table
@@ -35,7 +38,10 @@ internal static class AnalysisRows
             .Select(group => group.Members)
             .Concat(expected.Select(IReadOnlyList<Member> (member) => [member]))
             .DistinctBy(KeyOf)
-            .Select(members => new AnalysisRow(members, Beside(now, CellsOf(now, has, members), before is null ? null : CellsOf(before, had, members))))
+            .Select(members => new AnalysisRow(
+                members,
+                Beside(now, members, CellsOf(now, has, members), before is null ? null : CellsOf(before, had, members))
+            ))
             .OrderByDescending(row => row.Cells[0].Now.Value)
             .ToList();
 
@@ -44,7 +50,7 @@ internal static class AnalysisRows
         {
             if (was.ElementAtOrDefault(at) is not { } then)
                 return null;
-            var (own, other) = (now.DaysOf(group.Members).Days, before!.DaysOf(then.Members).Days);
+            var (own, other) = (Length(now.DaysOf(group.Members)), Length(before!.DaysOf(then.Members)));
             return Math.Abs(own - other) * 10 <= Math.Max(own, other) ? then.Cells : null;
         }
     }
@@ -71,6 +77,21 @@ internal static class AnalysisRows
     private static IReadOnlyList<CountedCell> CellsOf(Selection selection, Dictionary<(string, string), CountedGroup> groups, IReadOnlyList<Member> members) =>
         groups.GetValueOrDefault(KeyOf(members))?.Cells ?? selection.Cells(new(members, []));
 
-    private static List<AnalysisCell> Beside(Selection selection, IReadOnlyList<CountedCell> now, IReadOnlyList<CountedCell>? before) =>
-        [.. selection.Measures.Select((measure, at) => AnalysisCell.Of(measure, now[at], before?[at]))];
+    private static int Length((DateOnly From, DateOnly To) days) => days.To.DayNumber - days.From.DayNumber + 1;
+
+    // Chart, table and exports all show a period by its name.
+    private static AnalysisRow Marked(AnalysisRow row) =>
+        row.Cells[0] is { Partial: true, Now.Value: not null }
+            ? row with
+            {
+                Members = [row.Members[0] with { Name = $"{row.Members[0].Name}（不全）" }, .. row.Members.Skip(1)],
+            }
+            : row;
+
+    private static List<AnalysisCell> Beside(
+        Selection selection,
+        IReadOnlyList<Member> members,
+        IReadOnlyList<CountedCell> now,
+        IReadOnlyList<CountedCell>? before
+    ) => [.. selection.Measures.Select((measure, at) => AnalysisCell.Of(measure, now[at], before?[at], !selection.IsCovered(measure, members)))];
 }

@@ -22,7 +22,9 @@ internal static class AnalysisWords
     public static IEnumerable<string> OfGroups(Selection selection, List<AnalysisRow> rows, decimal? total, string? against)
     {
         var (measure, dimension) = (selection.Measures[0], selection.By[0]);
-        var levels = rows.Where(row => row.Cells[0].Now.Value is not null).GroupBy(row => row.Cells[0].Now.Value!.Value).OrderBy(same => same.Key).ToList();
+        // Counties share the days that are missing, and months do not.
+        var ranked = rows.Where(row => row.Cells[0].Now.Value is not null && !(row.Cells[0].Partial && AnalysisRows.IsTime(selection)));
+        var levels = ranked.GroupBy(row => row.Cells[0].Now.Value!.Value).OrderBy(same => same.Key).ToList();
         if (levels.Count > 1)
         {
             var (low, high) = (levels[0], levels[^1]);
@@ -49,11 +51,12 @@ internal static class AnalysisWords
     private static string Basis(Measure measure, CountedCell cell) =>
         measure.How is Aggregate.Count or Aggregate.Sum || cell.Rows >= FewRows ? "" : $"（仅据{cell.Rows}条记录）";
 
-    private static decimal? Step(AnalysisCell cell) => cell.Now.Value - cell.Before?.Value;
+    private static decimal? Step(AnalysisCell cell) => cell.Partial ? null : cell.Now.Value - cell.Before?.Value;
 
     private static string Moved(Measure measure, AnalysisCell cell, string against) =>
         Step(cell) switch
         {
+            null when cell.Partial => $"，数据不全，不与{against}比较",
             null => $"，{against}没有数据可比",
             0 => $"，与{against}持平",
             { } step when measure.Unit == "%" => $"，比{against}{(step > 0 ? "上升" : "下降")}{Number(Math.Abs(step))}个百分点",

@@ -50,8 +50,8 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
     {
         var (total, against) = (AnalysisRows.Total(now, before), before is null ? null : question.Compare.InChinese());
         var (sum, notes, words) = (total[0].Now.Value, new List<string>(), AnalysisWords.OfTotals(now, total, against).ToList());
-        if ((now.FirstRecord ?? before?.FirstRecord) is { } first)
-            notes.Add($"{BeijingTime.InChinese(first)}以前没有{now.Model.Title}的记录，按没有数据处理。");
+        if ((now.Note("这段时间") ?? before?.Note(against!)) is { } begun)
+            notes.Add(begun);
         List<AnalysisRow> down = [],
             across = [];
         if (now.By.Count > 0)

@@ -4,13 +4,19 @@ namespace Qingjian.Insight.Counting;
 
 /// <summary>Answers questions to the datasets that the caller may read. Within one request, the same area and days of a dataset are read again
 /// only for fields that were not read yet.</summary>
-internal sealed class Counter(IEnumerable<IDataset> datasets, SharedDimensions shared, IServiceScopeFactory scopes, CallerContext caller, InsightDb db)
+internal sealed class Counter(
+    IEnumerable<IDataset> datasets,
+    SharedDimensions shared,
+    IServiceScopeFactory scopes,
+    CallerContext caller,
+    IKnownDays known,
+    InsightDb db
+)
 {
     private const int SideBySide = 3;
 
     private readonly List<Reading> read = [];
     private readonly Dictionary<Query, RowFields> expected = [];
-    private DateOnly? opened;
 
     /// <param name="ByEnterprise">There are nearly as many enterprises as rows, so questions by them have a query of their own.</param>
     private sealed record Query(string Dataset, ListQuery Slice, bool ByEnterprise);
@@ -83,26 +89,17 @@ internal sealed class Counter(IEnumerable<IDataset> datasets, SharedDimensions s
             db.Now
         )
         {
-            FirstRecord = await FirstRecord(model, question.From, rows.Count > 0, stop),
+            Known = model.DayWord is null ? null : await known.Of(model.Imported, question.Slice(), slice => DaysOf(model, slice, stop), stop),
         };
     }
 
-    // Since the installation was opened, no row means that nothing happened. Before that, the records go back to the month of the first imported row.
-    private async Task<DateOnly?> FirstRecord(DatasetModel model, DateOnly? from, bool hasRows, CancellationToken stop)
+    private async Task<IEnumerable<DateOnly>> DaysOf(DatasetModel model, ListQuery slice, CancellationToken stop)
     {
-        if (model.DayWord is null || from is not { Year: > 1 } asked)
-            return null;
-        var since = opened ??= await db.FirstDay(stop) ?? db.Today;
-        // Such rows sum up a stretch of time, and do not say where in it the records begin.
-        if (model.Grain != Grain.Day)
-            return hasRows || since <= asked ? null : since;
-        // A look at the month before usually spares reading all earlier years.
-        if (since <= asked || (await Days(asked.AddMonths(-1), asked)).Count > 0)
-            return null;
-        var first = (await Days(null, since.AddDays(-1))).Min(row => row.Day) is { } imported ? imported.AddDays(1 - imported.Day) : since;
-        return first > asked ? first : null;
-
-        Task<IReadOnlyList<CountedRow>> Days(DateOnly? start, DateOnly end) => Rows(new(model.Key, new(From: start, To: end), false), Periods.Day, stop);
+        // Rows that speak of all days are made of today's registers, whatever days are asked.
+        if (model.Grain == Grain.Whole || model.PartlyImported)
+            return [];
+        var days = (await Rows(new(model.Key, slice, false), Periods.Day, stop)).Select(row => row.Day).OfType<DateOnly>();
+        return model.Grain == Grain.Day ? days : days.SelectMany(day => new[] { day.AddDays(1 - day.Day), day.AddDays(1 - day.Day).AddMonths(1).AddDays(-1) });
     }
 
     private (Query Query, RowFields Fields) Plan(DatasetModel model, CountQuestion question)

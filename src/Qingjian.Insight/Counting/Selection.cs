@@ -14,10 +14,10 @@ internal sealed record Selection(
 {
     public const int MostGroups = 10_000;
 
-    /// <summary>The day on which the records begin, where that is after the first day that is asked. Counts and sums before it are unknown.</summary>
-    public DateOnly? FirstRecord { get; init; }
+    /// <summary>Null where the days that are asked do not reach back before the installation.</summary>
+    public KnownDays? Known { get; init; }
 
-    /// <summary>Other days are compared with these, so a count or sum is unknown also where the records begin after the first tenth of its days.</summary>
+    /// <summary>Other days are compared with these, so a value is unknown also where they are only partly on record.</summary>
     public bool IsBaseline { get; init; }
 
     /// <summary>Rows that have the same members.</summary>
@@ -57,33 +57,48 @@ internal sealed record Selection(
     public IReadOnlyList<CountedCell> Cells(Part part)
     {
         var asked = part.Members.Zip(By).Aggregate(Question, (so, each) => so.Narrowed(each.Second.Key, each.First.Key));
-        var known = IsKnown(part.Members);
         return
         [
             .. from measure in Measures
             let cell = CountedCell.Of(measure, part.Rows, asked.PathTo(Model.Key, measure.Key))
-            select known || measure.How is not (Aggregate.Count or Aggregate.Sum) ? cell : cell with { Value = null },
+            let known = IsBaseline
+                ? IsCovered(measure, part.Members)
+                : (KnownDaysOf(measure, part.Members) is not 0 || (cell.Rows > 0 && Model.Grain != Grain.Whole))
+            select known ? cell : cell with { Value = null },
         ];
     }
 
-    /// <summary>Whether the records reach back far enough for a count of some members, or with none for that of all rows.</summary>
-    public bool IsKnown(IReadOnlyList<Member> members)
-    {
-        if (FirstRecord is not { DayNumber: var first })
-            return true;
-        var (from, days) = DaysOf(members);
-        return first <= from + (IsBaseline ? days / 10 : days - 1);
-    }
+    /// <summary>Whether enough is on record of the days of some members, or with none of all days, to compare them with others.</summary>
+    public bool IsCovered(Measure measure, IReadOnlyList<Member> members) =>
+        KnownOf(measure) is not { } known || DaysOf(members) is var (from, to) && known.Covers(from, to);
 
-    /// <summary>The number of the first day that counts for some members, and how many days do. The question has to name its first day.</summary>
-    public (int From, int Days) DaysOf(IReadOnlyList<Member> members)
+    /// <summary>How many of these days are on record; null where all are.</summary>
+    public int? KnownDaysOf(Measure measure, IReadOnlyList<Member> members) =>
+        KnownOf(measure) is { } known && DaysOf(members) is var (from, to) ? known.Among(from, to) : null;
+
+    /// <summary>Says which days are on record; null where all are.</summary>
+    public string? Brief(Measure measure) =>
+        KnownOf(measure) is { } known && DaysOf([]) is var (from, to)
+            ? Model.PartlyImported
+                ? "只有启用以来的数据是全的"
+                : known.Brief(from, to)
+            : null;
+
+    /// <summary>The same as a note on the first measure.</summary>
+    /// <param name="called">What it calls the days.</param>
+    public string? Note(string called) => Brief(Measures[0]) is { } brief ? Known!.Note(Model.PartlyImported ? brief : called + brief) : null;
+
+    /// <summary>The first and the last day that count for some members. The question has to name its first day.</summary>
+    public (DateOnly From, DateOnly To) DaysOf(IReadOnlyList<Member> members)
     {
-        var (from, to) = (Question.From!.Value.DayNumber, (Question.To ?? BeijingTime.DayOf(AsOf)).DayNumber);
+        var (from, to) = (Question.From!.Value, Question.To ?? BeijingTime.DayOf(AsOf));
         foreach (var (member, dimension) in members.Zip(By))
             if (Periods.Has(dimension.Key) && Periods.DaysOf(dimension.Key, member) is { } days)
-                (from, to) = (Math.Max(from, days.From.DayNumber), Math.Min(to, days.To.DayNumber));
-        return (from, to - from + 1);
+                (from, to) = (days.From > from ? days.From : from, days.To < to ? days.To : to);
+        return (from, to);
     }
+
+    private KnownDays? KnownOf(Measure measure) => Known is not null && measure.NotImported ? Known with { Earlier = [] } : Known;
 
     // A month in which nothing happened is a month of the chart; one that has not begun is not.
     private IEnumerable<Part> Gaps(Dimension period, List<Part> found)

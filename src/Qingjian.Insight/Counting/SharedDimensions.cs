@@ -5,7 +5,10 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The dimensions that follow from what all counted rows have: area, enterprise, industry, park, officer and time.</summary>
 internal sealed class SharedDimensions(IDivisions divisions, ISources sources, IParks parks)
 {
-    private static readonly Member Unregistered = new("", "未建档的对象");
+    // A member is known by its key, so all that have none are one member.
+    private static readonly Member Unregistered = new("", "未建档的对象"),
+        NoIndustry = new("", "行业不详"),
+        NoPark = new("", "不在园区内或者未建档");
     private static readonly RowFields Division = RowFields.Named(nameof(CountedRow.Division)),
         Officers = RowFields.Named(nameof(CountedRow.Officers)),
         Enterprise = RowFields.Named(nameof(CountedRow.EnterpriseId));
@@ -31,8 +34,8 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
             // 大类 of GB/T 4754: a city has too few enterprises of any one class to compare them.
             all.Add(OfIndustry("industry", "行业", code => code[..Math.Min(code.Length, 2)]));
             all.Add(OfIndustry("industry-class", "行业小类", code => code));
-            all.Add(OfEnterprise("park", "园区", Park));
-            all.Add(OfEnterprise("enterprise", "企业", one => new(one.Id, one.Name)));
+            all.Add(OfEnterprise("park", "园区", Park, NoPark));
+            all.Add(OfEnterprise("enterprise", "企业", one => new(one.Id, one.Name), Unregistered));
         }
         return model.DayWord is null ? all : [.. all, .. Periods.DownTo(model.Grain)];
     }
@@ -60,17 +63,16 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
         }
     }
 
-    private Dimension OfEnterprise(string key, string title, Func<SourceEnterprise, Member> of) =>
-        new(key, title, row => [enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } one ? of(one) : Unregistered], false, Enterprise);
+    private Dimension OfEnterprise(string key, string title, Func<SourceEnterprise, Member> of, Member none) =>
+        new(key, title, row => [enterprises.GetValueOrDefault(row.EnterpriseId ?? "") is { } one ? of(one) : none], false, Enterprise);
 
     private Dimension OfIndustry(string key, string title, Func<string, string> cut) =>
-        new(key, title, row => [industries.GetValueOrDefault(row.EnterpriseId ?? "") is { } code ? Industry(cut(code)) : Unregistered], false, Enterprise);
+        new(key, title, row => [industries.GetValueOrDefault(row.EnterpriseId ?? "") is { } code ? Industry(cut(code)) : NoIndustry], false, Enterprise);
 
-    private Member Industry(string code) => code.Length > 0 ? new(code, divisions.IndustryName(code)) : Member.None;
+    private Member Industry(string code) => code.Length > 0 ? new(code, divisions.IndustryName(code)) : NoIndustry;
 
     // Where borders overlap, the first by name.
-    private Member Park(SourceEnterprise one) =>
-        drawn?.FirstOrDefault(park => park.Holds(one)) is { } found ? new(found.Id, found.Name) : new("", "不在园区内");
+    private Member Park(SourceEnterprise one) => drawn?.FirstOrDefault(park => park.Holds(one)) is { } found ? new(found.Id, found.Name) : NoPark;
 
     private Member Area(string code, string above) =>
         new(code, (divisions.Find(code)?.Name ?? code) + (code.EndsWith(above, StringComparison.Ordinal) ? "本级" : ""));

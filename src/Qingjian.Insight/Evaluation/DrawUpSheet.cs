@@ -5,7 +5,7 @@ using Qingjian.Platform.Law;
 namespace Qingjian.Insight.Evaluation;
 
 /// <summary>Counts an evaluation. What the caller may not read is left out.</summary>
-internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisions divisions, IWorkplaces workplaces, Counter counter, TimeProvider clock)
+internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisions divisions, IWorkplaces workplaces, Counter counter, InsightDb db)
 {
     public async Task<Outcome<EvaluationSheet>> Of(Extent extent, CancellationToken stop)
     {
@@ -36,13 +36,13 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
         foreach (var (group, key, better) in listed)
         {
             var (now, then) = (await reckoner.Of(key, extent, null, null, stop), await reckoner.Of(key, before, null, null, stop, baseline: true));
-            gauges.Add(new(group, now.Head, better, now.Total, then.Total, Gauge.WorkingOf(now.Head, now.Total)));
+            gauges.Add(new(group, now.Head, better, now.Total, then.Total, Gauge.WorkingOf(now.Head, now.Total), now.Known, !now.IsCovered));
         }
         return new EvaluationSheet(
             extent.AreaName(divisions),
             extent,
             before,
-            clock.GetUtcNow(),
+            db.Now,
             gauges,
             breakdowns,
             compared ? reference.Body.Name : "",
@@ -51,7 +51,10 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
                 await Sources("市级", "level:city", source => source.CityCases),
                 await Sources("区县级", "level:county", source => source.CountyCases),
             ],
-            rules
+            rules,
+            gauges.Exists(gauge => gauge.Known is not null)
+                ? $"{FirstDays.InWords(await db.FirstDay(stop) ?? db.Today)}，此前只有导入和补登的记录。没有数据的时间不算作0，缺得多的指标不与上期比较。"
+                : null
         );
 
         async Task<SourceLevel> Sources(string level, string? where, Func<ReferenceSource, int> cases)

@@ -8,6 +8,7 @@ namespace Qingjian.Insight.Evaluation;
 /// <param name="AsOf">When it was counted.</param>
 /// <param name="Reference">Whose case sources stand beside one's own; empty where the area has no reference.</param>
 /// <param name="Rules">The law files that it was counted by.</param>
+/// <param name="Incomplete">The note on a period that is not wholly on record.</param>
 internal sealed record EvaluationSheet(
     string Area,
     Extent Extent,
@@ -17,14 +18,29 @@ internal sealed record EvaluationSheet(
     IReadOnlyList<Breakdown> Breakdowns,
     string Reference,
     IReadOnlyList<SourceLevel> Sources,
-    IReadOnlyList<RuleUsed> Rules
+    IReadOnlyList<RuleUsed> Rules,
+    string? Incomplete = null
 );
 
 /// <summary>One measure of the whole area.</summary>
 /// <param name="Better">1 where more is better, -1 where less is, else 0.</param>
 /// <param name="Working">The formula with its numbers.</param>
-internal sealed record Gauge(string Group, MeasureHead Head, int Better, CountedCell Now, CountedCell Before, string Working)
+/// <param name="Known">Says which days of the period are on record; null where all are.</param>
+/// <param name="Partial">Too few are to compare it with the period before.</param>
+internal sealed record Gauge(
+    string Group,
+    MeasureHead Head,
+    int Better,
+    CountedCell Now,
+    CountedCell Before,
+    string Working,
+    string? Known = null,
+    bool Partial = false
+)
 {
+    /// <summary>Some words on it, and after them on which days it rests.</summary>
+    public string WithDays(string words) => Known is null || Now.Value is null ? words : $"{words}（{Known}{(Partial ? "，不与上期比较" : "")}）";
+
     public static string Number(decimal? value) => value?.ToString("0.##", CultureInfo.InvariantCulture) ?? "无数据";
 
     public static string WorkingOf(MeasureHead head, CountedCell cell) =>

@@ -7,7 +7,14 @@ namespace Qingjian.Insight.Evaluation;
 /// <param name="Head">Its key names dataset and measure.</param>
 /// <param name="Members">Those that have rows; of periods, all.</param>
 /// <param name="Of">Answers for a member without rows too.</param>
-internal sealed record Reckoned(MeasureHead Head, CountedCell Total, IReadOnlyList<Member> Members, Func<Member, CountedCell> Of);
+internal sealed record Reckoned(MeasureHead Head, CountedCell Total, IReadOnlyList<Member> Members, Func<Member, CountedCell> Of)
+{
+    /// <summary>Says which days are on record; null where all are.</summary>
+    public string? Known { get; init; }
+
+    /// <summary>Enough of them are to compare it with an earlier period.</summary>
+    public bool IsCovered { get; init; }
+}
 
 /// <summary>Works out measures that are named <c>dataset.measure</c>, and the one that spans two datasets: cases per head.</summary>
 internal sealed class Reckoner(Counter counter)
@@ -53,7 +60,11 @@ internal sealed class Reckoner(Counter counter)
             selection.Cells(new([], [.. selection.Rows]))[0],
             [.. Periods.Has(by ?? "") ? Periods.Between(selection.By[0], extent.From, extent.To) : parts.Values.Select(part => part.Members[0])],
             member => selection.Cells(parts.GetValueOrDefault(member.Key) ?? new([member], []))[0]
-        );
+        )
+        {
+            Known = selection.Brief(selection.Measures[0]),
+            IsCovered = selection.IsCovered(selection.Measures[0], []),
+        };
     }
 
     /// <summary>The rows of a dataset that has been read.</summary>
@@ -69,10 +80,14 @@ internal sealed class Reckoner(Counter counter)
             Each(cases.Total, heads.Total),
             [.. cases.Members.UnionBy(heads.Members, member => member.Key)],
             member => Each(cases.Of(member), heads.Of(member))
-        );
+        )
+        {
+            Known = cases.Known ?? (heads.Known is { } said ? $"在岗人数{said}" : null),
+            IsCovered = cases.IsCovered && heads.IsCovered,
+        };
 
         static CountedCell Each(CountedCell done, CountedCell people) =>
-            people.Part > 0 && done.Value is not null
+            people is { Part: > 0, Value: not null } && done.Value is not null
                 ? done with
                 {
                     Value = Math.Round(done.Part / people.Part, 2, MidpointRounding.AwayFromZero),

@@ -21,7 +21,8 @@ internal static class SheetLines
     public static Task<FileStreamHttpResult> Export(EvaluationSheet sheet, string title, string id, SheetRequest request, CancellationToken stop) =>
         request.Answer(
             title,
-            $"{sheet.Area}{(sheet.Extent.Segment is { Length: > 0 } label ? $"（{label}）" : "")}，{Days(sheet.Extent)}，上期为{Days(sheet.Before)}，统计于{PaperWords.Of(sheet.AsOf)}",
+            $"{sheet.Area}{(sheet.Extent.Segment is { Length: > 0 } label ? $"（{label}）" : "")}，{Days(sheet.Extent)}，上期为{Days(sheet.Before)}，统计于{PaperWords.Of(sheet.AsOf)}"
+                + (sheet.Incomplete is { } said ? $"。{said}" : ""),
             Columns,
             Of(sheet),
             new Act("evaluation.export", "evaluation", id, $"导出{title}"),
@@ -38,7 +39,7 @@ internal static class SheetLines
                 gauge.Now.Value,
                 gauge.Head.Unit,
                 gauge.Before.Value,
-                $"{gauge.Head.Definition}：{gauge.Working}"
+                gauge.WithDays($"{gauge.Head.Definition}：{gauge.Working}")
             ),
             .. from level in sheet.Sources
             from share in level.Shares

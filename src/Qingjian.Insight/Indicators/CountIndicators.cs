@@ -57,17 +57,29 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
             return reading;
         if (indicator.Span is IndicatorSpan.Standing && last != today)
             return reading with { Definition = "这项指标按今天的现状统计，没有以往年度的数值" };
-        if (!(await counter.Table(dataset, question, stop)).Try(out var table, out var why))
+        if (!(await counter.Select(dataset, question, stop)).Try(out var rows, out var why) || !rows.Table().Try(out var table, out why))
             return reading with { Definition = why.Message };
 
         var (cell, measure) = (table.Total[0], table.Measures[0]);
         reading = reading with { Definition = measure.Definition, Cell = cell, Counties = table.Groups };
         if (cell.Value is null)
             return reading;
+        var known = rows.Brief(rows.Measures[0]);
+        reading = reading with { Days = known is null ? days : $"{days}（{known}）" };
         // 99.996 % is shown as 100, and is not 100.
         var met = measure.How is Aggregate.Rate or Aggregate.Ratio ? 100 * cell.Part >= indicator.Target * cell.Whole : cell.Value >= indicator.Target;
-        reading = reading with { Standing = met ? IndicatorStanding.Met : IndicatorStanding.Short };
-        return last == today ? await Foreseen(reading, indicator, plan, question with { By = null }, stop) : reading;
+        // The days without records may hold what a count lacks.
+        var open = known is not null && measure.How is Aggregate.Count or Aggregate.Sum;
+        reading = reading with
+        {
+            Standing =
+                met ? IndicatorStanding.Met
+                : open ? IndicatorStanding.Incomplete
+                : IndicatorStanding.Short,
+        };
+        return last == today
+            ? await Foreseen(reading, indicator, plan, question with { By = null }, known is null ? null : rows.KnownDaysOf(rows.Measures[0], []), stop)
+            : reading;
     }
 
     private async Task<IndicatorReading> Foreseen(
@@ -75,6 +87,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
         Indicator indicator,
         IndicatorPlan plan,
         CountQuestion question,
+        int? knownDays,
         CancellationToken stop
     )
     {
@@ -93,11 +106,12 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
             return indicator.Span is IndicatorSpan.Quarter ? reading : reading with { Forecast = value, ForecastBy = "按保持目前的水平估计" };
 
         var first = question.From!.Value;
-        decimal By(DateOnly end) => Math.Floor(value * (end.DayNumber - first.DayNumber) / (today.DayNumber - first.DayNumber + 1));
+        var run = Math.Max(1, knownDays ?? (today.DayNumber - first.DayNumber + 1));
+        decimal By(DateOnly end) => Math.Floor(value * (run + end.DayNumber - today.DayNumber - 1) / run);
         return reading with
         {
             Forecast = By(new(today.Year + 1, 1, 1)),
-            ForecastBy = "按规划期开始以来的日均进度估计",
+            ForecastBy = knownDays is null ? "按规划期开始以来的日均进度估计" : "按有数据的时间的日均进度估计，不含没有数据的时间",
             Standing = !met && By(first.AddYears(plan.PlanYears)) >= indicator.Target ? IndicatorStanding.OnCourse : reading.Standing,
         };
     }

@@ -20,6 +20,10 @@ internal enum IndicatorStanding
 
     [Says("无数据", Tone.Paused)]
     Unknown,
+
+    /// <summary>A count that is short of its target, and whose days are not all on record.</summary>
+    [Says("数据不全", Tone.Paused)]
+    Incomplete,
 }
 
 /// <summary>One indicator as it stands.</summary>

@@ -1,4 +1,5 @@
 using Qingjian.Matters.Contract;
+using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Insight.Models;
 
@@ -18,7 +19,7 @@ internal static class ShowBudget
     /// <param name="Coming">A version that is enacted and begins later.</param>
     /// <param name="OwnModels">The bureau changed weights or thresholds of models, with which the choices were not measured.</param>
     /// <param name="Outlets">Monitored in the caller's area.</param>
-    /// <param name="Months">The running one first.</param>
+    /// <param name="Months">The running one first, without empty ones before the installation.</param>
     internal sealed record Answer(
         Setting Present,
         Setting? Coming,
@@ -35,6 +36,8 @@ internal static class ShowBudget
         var raised = (await clues.Of(new(From: running.AddMonths(1 - MonthsShown)), stop))
             .Where(clue => clue.ToldAt is not null)
             .ToLookup(clue => FirstOf(BeijingTime.DayOf(clue.RegisteredAt)));
+        var opened = FirstOf(await db.FirstDay(stop) ?? db.Today);
+        var months = Enumerable.Range(0, MonthsShown).Select(back => running.AddMonths(-back)).Where(first => first >= opened || raised.Contains(first));
         return TypedResults.Ok(
             new Answer(
                 SettingOf(book.PatternsOn(db.Today) ?? newest),
@@ -42,7 +45,7 @@ internal static class ShowBudget
                 newest.Scoring?.Budgets ?? [],
                 newest.Shipped?.Patterns.Values.Any(check => Differs(check, newest.Find(check.Code))) ?? false,
                 outlets,
-                [.. Enumerable.Range(0, MonthsShown).Select(back => running.AddMonths(-back)).Select(first => MonthOf(first, [.. raised[first]], outlets))]
+                [.. months.Select(first => MonthOf(first, [.. raised[first]], outlets))]
             )
         );
     }

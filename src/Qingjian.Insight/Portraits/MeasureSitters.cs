@@ -8,12 +8,16 @@ namespace Qingjian.Insight.Portraits;
 internal sealed class TraitValues(Trait trait, Selection selection)
 {
     private readonly Dictionary<string, Selection.Part> parts = selection.Parts().ToDictionary(part => part.Members[0].Key);
+    private readonly bool unknown = selection.KnownDaysOf(selection.Measures[0], []) is 0;
 
     public Trait Trait => trait;
     public Measure Measure => selection.Measures[0];
 
-    /// <summary>Nobody has a row, or the records begin in the middle of these days. Later days cannot be compared with them.</summary>
-    public bool IsEmpty => selection.Rows.Count == 0 || !(selection with { IsBaseline = true }).IsKnown([]);
+    /// <summary>Says which days are on record, where they are too few to compare them with others.</summary>
+    public string? Known => selection.IsCovered(Measure, []) ? null : selection.Brief(Measure);
+
+    /// <summary>Nobody has a row, or too little is on record. Later days cannot be compared with these.</summary>
+    public bool IsEmpty => selection.Rows.Count == 0 || Known is not null;
 
     /// <summary>The number as it is counted, with the address of its rows.</summary>
     public CountedCell Cell(Sitter sitter) => selection.Cells(parts.GetValueOrDefault(sitter.Key) ?? new([new(sitter.Key, sitter.Name)], []))[0];
@@ -21,7 +25,7 @@ internal sealed class TraitValues(Trait trait, Selection selection)
     /// <summary>The number as it is compared; null where nothing is known.</summary>
     public decimal? Of(Sitter sitter)
     {
-        var counted = CountedCell.Of(Measure, parts.GetValueOrDefault(sitter.Key)?.Rows ?? [], "").Value;
+        var counted = unknown ? null : CountedCell.Of(Measure, parts.GetValueOrDefault(sitter.Key)?.Rows ?? [], "").Value;
         var among = trait.Per switch
         {
             Per.Member => sitter.Members,

@@ -14,6 +14,7 @@ internal static class ReadPortrait
     /// <param name="Value">As it is compared; null where nothing is known.</param>
     /// <param name="Cell">As it is counted.</param>
     /// <param name="Spread">The values of its peers, thinned where they are many.</param>
+    /// <param name="Known">Says which days are on record, where they are too few to compare it with the period before.</param>
     internal sealed record Side(
         string Title,
         MeasureHead Measure,
@@ -23,7 +24,8 @@ internal static class ReadPortrait
         decimal? Before,
         CountedCell CellBefore,
         PeerRank? Rank,
-        IReadOnlyList<decimal> Spread
+        IReadOnlyList<decimal> Spread,
+        string? Known
     );
 
     /// <param name="Likeness">100 less the mean distance of their percentiles.</param>
@@ -94,7 +96,8 @@ internal static class ReadPortrait
                         was is null || past[at].IsEmpty ? null : past[at].Of(was),
                         past[at].Cell(sitter),
                         field.Ranks(sitter)[at],
-                        field.Spread(at, MostDots)
+                        field.Spread(at, MostDots),
+                        trait.Known
                     )
             )
             .ToList();
@@ -122,7 +125,7 @@ internal static class ReadPortrait
                 field.Sitters.Count,
                 sides,
                 [.. words.Outstanding(sitter).Select(at => words.Standing(sitter, at))],
-                [.. sides.Select((side, at) => words.Change(sitter, at, side.Before, side.CellBefore)).OfType<PortraitSentence>()],
+                [.. sides.Select((side, at) => side.Known is null ? words.Change(sitter, at, side.Before, side.CellBefore) : null).OfType<PortraitSentence>()],
                 [.. nearest],
                 makeups
             )

@@ -1,4 +1,5 @@
 using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Insight.Yearly;
@@ -51,9 +52,10 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
                 if (column.Dataset is { } dataset)
                 {
                     var where = string.Join(';', new[] { column.Where, report.WithRevoked ? null : column.Standing }.OfType<string>());
-                    if (!(await counter.Table(dataset, Asked(report, column.Measure) with { Where = where }, stop)).Try(out var counted, out var why))
+                    var question = Asked(report, column.Measure) with { Where = where };
+                    if (!(await counter.Select(dataset, question, stop)).Try(out var rows, out var why) || !rows.Table().Try(out var counted, out why))
                         return why;
-                    var (cell, partial) = (counted.Total[0], report.KnownFrom is { } first && !await HasRowsBefore(dataset, first));
+                    var (cell, partial) = (counted.Total[0], report.KnownFrom is { } opened && !IsImported(rows, column, opened));
                     figure = figure with { Counted = cell.Value, Path = cell.Path, Definition = counted.Measures[0].Definition, Partial = partial };
                 }
                 figures.Add(figure);
@@ -61,10 +63,13 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
             tables.Add(new(table.Title, table.Note, figures));
         }
         return tables;
-
-        async Task<bool> HasRowsBefore(string dataset, DateOnly day) =>
-            (await counter.Select(dataset, Asked(report, null) with { By = "day" }, stop)).Try(out var all, out _) && all.Rows.Any(row => row.Day < day);
     }
+
+    // A bureau's table of decisions need not hold those that were made on the spot.
+    private static bool IsImported(Selection rows, YearlyLaw.Column column, DateOnly opened) =>
+        rows.DaysOf([]) is var (from, to)
+        && rows.Known?.Covers(from, to < opened ? to : opened.AddDays(-1)) != false
+        && (column.Key != "summary" || rows.Rows.Any(row => row.Day < opened));
 
     /// <summary>Counts a report anew, and drafts its words.</summary>
     public async Task<Refusal?> Into(YearlyReport report, CancellationToken stop)
@@ -93,10 +98,8 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         string?[] lines =
         [
             staff is [> 0, { } rate] ? $"本机关现有在岗执法人员{Plain(staff[0])}人，持证上岗率{Plain(rate)}%。" : null,
-            report.ValueOf("penalties") is { } penalties
-                ? $"{report.Year}年，本机关作出行政处罚{Plain(penalties)}宗，其中普通程序{Of("ordinary")}宗、简易程序{Of("summary")}宗，"
-                    + $"罚没金额{report.Printed(amount) ?? Plain(null)}{(report.InYuan ? "元" : "万元")}。经法制审核{Of("reviewed")}件，移送涉嫌犯罪案件{Of("crimes")}件。"
-                : null,
+            $"{report.Year}年，本机关作出行政处罚{Of("penalties")}宗，其中普通程序{Of("ordinary")}宗、简易程序{Of("summary")}宗，"
+                + $"罚没金额{report.Printed(amount) ?? Plain(null)}{(report.InYuan ? "元" : "万元")}。经法制审核{Of("reviewed")}件，移送涉嫌犯罪案件{Of("crimes")}件。",
             $"实施查封{Of("sealing")}宗、扣押{Of("impounding")}宗，申请法院强制执行{Of("court")}宗。",
             $"开展行政检查{Of("checks")}次（不含检查后作出行政处罚的）。",
             report.ValueOf("applied") is { } applied && report.ValueOf("granted") is { } granted

@@ -1,4 +1,4 @@
-using Qingjian.Insight.Counting;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Insight.Yearly;

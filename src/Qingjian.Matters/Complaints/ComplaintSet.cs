@@ -17,6 +17,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
     private static readonly DatasetModel Described = new("complaints", "信访举报", "接到日期", Duty.ReadClues)
     {
         OfEnterprises = true,
+        Imported = "Complaint",
         Dimensions =
         [
             Dimension.One<Row>("channel", "渠道", row => Member.Word<Channel>(row.Channel)),

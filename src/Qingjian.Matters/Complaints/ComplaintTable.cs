@@ -1,3 +1,5 @@
+using Qingjian.Platform.Datasets;
+
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>信访举报月报: the complaints that came in a period and what has become of them by now, by county, kind and channel.</summary>
@@ -21,10 +23,13 @@ internal static class ComplaintTable
     );
 
     /// <param name="From">Its first day.</param>
-    internal sealed record Month(DateOnly From, int Received, int Overdue);
+    /// <param name="Unknown">None of its days is on record, so its noughts say nothing.</param>
+    internal sealed record Month(DateOnly From, int Received, int Overdue, bool Unknown);
 
     /// <param name="Trend">The twelve months up to the end of the period.</param>
-    internal sealed record Table(DateOnly From, DateOnly To, IReadOnlyList<Line> Lines, IReadOnlyList<Month> Trend);
+    /// <param name="Unknown">None of its days is on record, so its noughts say nothing.</param>
+    /// <param name="Incomplete">Says which of its days are on record; null where all are.</param>
+    internal sealed record Table(DateOnly From, DateOnly To, IReadOnlyList<Line> Lines, IReadOnlyList<Month> Trend, bool Unknown, string? Incomplete);
 
     private sealed record Cell(ComplaintFigure? Figure, string County, Nuisance Kind, Channel Channel, int Count);
 
@@ -56,7 +61,7 @@ internal static class ComplaintTable
         complaints.MapGet("/monthly/export", Export).Requires(Duty.ReadCases).WithSummary("导出信访举报月报");
     }
 
-    private static async Task<Ok<Table>> Show([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken stop)
+    private static async Task<Ok<Table>> Show([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, IKnownDays days, CancellationToken stop)
     {
         query = Period(query, db.Today);
         var first = FirstOf(query.To!.Value).AddMonths(1 - Months);
@@ -65,8 +70,13 @@ internal static class ComplaintTable
         var late = (await year.Having(ComplaintFigure.Overdue, db).Select(one => one.ReceivedAt).ToListAsync(stop)).ToLookup(at =>
             FirstOf(BeijingTime.DayOf(at))
         );
-        var trend = Enumerable.Range(0, Months).Select(first.AddMonths).Select(month => new Month(month, came[month].Count(), late[month].Count()));
-        return TypedResults.Ok(new Table(query.From!.Value, query.To.Value, await Lines(query, db, divisions, stop), [.. trend]));
+        var (from, to) = (query.From!.Value, query.To.Value);
+        var known = await Known(query with { From = from < first ? from : first, To = first.AddMonths(Months).AddDays(-1) }, db, days, stop);
+        var trend = Enumerable
+            .Range(0, Months)
+            .Select(first.AddMonths)
+            .Select(month => new Month(month, came[month].Count(), late[month].Count(), known?.Among(month, month.AddMonths(1).AddDays(-1)) is 0));
+        return TypedResults.Ok(new Table(from, to, await Lines(query, db, divisions, stop), [.. trend], known?.Among(from, to) is 0, Note(known, from, to)));
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -74,13 +84,21 @@ internal static class ComplaintTable
         [AsParameters] SheetRequest sheet,
         MattersDb db,
         IDivisions divisions,
+        IKnownDays days,
         CancellationToken stop
     )
     {
         query = Period(query, db.Today);
         var act = new Act("complaint.export", "complaint", "monthly", string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}"));
-        return await sheet.Answer("信访举报月报", query, Columns, await Lines(query, db, divisions, stop), act, stop);
+        var (from, to, known) = (query.From!.Value, query.To!.Value, await Known(query, db, days, stop));
+        var scope = Note(known, from, to) is { } said ? $"{query.Scope}。{said}" : query.Scope;
+        return await sheet.Answer("信访举报月报", scope, Columns, known?.Among(from, to) is 0 ? [] : await Lines(query, db, divisions, stop), act, stop);
     }
+
+    private static string? Note(KnownDays? known, DateOnly from, DateOnly to) => known?.Brief(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
+
+    private static Task<KnownDays?> Known(ListQuery query, MattersDb db, IKnownDays days, CancellationToken stop) =>
+        days.Of("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(stop)).Select(BeijingTime.DayOf), stop);
 
     // Unasked it is the present month.
     private static ListQuery Period(ListQuery query, DateOnly today)

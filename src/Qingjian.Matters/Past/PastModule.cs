@@ -1,3 +1,4 @@
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Guide;
 using Qingjian.Registry.Contract.Imports;
 
@@ -14,6 +15,7 @@ internal static class PastModule
             .AddScoped<PastReader>()
             .AddScoped<PastNumbers>()
             .AddScoped<IEarlierNumbers, PastNumbers>()
+            .AddScoped<IKnownDays, FindKnownDays>()
             .AddScoped<IOpeningSource, PastOpening>()
             .AddPastImport<ImportPastInspections>()
             .AddPastImport<ImportPastComplaints>()

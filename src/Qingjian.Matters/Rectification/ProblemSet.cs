@@ -11,6 +11,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
     private static readonly DatasetModel Described = new("problems", "问题整改", "列入日期", Duty.ReadClues)
     {
         OfEnterprises = true,
+        Imported = "Problem",
         Dimensions =
         [
             Dimension.One<Row>("source", "来源", row => Member.Word<ProblemSource>(row.Source)),

@@ -29,9 +29,9 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         var today = db.Today;
         var last = slice.To < today ? slice.To.Value : today;
         var first = slice.From ?? last;
-        // Before its first certificate the register knows of nobody, which does not mean that nobody was on post.
-        if (await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, stop) is { } known && known > first)
-            first = known;
+        // The register lacks those who left before it was opened, and before its first certificate it knows of nobody.
+        var oldest = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, stop);
+        first = new[] { first, await db.FirstDay(stop) ?? today, oldest ?? first }.Max();
         var units = await workplaces.OfPeople(stop);
         var people = db.People.AsNoTracking().In(slice.Division).Where(person => person.LeftOn == null || person.LeftOn >= first);
         var held = (await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(stop)).ToLookup(c => c.PersonId);

@@ -66,6 +66,11 @@ it('hides what is switched off from menu and search, and locks what the post may
   expect(findFunctions(all(), '系统设置')[0]?.one.may).toBe(false)
 })
 
+it('leaves the overview and the command screen out of the menu of a bureau without loggers', () => {
+  const menu = (noLoggers: boolean) => functionsOf(routes, { role: 'bureauLeader', may: () => true, off: [], noLoggers }).filter(one => one.inMenu)
+  expect(menu(false).filter(one => !menu(true).some(other => other.key === one.key)).map(one => one.path)).toEqual(['/overview', '/screen'])
+})
+
 it('finds the function that the page of one thing belongs to', () => {
   expect(['/tasks/7', '/tasks/week', '/taskss'].map(path => functionAt(all(), path)?.title)).toEqual(['检查任务', '人员与排班', undefined])
 })

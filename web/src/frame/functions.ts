@@ -28,11 +28,20 @@ export interface OfficeFunction {
   inMenu: boolean
 }
 
-interface Reader { role?: Schemas['Role'] | null, may: (duty: string | undefined) => boolean, off: readonly string[], smallOffice?: boolean }
+interface Reader {
+  role?: Schemas['Role'] | null
+  may: (duty: string | undefined) => boolean
+  off: readonly string[]
+  smallOffice?: boolean
+  noLoggers?: boolean
+}
+
+// These mostly show what loggers send.
+const ofLoggers = ['今日总览', '驾驶舱']
 
 export function functionsOf(routes: readonly { path: string, meta?: RouteMeta }[], reader: Reader): OfficeFunction[] {
   const metas = new Map(routes.map(route => [route.path, route.meta]))
-  const menu = [...menuOf(reader.role), ...reader.smallOffice ? ['管理员兼任'] : []]
+  const menu = [...menuOf(reader.role), ...reader.smallOffice ? ['管理员兼任'] : []].filter(title => !(reader.noLoggers && ofLoggers.includes(title)))
   return groups.flatMap(group => catalogue[group].flatMap(({ title, paths, also, part }) => {
     const pages = paths.flatMap(path => {
       const meta = metas.get(path)
@@ -50,7 +59,9 @@ export function functionsOf(routes: readonly { path: string, meta?: RouteMeta }[
 export function useFunctions() {
   const [router, session, choices] = [useRouter(), useSession(), useMenuChoices()]
   const routes = () => router.getRoutes().filter(route => route.path !== '/assistant-calls' || choices.assistantLog)
-  return computed(() => functionsOf(routes(), { role: session.post?.role, may: session.may, off: choices.off, smallOffice: choices.smallOffice }))
+  return computed(() => functionsOf(routes(), {
+    role: session.post?.role, may: session.may, off: choices.off, smallOffice: choices.smallOffice, noLoggers: choices.noLoggers,
+  }))
 }
 
 /** A function that fits what was typed. `path` is that of the page whose title fits, and `as` the name that fitted. */

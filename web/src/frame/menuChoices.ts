@@ -15,6 +15,7 @@ export const useMenuChoices = defineStore('menuChoices', () => {
   /** The bureau has said that it has none, and has no outlet yet. */
   const noLoggers = computed(() => kept.value?.noLoggers ?? false)
   const smallOffice = computed(() => kept.value?.smallOffice ?? false)
+  const firstDay = computed(() => kept.value?.firstDay)
   const assistant = computed(() => kept.value?.assistant ?? false)
   const assistantLog = computed(() => kept.value?.assistantLog ?? false)
   /** The roles that hold a duty. */
@@ -29,5 +30,5 @@ export const useMenuChoices = defineStore('menuChoices', () => {
   }
   const toggle = (key: string) => keep(favourites.value.includes(key) ? favourites.value.filter(one => one !== key) : [...favourites.value, key])
 
-  return { favourites, off, whole, noLoggers, smallOffice, assistant, assistantLog, rolesOf, load, keep, toggle }
+  return { favourites, off, whole, noLoggers, smallOffice, firstDay, assistant, assistantLog, rolesOf, load, keep, toggle }
 })

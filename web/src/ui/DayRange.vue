@@ -1,24 +1,37 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { words } from '@/api/words'
+import { useMenuChoices } from '@/frame/menuChoices'
 import { daysOfPeriod, type Period } from './periods'
 import { cellOfDay } from './words'
 
-/** A stretch of Beijing days, both ends included, as `yyyy-MM-dd`. */
+/** A stretch of Beijing days, both ends included, as `yyyy-MM-dd`. Where it begins before the installation did, it says so. */
 defineProps<{
   /** The days are planned, so the periods that have passed are not offered. */
   planned?: boolean
 }>()
 const from = defineModel<string | undefined>('from')
 const to = defineModel<string | undefined>('to')
+/** Which of the offered periods these days are; `days` once others are entered. */
+const period = defineModel<string | undefined>('period')
+let clicked: Period | undefined
+const choices = useMenuChoices()
+const early = computed(() => from.value && choices.firstDay && from.value < choices.firstDay)
 
 const range = computed({
   get: () => (from.value && to.value ? [from.value, to.value] as [string, string] : undefined),
-  set: days => { [from.value, to.value] = days ?? [undefined, undefined] },
+  set: days => {
+    [from.value, to.value] = days ?? [undefined, undefined]
+    period.value = clicked && days?.[0] === daysOfPeriod(clicked).from && days[1] === daysOfPeriod(clicked).to ? clicked : 'days'
+  },
 })
 
-const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days') as Period[]).map(period => ({
-  text: words.AnalysisPeriod[period].word, value: () => Object.values(daysOfPeriod(period)).map(cellOfDay),
+const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days') as Period[]).map(one => ({
+  text: words.AnalysisPeriod[one].word,
+  value() {
+    clicked = one
+    return Object.values(daysOfPeriod(one)).map(cellOfDay)
+  },
 }))
 </script>
 
@@ -26,10 +39,12 @@ const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days')
   <span class="day-range">
     <el-date-picker v-model="range" type="daterange" value-format="YYYY-MM-DD" start-placeholder="开始日期" end-placeholder="结束日期" range-separator="至" unlink-panels
       :shortcuts="planned ? undefined : periods" aria-label="日期范围" />
+    <small v-if="early && !planned">本系统 {{ choices.firstDay }} 启用，<br>更早的记录不一定齐全</small>
   </span>
 </template>
 
 <style scoped>
-.day-range { display: inline-flex; width: 250px; }
-.day-range :deep(.el-date-editor) { width: 100%; }
+.day-range { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 0 var(--gap-2); }
+.day-range :deep(.el-date-editor) { flex: none; box-sizing: border-box; width: 250px; }
+small { color: var(--ink-2); font-size: 12px; line-height: 1.25; white-space: nowrap; }
 </style>

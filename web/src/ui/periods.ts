@@ -1,7 +1,10 @@
-import type { words } from '@/api/words'
+import { words } from '@/api/words'
 import { dateText, DAY, monthDays, monthStart, today, toMillis, weekdayOf } from './words'
 
 export type Period = Exclude<keyof typeof words.AnalysisPeriod, 'days'>
+
+/** The period that an address names, if it is one. */
+export const periodNamed = (text: string | undefined) => (Object.keys(words.AnalysisPeriod) as (Period | 'days')[]).find(key => key === text)
 
 const later = (day: string, days: number) => dateText(toMillis(day) + days * DAY)
 

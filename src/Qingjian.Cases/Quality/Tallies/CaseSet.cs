@@ -8,6 +8,8 @@ internal sealed class CaseSet(CountedCases cases) : IStoredDataset
     private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Duty.ReadCases)
     {
         OfEnterprises = true,
+        // A table of decisions lacks the cases that were dropped, or decided after its last day.
+        PartlyImported = true,
         OfOfficers = true,
         Dimensions = CountedCase.Dimensions,
         Measures =

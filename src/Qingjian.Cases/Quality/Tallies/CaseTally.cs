@@ -120,7 +120,8 @@ internal sealed class CaseTally : IScoped
         Weigh(suggested.Count == 0 || suggested.Contains(null) ? null : suggested.Sum(each => each!.Value).Yuan, file.Decision?.Penalty.Fine?.Yuan);
 
         var (reported, reviewed) = (DayOf(file.Report?.At), DayOf(file.Review?.At));
-        FilingDays = Days(file.FoundOn, FiledOn);
+        // An import fills a missing day of discovery with that of the filing.
+        FilingDays = file.ImportedOn is not null && file.FoundOn == FiledOn ? null : Days(file.FoundOn, FiledOn);
         InvestigationDays = Days(FiledOn, reported);
         ReviewDays = Days(reported, reviewed);
         NoticeDays = Days(reviewed, file.Notice?.ReceivedOn);

@@ -10,6 +10,7 @@ internal sealed class DecisionSet(CountedCases cases) : IStoredDataset
     private static readonly DatasetModel Described = new("decisions", "处罚决定", "决定日期", Duty.ReadCases)
     {
         OfEnterprises = true,
+        Imported = "Decision",
         OfOfficers = true,
         Dimensions =
         [

@@ -29,6 +29,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
     private static readonly DatasetModel Described = new("case-kinds", "各类案件", "决定、实施或者移送日期", Duty.ReadCases)
     {
         OfEnterprises = true,
+        Imported = "Decision",
         OfOfficers = true,
         Dimensions = [Dimension.One<Row>("kind", "案件类型", row => row.Kind), HandledRow.Unit],
         Measures =
@@ -37,7 +38,10 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
             Of(Usual, "作出决定的普通程序案件，按日连续处罚除外；决定被撤销的不计"),
             Of(Spot, "按简易程序作出的处罚，被撤销的不计"),
             .. Beside.Select(kind => Of(kind, $"配套措施统计中的{kind.Name}")),
-            Measure.Over<Row>(Aggregate.Sum, "spot-fines", "当场罚款", "元", "现行有效的当场处罚所处罚款之和", row => row.SpotFine),
+            Measure.Over<Row>(Aggregate.Sum, "spot-fines", "当场罚款", "元", "现行有效的当场处罚所处罚款之和", row => row.SpotFine) with
+            {
+                NotImported = true,
+            },
         ],
     };
 
@@ -52,7 +56,11 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         return rows;
     }
 
-    private static Measure Of(Member kind, string definition) => Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind);
+    private static Measure Of(Member kind, string definition) =>
+        Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind) with
+        {
+            NotImported = kind != Usual,
+        };
 
     private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
         (

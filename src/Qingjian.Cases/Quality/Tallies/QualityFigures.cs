@@ -1,3 +1,4 @@
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Overview;
 
 namespace Qingjian.Cases.Quality.Tallies;
@@ -60,6 +61,8 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
             .GroupBy(t => new { t.Division, t.FiledLate })
             .Select(same => new { same.Key, Cases = same.Count() })
             .ToListAsync(stop);
+        // Imported cases do not say whether they were filed in time.
+        var earlier = asked.To < (await db.FirstDay(stop) ?? db.Today);
         return asked.ByCounty(
             counts,
             count => count.Key.Division,
@@ -70,19 +73,20 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                     own.Where(each => each.Key.FiledLate == false).Sum(each => each.Cases),
                     own.Where(each => each.Key.FiledLate == true).Sum(each => each.Cases)
                 );
+                var unknown = earlier && inTime + late == 0;
                 return new FilingRow(
                     name,
                     inTime + late == 0 ? null : Percent(inTime, inTime + late),
                     new(
                         "按期立案",
-                        inTime,
+                        unknown ? null : inTime,
                         "件",
                         "这段时间立案、没有超过立案审查期限（含批准的延长）的案件",
                         area.PathTo(List, ("filed", "true"), ("late", "false"))
                     ),
                     new(
                         "逾期立案",
-                        late,
+                        unknown ? null : late,
                         "件",
                         "这段时间立案、超过了立案审查期限（含批准的延长）的案件",
                         area.PathTo(List, ("filed", "true"), ("late", "true"))

@@ -1,3 +1,5 @@
+using Qingjian.Platform.Datasets;
+
 namespace Qingjian.Cases.Quality.Tallies;
 
 /// <summary>The figures of quality for the page, and the same as one table.</summary>
@@ -27,11 +29,12 @@ internal static class ReadFigures
         [AsParameters] AreaAndDays asked,
         [AsParameters] SheetRequest sheet,
         QualityFigures figures,
+        MattersDb db,
         CancellationToken stop
     ) =>
         await sheet.Answer(
             "案件质量统计",
-            asked.Query(),
+            asked.Query().Scope + await db.EarlyNote(asked.From, stop),
             Columns,
             Lines(await figures.Of(asked, stop)),
             new Act("case.export", "case", "list", "导出案件质量统计"),

@@ -1,3 +1,5 @@
+using Qingjian.Insight.Analysis;
+
 namespace Qingjian.Insight.Evaluation.Concluding;
 
 /// <summary>Counts an area and period once more and keeps the figures, with their digest in the evidence log.</summary>
@@ -8,7 +10,8 @@ internal static class ConcludeEvaluation
         [Asks("评估结论", Most = 4000, Hint = "总体情况和薄弱环节")] string Conclusion,
         DateOnly? From = null,
         DateOnly? To = null,
-        string? Division = null
+        string? Division = null,
+        AnalysisPeriod? Period = null
     );
 
     internal sealed record Concluded(string Id);
@@ -25,7 +28,11 @@ internal static class ConcludeEvaluation
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!new AskedExtent(request.Division, request.From, request.To).Settle(db, divisions).Try(out var extent, out var why))
+        if (
+            !new AskedExtent(request.Division, request.From, request.To, null, request.Period is { } period ? new(period) : null)
+                .Settle(db, divisions)
+                .Try(out var extent, out var why)
+        )
             return why.ToProblem();
         await using var reader = scopes.AsReaderOf(extent.Division);
         if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().Of(extent, stop)).Try(out var sheet, out why))

@@ -31,7 +31,7 @@ internal static class EvaluationPaper
             .. evaluation.Conclusion.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(line => new Paragraph(line)),
             new Paragraph(
                 $"评估范围为{sheet.Area}，期间为{SheetLines.Days(sheet.Extent)}，上期为{SheetLines.Days(sheet.Before)}。数据统计于{PaperWords.Of(sheet.AsOf)}，"
-                    + $"依据{string.Join('、', sheet.Rules.Select(rule => $"{rule.Title}（{BeijingTime.InChinese(rule.From)}版）"))}。",
+                    + $"依据{string.Join('、', sheet.Rules.Select(rule => $"{rule.Title}（{BeijingTime.InChinese(rule.From)}版）"))}。{sheet.Incomplete}",
                 ParagraphKind.Note
             ),
         ];
@@ -42,7 +42,13 @@ internal static class EvaluationPaper
             [
                 ["指标", "口径", "本期", "上期"],
                 .. sheet.Gauges.Select(each =>
-                    new[] { $"{each.Head.Title}（{each.Head.Unit}）", each.Head.Definition, Gauge.Number(each.Now.Value), Gauge.Number(each.Before.Value) }
+                    new[]
+                    {
+                        $"{each.Head.Title}（{each.Head.Unit}）",
+                        each.WithDays(each.Head.Definition),
+                        Gauge.Number(each.Now.Value),
+                        Gauge.Number(each.Before.Value),
+                    }
                 ),
             ],
             2
@@ -52,7 +58,7 @@ internal static class EvaluationPaper
     {
         var all = sheet.Sources[0];
         if (all.Cases.Rows == 0)
-            return [new Paragraph("这段时间没有立案。")];
+            return [new Paragraph(all.Cases.Value is null ? "这段时间没有立案的数据。" : "有记录的时间内没有立案。")];
         ChartSeries[] shares =
         [
             new(sheet.Area, [.. all.Shares.Select(share => share.Percent ?? 0)], Green),

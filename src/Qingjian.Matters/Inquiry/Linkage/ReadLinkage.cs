@@ -1,4 +1,5 @@
 using Qingjian.Matters.Inquiry.Tasks;
+using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Matters.Inquiry.Linkage;
 
@@ -129,6 +130,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     private static async Task<FileContentHttpResult> Paper(
         [AsParameters] ListQuery query,
         ReadLinkage read,
+        MattersDb db,
         IOfficers officers,
         CallerContext caller,
         TimeProvider clock,
@@ -140,7 +142,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         IReadOnlyList<Block> blocks =
         [
             new Form([
-                new([new("时间", $"{PaperWords.Of(sum.From)}至{PaperWords.Of(sum.Until)}")]),
+                new([new("时间", $"{PaperWords.Of(sum.From)}至{PaperWords.Of(sum.Until)}{await db.EarlyNote(sum.From, stop)}")]),
                 new([new("任务", $"发起{sum.Tasks}件，办结{sum.Ended}件，到现场{sum.Visited}次，查实{sum.Found}件，返工{sum.Reworked}件。")]),
                 new([
                     new(
@@ -159,7 +161,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
                 ]),
                 new([new("各区县", string.Join("\n", sum.Counties.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
                 new([new("各要素", string.Join("\n", sum.Elements.Select(each => $"{each.Name}：{each.Tasks}件，办结{each.Ended}件，查实{each.Found}件")))]),
-                new([new("普法", $"检查中普法{sum.Outreach}人次。")]),
+                new([new("普法", sum.Outreach == 0 ? "没有检查中普法的记录。" : $"检查中普法{sum.Outreach}人次。")]),
             ]),
         ];
         return TypedResults.File(

@@ -14,6 +14,7 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
     private static readonly DatasetModel Described = new("checks", "行政检查", "反馈日期", Duty.ReadClues)
     {
         OfEnterprises = true,
+        Imported = "Inspection",
         OfOfficers = true,
         Dimensions =
         [
@@ -26,7 +27,10 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
             Measure.Rate<Row>("off-site-rate", "非现场检查率", $"非现场检查 ÷ 行政检查{Own}", row => !row.OnSite),
             Measure.Rate<Row>("joint-rate", "联合检查率", $"登记了联合检查部门的现场检查 ÷ 现场检查（历史导入的不计）{Own}", row => row.Joint),
             Measure.Rate<Row>("code-rate", "检查码登记率", "登记了政府检查码的现场检查 ÷ 现场检查（历史导入的不计）", row => row.Coded),
-            Measure.Count<Row>("without-code", "没有检查码的现场检查", "次", "没有登记政府检查码的现场检查，历史导入的不计", row => row.Coded == false),
+            Measure.Count<Row>("without-code", "没有检查码的现场检查", "次", "没有登记政府检查码的现场检查，历史导入的不计", row => row.Coded == false) with
+            {
+                NotImported = true,
+            },
             Measure.Count<Row>(
                 "reported",
                 "计入年报的检查",

@@ -45,6 +45,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
     private static readonly DatasetModel Described = new("inspections", "现场检查", "反馈日期", Duty.ReadClues)
     {
         OfEnterprises = true,
+        Imported = "Inspection",
         OfOfficers = true,
         Dimensions =
         [

@@ -1,6 +1,7 @@
 using System.Linq.Expressions;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Overview;
 using Qingjian.Registry.Contract;
 
@@ -112,7 +113,7 @@ internal static class OrderStatistics
         var table = await Read(query, by ?? default, db, book, divisions, stop);
         return await sheet.Answer(
             "电子督办统计",
-            query,
+            query.Scope + await db.EarlyNote(query.From, stop),
             Columns,
             table.Rows.Append(table.Sum),
             new Act("order.statistics.export", "order", "statistics", "导出督办统计"),

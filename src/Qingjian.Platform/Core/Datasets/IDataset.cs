@@ -52,6 +52,12 @@ public sealed record DatasetModel(string Key, string Title, string? DayWord, Dut
 
     /// <summary>The shortest stretch of time that its rows can be grouped by.</summary>
     public Grain Grain { get; init; }
+
+    /// <summary>The kind of the imported tables of the past that hold its rows; null where there are none.</summary>
+    public string? Imported { get; init; }
+
+    /// <summary>Imports bring only some of its rows, so these do not show that their days are on record.</summary>
+    public bool PartlyImported { get; init; }
 }
 
 /// <summary>How finely the rows of a dataset with days lie in time.</summary>

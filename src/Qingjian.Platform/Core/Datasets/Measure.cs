@@ -40,6 +40,9 @@ public sealed record Measure(string Key, string Title, string Unit, string Defin
     /// <summary>What the value of a row is a part of; one, but in a ratio.</summary>
     public Func<CountedRow, decimal> Whole { get; init; } = _ => 1;
 
+    /// <summary>Imported tables do not hold what it counts, so it is known only since the installation was opened.</summary>
+    public bool NotImported { get; init; }
+
     /// <summary>Counts the rows that meet a condition.</summary>
     public static Measure Count<TRow>(string key, string title, string unit, string definition, Expression<Func<TRow, bool>> counts)
         where TRow : CountedRow

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Assistant;
+using Qingjian.Platform.Datasets;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Settings;
 using Qingjian.Platform.SettingsPage;
@@ -24,6 +25,7 @@ internal sealed class Favourites
 /// <param name="AssistantLog">Its log is offered: while it is on, and afterwards to the auditor.</param>
 /// <param name="NoLoggers">The bureau has none, so their parts are among those that are off.</param>
 /// <param name="SmallOffice">Its administrators may hold further posts.</param>
+/// <param name="FirstDay">The day on which the installation came into use.</param>
 internal sealed record MenuChoices(
     IReadOnlyList<string> Favourites,
     IReadOnlyList<Part> Off,
@@ -32,7 +34,8 @@ internal sealed record MenuChoices(
     bool Assistant,
     bool AssistantLog,
     bool NoLoggers,
-    bool SmallOffice
+    bool SmallOffice,
+    DateOnly FirstDay
 );
 
 internal sealed record DutiesOfRole(Role Role, IReadOnlyList<Duty> Duties);
@@ -90,7 +93,8 @@ internal static class MenuModule
                 assistant.Value.IsOn(),
                 assistant.Value.IsOn() || (db.Caller.May(Duty.ReadAudit) && await db.Set<ModelCall>().AnyAsync(stop)),
                 noLoggers,
-                administers && await office.IsSmall(stop)
+                administers && await office.IsSmall(stop),
+                await db.FirstDay(stop) ?? db.Today
             )
         );
     }

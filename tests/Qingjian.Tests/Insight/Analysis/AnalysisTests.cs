@@ -41,7 +41,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
 
         var year = await city.GetAsync(asked).Done();
         Said(year, "words").ShouldBe("举报件数2件，去年同期没有数据可比。");
-        Said(year, "notes").ShouldBe("2024年3月1日以前没有信访举报的记录，按没有数据处理。");
+        Said(year, "notes").ShouldBe("本系统2024年3月1日启用，去年同期只有2024年3月1日以来的数据。没有数据的时间不算作0。");
         Before(await city.GetAsync($"{asked}&by=month").Done()).Take(4).ShouldBe([null, null, 1, 0]);
         Before(await city.GetAsync($"{asked}&by=county").Done()).ShouldAllBe(value => value == null);
         var sheet = await city.GetAsync("/api/evaluation?from=2025-01-01&to=2025-12-31").Done();

@@ -108,10 +108,11 @@ public abstract class CountingTests(ReleasedHost host)
                     ["certified_on_post_rate"] = (3, 4, "short"),
                     ["auto_cover_rate"] = (0, 3, "short"),
                     ["auto_valid_rate"] = (24 + 22, 24 + 24, "met"),
-                    ["energy_sampler_count"] = (2, 2, "short"),
+                    // The years of the plan that are not on record may hold what the counts lack.
+                    ["energy_sampler_count"] = (2, 2, "incomplete"),
                     ["mobile_cover_rate"] = (1, 3, "short"),
-                    ["mobile_record_count"] = (2, 2, "short"),
-                    ["training_person_times"] = (1, 1, "short"),
+                    ["mobile_record_count"] = (2, 2, "incomplete"),
+                    ["training_person_times"] = (1, 1, "incomplete"),
                     ["township_cover_rate"] = (1, host.Services.GetRequiredService<IDivisions>().Below("610402").Count, "short"),
                     ["eight_industries_rate"] = (0, 2, "short"),
                     ["city_check_rate"] = (1, 3, "met"),
@@ -127,7 +128,7 @@ public abstract class CountingTests(ReleasedHost host)
         Number(all["certified_on_post_rate"], "forecast").ShouldBe(50);
 
         var before = await Indicators(leader, "?year=2025");
-        Reading(before["training_person_times"]).ShouldBe((1, 1, "short"));
+        Reading(before["training_person_times"]).ShouldBe((1, 1, "incomplete"));
         Reading(before["auto_valid_rate"]).ShouldBe((0, 24, "short"));
         Reading(before["certified_on_post_rate"]).ShouldBe((null, null, "unknown"));
         (await leader.GetAsync("/api/indicators?year=2027").Refused()).Problem.Text("code").ShouldBe("indicator-year");

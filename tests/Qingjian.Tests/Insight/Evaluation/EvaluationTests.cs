@@ -74,8 +74,8 @@ public abstract partial class EvaluationTests(HostFixture host)
         sheet.Gauges.Select(gauge => gauge.Head.Key).Except(["mobile-records.count"]).ShouldBe(raw.Keys, ignoreOrder: true);
         (sheet.Before.From, sheet.Before.To).ShouldBe((new(2026, 6, 1), new(2026, 8, 31)));
         var before = sheet.Gauges.ToDictionary(gauge => gauge.Head.Key, gauge => gauge.Before.Value);
-        // The records begin in the middle of those months: a rate can be compared, and a count cannot.
-        (before["cases.count"], before["inspections.find-rate"], before["decisions.median-days"]).ShouldBe((null, 0, null));
+        // The records begin in the middle of those months: neither a count nor a rate of them can be compared.
+        (before["cases.count"], before["inspections.find-rate"], before["decisions.median-days"]).ShouldBe((null, null, null));
         sheet.Gauges.Single(gauge => gauge.Head.Key == "cases.count").Before.Rows.ShouldBe(8);
         sheet.Gauges.Single(gauge => gauge.Head.Key == "inspections.find-rate").Working.ShouldBe("3 ÷ 8 × 100");
         await Opens(leader, sheet.Gauges.Select(gauge => gauge.Now));
@@ -88,7 +88,7 @@ public abstract partial class EvaluationTests(HostFixture host)
         (Number(whole, "median"), Number(whole, "p90")).ShouldBe((raw["decisions.median-days"], raw["decisions.p90-days"]));
         Number(quality.GetProperty("filing")[0], "percent").ShouldBe(raw["cases.in-time-rate"], 0.05m);
         Number((await leader.GetAsync($"/api/file-reviews/results?{WorkedQuarter.Days}").Done())[0], "mean").ShouldBe(raw["file-scores.mean"]);
-        (await leader.GetStringAsync($"/api/evaluation/export?{WorkedQuarter.Days}&format=csv")).ShouldContain("检查,现场检查发现率,37.5,%,0,");
+        (await leader.GetStringAsync($"/api/evaluation/export?{WorkedQuarter.Days}&format=csv")).ShouldContain("检查,现场检查发现率,37.5,%,,");
 
         using var county = await host.As(Role.EnforcementOfficer, WorkedQuarter.Quiet);
         var own = await Read<EvaluationSheet>(county, $"{Living}&division=611000");
@@ -106,8 +106,8 @@ public abstract partial class EvaluationTests(HostFixture host)
         Lines(sheet, "kinds", 0).ShouldBe(["一般案件 11", "查封扣押 1", "当场处罚 1"]);
         Lines(sheet, "triggers", 0, 1).ShouldBe(["双随机抽查 50 2", "日常检查 33.33 6"]);
         Lines(sheet, "counties", 0, 2, 4).ShouldBe(["商州区 11 1 16"]);
-        // The bureau has two officers all 91 days, one for 81 and one for 30.
-        Lines(sheet, "units", 0, 1, 2, 4).ShouldBe(["商州分局 10 2 5 2", "市局 1 3.22 0.31 6"]);
+        // The installation is in use for 83 of the 91 days. The bureau has two officers for all of them, one for 73 and one for 22.
+        Lines(sheet, "units", 0, 1, 2, 4).ShouldBe(["商州分局 10 2 5 2", "市局 1 3.14 0.32 6"]);
         Lines(sheet, "officers", 0, 3, 4, 8).ShouldBe(["秦雪峰 6 100 1 0", "顾长河 6 0 1 0", "窦文博 2 100 10 1", "何静 2 无数据 10 1"], ignoreOrder: true);
         sheet
             .Breakdowns.SelectMany(table => table.Lines)
@@ -173,7 +173,7 @@ public abstract partial class EvaluationTests(HostFixture host)
         var items = (await Read<List<ReadImprovements.Row>>(leader, $"{evaluation}/improvements"))
             .OrderBy(each => each.GaugeTitle, StringComparer.Ordinal)
             .ToList();
-        items.Select(each => (each.Division, each.Evaluated.Cell.Value)).ShouldBe([("611000", 2.11m), ("611002", 37.5m)]);
+        items.Select(each => (each.Division, each.Evaluated.Cell.Value)).ShouldBe([("611000", 2.14m), ("611002", 37.5m)]);
         await leader.Take($"/api/improvements/{items[0].Id}", "cancel", new { reason = "并入另一项" }).Done();
 
         var item = $"/api/improvements/{items[1].Id}";

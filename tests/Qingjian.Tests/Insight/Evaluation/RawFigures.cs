@@ -34,10 +34,11 @@ internal static class RawFigures
         var publications = await all.GetRequiredService<InsightDb>().Publications.ToListAsync();
         var payments = cases.SelectMany(one => one.Execution?.Payments ?? []).ToList();
         var people = await registry.People.ToDictionaryAsync(one => one.Id);
+        var opened = BeijingTime.DayOf((await db.Steps.ToListAsync()).Min(step => step.At));
         var heads =
             (await registry.Certificates.ToListAsync()).Sum(held =>
-                (people[held.PersonId].LeftOn ?? held.SuspendedFrom?.AddDays(-1) ?? Last).DayNumber - First.DayNumber + 1
-            ) / 91m;
+                (people[held.PersonId].LeftOn ?? held.SuspendedFrom?.AddDays(-1) ?? Last).DayNumber - opened.DayNumber + 1
+            ) / (Last.DayNumber - opened.DayNumber + 1m);
         var exact = new Dictionary<string, decimal>
         {
             ["cases.count"] = filed.Count,

@@ -260,6 +260,12 @@ public abstract class FeedbackTests(HostFixture host)
         await host.Firms("610502", "2221", ["纸厂"], east: 109.9);
         await host.Firms("610502", "3011", ["已关"], east: 109.5);
         await host.Close("已关");
+        // By the hits of another industry both months are on record, whenever the installation was opened.
+        foreach (var day in Enumerable.Range(0, 21).Select(at => new DateOnly(2026, 10, 1).AddDays(3 * at)))
+        {
+            host.Clock.SetBeijing(2026, day.Month, day.Day, 2);
+            await host.Hit("纸厂", "P03", weighed: false);
+        }
         host.Clock.SetBeijing(2026, 10, 10, 2);
         await host.Hit("甲", "P03", weighed: false);
         host.Clock.SetBeijing(2026, 11, 10, 2);

@@ -66,7 +66,10 @@ public abstract class YearlyTests(HostFixture host)
         (await Make(legal, 2027).Code()).ShouldBe("yearly-early");
         var early = $"/api/yearly-reports/{(await Make(county, 2026).Done()).Id()}";
         (await county.Take(early, "submit").Code()).ShouldBe("yearly-early");
-        (await Figures(county, early))["penalties"].ShouldBeNull("nothing of this county was imported from before the installation began");
+        (await Figures(county, early))["penalties"].ShouldBe("1", "the city's table has a row of this county, and speaks for the whole year");
+        (await Figures(county, early))["summary"].ShouldBeNull("the table need not hold penalties on the spot");
+        using var other = await host.As(Role.LegalReviewer, "611022");
+        (await Figures(other, $"/api/yearly-reports/{(await Make(other, 2026).Done()).Id()}"))["penalties"].ShouldBeNull("nothing of this county was imported");
         host.Clock.SetBeijing(2027, 1, 4, 10);
         (await legal.Box("todo")).ShouldContain("yearly-report-2026");
         var at = $"/api/yearly-reports/{(await Make(legal, 2026).Done()).Id()}";
@@ -76,9 +79,13 @@ public abstract class YearlyTests(HostFixture host)
         // 390,000 + 20,000 + 10,000.50 + 3,000 yuan. The installation began in September, and only decisions were imported from before.
         (await Told("warning fine gains other penalties amount ordinary impounding checks applied coercion")).ShouldBe("1 2 1 0 4 42.30005 4 - - - -");
         await EachFigureOpensItsRows(legal, at);
-        await lead.TakeIn(await Lists.AsPage(lead, "past-inspections", "企业名称,区县,检查日期,检查类别,检查结果\n戊厂,商州区,2026-03-02,日常检查,未发现问题"));
-        await legal.Take(at, "recount", new { withRevoked = true, inYuan = true }).Done();
-        (await Figures(legal, at))["checks"].ShouldNotBeNull("a check from before the installation began was imported");
+        foreach (var days in new string[][] { ["2026-03-02"], ["2026-01-05", "2026-05-06", "2026-09-01"] })
+        {
+            var rows = days.Select(day => $"戊厂,商州区,{day},日常检查,未发现问题").Prepend("企业名称,区县,检查日期,检查类别,检查结果");
+            await lead.TakeIn(await Lists.AsPage(lead, "past-inspections", string.Join('\n', rows)));
+            await legal.Take(at, "recount", new { withRevoked = true, inYuan = true }).Done();
+            ((await Figures(legal, at))["checks"] is null).ShouldBe(days.Length == 1, "one check does not speak for the months before the installation");
+        }
         (await Told("fine penalties amount")).ShouldBe("3 5 813000.5");
         await EachFigureOpensItsRows(legal, at);
 
@@ -96,7 +103,7 @@ public abstract class YearlyTests(HostFixture host)
             (await legal.Take(at, "fill", new { figures = new Dictionary<string, decimal> { [key] = value } }).Code()).ShouldBe("yearly-figure");
         await legal.Take(at, "fill", new { figures, typedNote = "两宗取自原办案系统" }).Done();
         // Of the two visits, that whose penalty was revoked counts.
-        (await Told("fine penalties applied sealing impounding coercion checks")).ShouldBe("5 7 12 0 1 1 2");
+        (await Told("fine penalties applied sealing impounding coercion checks")).ShouldBe("5 7 12 0 1 1 5");
         (await legal.Take(at, "submit").Code()).ShouldBe("yearly-sum");
         figures["ordinary"] = 2;
         await legal.Take(at, "fill", new { figures, typedNote = "两宗取自原办案系统" }).Done();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
@@ -10,9 +10,9 @@ import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
 import { act } from '@/ui/say'
+import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { today } from '@/ui/words'
 import BarRows from './BarRows.vue'
 import { newRound } from './round'
 import ScoreChart from './ScoreChart.vue'
@@ -20,9 +20,8 @@ import ScoreChart from './ScoreChart.vue'
 /** 案件质量: how the cases of an area and some days were handled. */
 const router = useRouter()
 const divisions = useDivisions()
-const from = ref<string | undefined>(usualDays().from)
-const to = ref<string | undefined>(today())
-const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value }))
+const chosen = useAddress(usualDays())
+const asked = computed(() => ({ ...divisions.scope, ...chosen }))
 const load = useLoad(() => get('/api/case-quality', asked.value))
 watch(asked, () => void load.reload())
 useLive('case-tallies', () => void load.reload())
@@ -35,7 +34,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
   <div class="quality">
     <header>
       <PageTitle />
-      <DayRange v-model:from="from" v-model:to="to" />
+      <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
       <el-button @click="act(() => download('/api/case-quality/export', asked), '已导出')">导出</el-button>
       <AskButton path="/api/review-rounds" word="发起评查" duty="scoreFiles" v-bind="newRound"
         @done="answer => router.push(`/review-rounds/${(answer as Schemas['SealRoundSealed']).id}`)" />
@@ -43,8 +42,10 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
     <LoadState :load="load">
       <template #default="{ data }">
         <p class="card outcome">
-          这段时间逾期立案 <b :class="{ bad: data.filing[0]?.late.value }">{{ data.filing[0]?.late.value ?? 0 }}</b> 件，被纠正的决定
-          <b :class="{ bad: data.undone.length }">{{ data.undone.reduce((sum, ground) => sum + (ground.value ?? 0), 0) }}</b> 件。
+          <template v-if="(data.filing[0]?.percent ?? null) === null">这段时间没有可以判断是否逾期的立案，</template>
+          <template v-else>这段时间逾期立案 <b :class="{ bad: data.filing[0]?.late.value }">{{ data.filing[0]?.late.value }}</b> 件，</template>
+          <template v-if="data.undone.length">被纠正的决定 <b class="bad">{{ data.undone.reduce((sum, ground) => sum + (ground.value ?? 0), 0) }}</b> 件。</template>
+          <template v-else>没有决定被纠正的记录。</template>
           <span class="hint">导入的历史案件不计入立案及时率和裁量偏离度；其处罚依据只有原表的文字，列为“历史导入（未归类）”。</span>
         </p>
         <div class="cards">
@@ -60,7 +61,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
           </section>
           <section class="card">
             <h2>法条使用频率 <small>按决定日期，不含不予处罚</small></h2>
-            <p v-if="!data.articles.length" class="hint">这段时间没有处罚决定。</p>
+            <p v-if="!data.articles.length" class="hint">这段时间没有处罚决定的记录。</p>
             <div v-else class="long">
               <BarRows label="法条使用频率" :heads="['占比', '决定']" :bars="data.articles.map(row =>
                 ({ name: row.decisions.title, about: row.causes, value: row.percent, text: `${row.percent}%`, figures: [row.decisions] }))" />
@@ -87,7 +88,7 @@ const signed = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : ''}${pe
           </section>
           <section class="card">
             <h2>被纠正的决定 <small>变更、撤销、确认违法或者无效，按原因</small><RouterLink to="/undone-decisions">全部 ›</RouterLink></h2>
-            <p v-if="!data.undone.length" class="hint">这段时间没有决定被纠正。</p>
+            <p v-if="!data.undone.length" class="hint">这段时间没有这样的记录。</p>
             <BarRows v-else label="被纠正的原因" :heads="['决定']" :bars="counted(data.undone)" />
           </section>
         </div>

@@ -9,7 +9,7 @@ import { useSession } from '@/frame/session'
 import AskForm from '@/ui/AskForm.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { usualDays } from '@/ui/periods'
+import { periodNamed, usualDays, usualPeriod } from '@/ui/periods'
 import { act } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
 import { today } from '@/ui/words'
@@ -22,13 +22,18 @@ const [route, router, divisions, session] = [useRoute(), useRouter(), useDivisio
 const said = (name: string) => (route.query[name] ? String(route.query[name]) : undefined)
 const from = ref<string | undefined>(said('from') ?? usualDays().from)
 const to = ref<string | undefined>(said('to') ?? today())
+const period = ref<string | undefined>(said('period') ?? (said('from') ? undefined : usualPeriod()))
 const part = ref(said('part') ?? 'whole')
-watch([from, to, part], () => void router.replace({ query: { from: from.value, to: to.value, part: part.value } }))
-watch(() => route.query, () => { [from.value, to.value, part.value] = [said('from') ?? from.value, said('to') ?? to.value, said('part') ?? part.value] })
+watch([from, to, period, part], () => void router.replace({ query: { from: from.value, to: to.value, period: period.value, part: part.value } }))
+watch(() => route.query, () => {
+  [from.value, to.value, part.value] = [said('from') ?? from.value, said('to') ?? to.value, said('part') ?? part.value]
+  if (said('from')) period.value = said('period')
+})
 
-const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value }))
+const asked = computed(() => ({ ...divisions.scope, from: from.value, to: to.value, period: periodNamed(period.value) }))
 const load = useLoad(() => get('/api/evaluation', asked.value))
 watch(asked, () => void load.reload())
+const imported = ['decisions.count', 'inspections.count']
 const concluding = ref(false)
 </script>
 
@@ -36,7 +41,7 @@ const concluding = ref(false)
   <div class="evaluation">
     <header>
       <PageTitle />
-      <DayRange v-model:from="from" v-model:to="to" />
+      <DayRange v-model:from="from" v-model:to="to" v-model:period="period" />
       <el-button @click="act(() => download('/api/evaluation/export', asked), '已导出')">导出</el-button>
       <el-button v-if="session.may('approveReports') && !divisions.segment" type="primary" :disabled="!load.data.value || load.loading.value"
         @click="concluding = true">
@@ -47,10 +52,14 @@ const concluding = ref(false)
       <template #default="{ data }">
         <SheetParts v-model:part="part" :sheet="data">
           <IntegrityHints v-if="session.may('keepStaffFiles')" :asked="asked" />
+          <template v-if="data.gauges.some(one => one.partial && imported.includes(one.head.key))" #incomplete>
+            以前的处罚、检查和信访，可以{{ session.may('publish') ? '' : '由执法负责人或者法制审核人员' }}在<RouterLink v-if="session.may('publish')"
+              to="/past">历史数据</RouterLink><template v-else>“历史数据”</template>中导入。
+          </template>
         </SheetParts>
         <AskForm v-model:open="concluding" path="/api/evaluations" title="作出评估结论" verb="作出结论"
           :next="`${data.area} ${daysText(data.extent)} 的数据将原样保存，不含保密案件和轨迹`"
-          :along="{ division: data.extent.division, from: data.extent.from, to: data.extent.to }"
+          :along="{ division: data.extent.division, from: data.extent.from, to: data.extent.to, period: asked.period }"
           @done="answer => router.push(`/evaluations/${(answer as Schemas['ConcludeEvaluationConcluded']).id}`)" />
       </template>
     </LoadState>

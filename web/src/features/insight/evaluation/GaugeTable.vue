@@ -7,6 +7,7 @@ import { changeOf } from './figures'
 /** Every measure with its definition and formula, against the period before. */
 const props = defineProps<{ gauges: readonly Schemas['Gauge'][] }>()
 const groups = computed(() => [...new Set(props.gauges.map(one => one.group))])
+const since = ({ known, now }: Schemas['Gauge']) => (known && now.value !== null ? `（${known}）` : '')
 function width({ head, now, before }: Schemas['Gauge'], value: number | null) {
   const most = Math.max(head.unit === '%' ? 100 : 0, Math.abs(now.value ?? 0), Math.abs(before.value ?? 0))
   return { width: `${100 * Math.abs(value ?? 0) / (most || 1)}%` }
@@ -29,7 +30,7 @@ function width({ head, now, before }: Schemas['Gauge'], value: number | null) {
           <td><CellLink :cell="gauge.now" /></td>
           <td><CellLink :cell="gauge.before" /></td>
           <td class="change" :class="changeOf(gauge).tone">{{ changeOf(gauge).text }}</td>
-          <td class="words">{{ gauge.head.definition }}<br><span class="hint">{{ gauge.working }}</span></td>
+          <td class="words">{{ gauge.head.definition }}<br><span class="hint">{{ gauge.working }}{{ since(gauge) }}</span></td>
         </tr>
       </tbody>
     </table>
@@ -38,7 +39,7 @@ function width({ head, now, before }: Schemas['Gauge'], value: number | null) {
 
 <style scoped>
 .card { overflow-x: auto; }
-table { width: 100%; min-width: 600px; table-layout: fixed; border-collapse: collapse; font-size: 13px; }
+table { width: 100%; min-width: 860px; table-layout: fixed; border-collapse: collapse; font-size: 13px; }
 th, td { width: 9%; padding: 4px var(--gap-2); font-weight: 400; font-variant-numeric: tabular-nums; text-align: right; overflow-wrap: anywhere; }
 thead th { color: var(--ink-2); } h2 { color: var(--ink); } tbody tr { border-top: 1px solid var(--line); }
 .name { width: 17%; padding-left: 0; text-align: left; } .change { width: 17%; text-align: left; }

@@ -23,6 +23,8 @@ const charts = computed(() => props.table.columns.map((head, at) => {
           <RouterLink v-if="one.cell.rows > 0" :to="one.cell.path" :aria-label="`${one.name} ${one.text}${unit}`">
             {{ one.text }}<i :style="{ height: `${one.height}px` }" />
           </RouterLink>
+          <small v-else-if="one.cell.value === null" :aria-label="`${one.name}无数据`">无数据</small>
+          <template v-else>0</template>
           <span>{{ one.month }}月</span>
         </li>
       </ol>
@@ -35,6 +37,7 @@ const charts = computed(() => props.table.columns.map((head, at) => {
 .none { padding: 56px 0; text-align: center; }
 ol { display: flex; height: 134px; margin: 0; padding: 0; list-style: none; font-size: 11px; }
 li { display: flex; flex: 1; flex-direction: column; justify-content: flex-end; min-width: 0; text-align: center; white-space: nowrap; }
+small { align-self: center; padding-bottom: 4px; color: var(--ink-2); font-size: inherit; writing-mode: vertical-rl; }
 a { text-decoration: none; } span { border-top: 1px solid var(--line); color: var(--ink-2); }
 i { display: block; width: 64%; max-width: 44px; min-height: 1px; margin: 0 auto; background: var(--series-1); } a:hover i { background: var(--series-5); }
 </style>

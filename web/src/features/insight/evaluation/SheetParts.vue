@@ -9,7 +9,7 @@ import GaugeTile from './GaugeTile.vue'
 import MonthColumns from './MonthColumns.vue'
 import SourceShares from './SourceShares.vue'
 
-/** The figures of an evaluation, living or kept. The slot stands among the weak spots. */
+/** The figures of an evaluation, living or kept. The default slot stands among the weak spots. */
 const props = defineProps<{ sheet: Schemas['EvaluationSheet'] }>()
 const part = defineModel<string>('part', { default: 'whole' })
 
@@ -27,6 +27,7 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
       </el-radio-group>
       <p class="hint">{{ sheet.area }}；上期为 {{ daysText(sheet.before) }}；统计于 {{ minuteText(sheet.asOf) }}</p>
     </div>
+    <p v-if="sheet.incomplete" class="card incomplete">{{ sheet.incomplete }}各指标有哪些时间的数据，见“全部指标”。<slot name="incomplete" /></p>
     <GaugeTable v-if="part === 'gauges'" :gauges="sheet.gauges" />
     <template v-else-if="part === 'places'">
       <BreakdownChart v-for="table in tables('counties', 'units')" :key="table.key" :table="table" />
@@ -56,6 +57,7 @@ const tables = (...keys: string[]) => keys.flatMap(key => props.sheet.breakdowns
 <style scoped>
 .sheet { display: flex; flex-direction: column; gap: var(--gap-3); min-width: 0; }
 .top { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: var(--gap-2); }
+.incomplete { padding: var(--gap-2) var(--gap-4); font-size: 13px; }
 .tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(170px, 1fr)); gap: var(--gap-3); }
 .pairs { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: var(--gap-3); }
 .sheet :deep(h2) { margin-bottom: var(--gap-2); font-size: 15px; }

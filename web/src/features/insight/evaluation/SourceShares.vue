@@ -15,7 +15,7 @@ const level = computed(() => props.levels[chosen.value]!)
     <header>
       <h2>案件来源</h2>
       <el-radio-group v-model="chosen" size="small" aria-label="办案层级">
-        <el-radio-button v-for="(one, at) in levels" :key="one.name" :value="at">{{ one.name }} {{ one.cases.rows }}件</el-radio-button>
+        <el-radio-button v-for="(one, at) in levels" :key="one.name" :value="at">{{ one.name }} {{ valueText(one.cases.value, '件') }}</el-radio-button>
       </el-radio-group>
     </header>
     <table aria-label="案件来源">

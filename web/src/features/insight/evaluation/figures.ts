@@ -14,7 +14,8 @@ export const valueText = (value: number | null | undefined, unit: string) =>
     : unit === '元' && Math.abs(value) >= 10_000 ? `${numberText(value / 10_000, 2)}万元` : numberText(value, 2) + unit
 
 /** How a gauge has moved since the period before, and whether that is for the better. */
-export function changeOf({ head, better, now, before }: Schemas['Gauge']) {
+export function changeOf({ head, better, now, before, partial }: Schemas['Gauge']) {
+  if (partial) return { text: '不与上期比较', tone: '' }
   if (now.value === null || before.value === null) return { text: before.value === null ? '上期无数据' : '本期无数据', tone: '' }
   const step = now.value - before.value
   if (step === 0) return { text: '与上期持平', tone: '' }

@@ -11,10 +11,10 @@ import { daysOfPeriod } from '@/ui/periods'
 import StateBox from '@/ui/StateBox.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
+import { useAddress } from '@/ui/useAddress'
 import { useLoad } from '@/ui/useLoad'
 import { numberText } from '@/ui/words'
 import CellLink from '../counting/CellLink.vue'
-import { useAddress } from '../counting/useAddress'
 
 /** 模型成效: what the clues of each model came to, beside what routine checks find. */
 const divisions = useDivisions()

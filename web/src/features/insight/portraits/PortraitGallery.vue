@@ -7,16 +7,17 @@ import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FirmPicker from '@/ui/FirmPicker.vue'
 import LoadState from '@/ui/LoadState.vue'
+import { periodNamed } from '@/ui/periods'
 import StateBox from '@/ui/StateBox.vue'
+import { useAddress } from '@/ui/useAddress'
 import { useLoad } from '@/ui/useLoad'
-import { useAddress } from '../counting/useAddress'
 import { kinds, usualDays } from './portrait'
 import SitterCard from './SitterCard.vue'
 
 /** 画像 of all of a kind in the chosen area. */
 const [router, divisions] = [useRouter(), useDivisions()]
 const chosen = useAddress({ kind: 'enterprise', ...usualDays() })
-const days = computed(() => ({ from: chosen.from, to: chosen.to }))
+const days = computed(() => ({ from: chosen.from, to: chosen.to, period: periodNamed(chosen.period) }))
 const question = computed(() => ({ ...days.value, division: divisions.scope.division }))
 const load = useLoad(async () => {
   const kind = chosen.kind ?? ''
@@ -38,7 +39,7 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
         <label for="portrait-firm" class="only-read">查找企业</label>
         <FirmPicker id="portrait-firm" :model-value="null" class="firm" @update:model-value="id => id && router.push(pathOf('enterprise', id))" />
       </template>
-      <DayRange v-model:from="chosen.from" v-model:to="chosen.to" class="days" />
+      <DayRange v-model:from="chosen.from" v-model:to="chosen.to" v-model:period="chosen.period" class="days" />
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -46,7 +47,7 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
         <template v-else>
           <p class="hint">
             {{ divisions.chosenName }}共 {{ data.total }} 个{{ data.cards.length < data.total ? `，显示前 ${data.cards.length} 个` : '' }}，比同类差的方面多的在前。
-            图形越靠外，数值在同类中越高；虚线是同类的中间水平。{{ data.kind === 'enterprise' ? '企业与所在地市的同类比较。' : '' }}
+            图形越靠外，数值在同类中越高；虚线是同类的中间水平。{{ data.kind === 'enterprise' ? '企业与所在地市的同类比较；没有登记行业的不在其中。' : '' }}
           </p>
           <div class="cards"><SitterCard v-for="card in data.cards" :key="card.key" :card="card" :to="pathOf(data.kind, card.key, question)" /></div>
         </template>

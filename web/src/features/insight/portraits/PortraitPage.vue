@@ -5,10 +5,11 @@ import type { Schemas } from '@/api/served'
 import { usePage } from '@/frame/usePage'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
+import { periodNamed } from '@/ui/periods'
 import StateTag from '@/ui/StateTag.vue'
+import { useAddress } from '@/ui/useAddress'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
-import { useAddress } from '../counting/useAddress'
 import { daysText, valueText } from '../evaluation/figures'
 import PeerRadar from './PeerRadar.vue'
 import PeerStrip from './PeerStrip.vue'
@@ -19,7 +20,7 @@ import SitterCard from './SitterCard.vue'
 const page = usePage(() => load.data.value && `${load.data.value.card.name} 画像`)
 const [kind, key] = [page.param('kind'), page.param('key')]
 const chosen = useAddress({ division: '', ...usualDays() })
-const days = computed(() => ({ from: chosen.from, to: chosen.to }))
+const days = computed(() => ({ from: chosen.from, to: chosen.to, period: periodNamed(chosen.period) }))
 const question = computed(() => ({ ...days.value, division: chosen.division || undefined }))
 const load = useLoad(() => get(`/api/portraits/${kind}/${key}`, question.value))
 watch(question, () => void load.reload())
@@ -27,11 +28,11 @@ watch(question, () => void load.reload())
 const told = computed(() => (load.data.value ? [
   {
     title: '与同类相比', sentences: load.data.value.standing,
-    none: load.data.value.sides.some(side => side.rank) ? '各方面都在同类的中间水平。' : '同类不足三个，或者暂无数据，不作比较；各方面的数值见下表。',
+    none: load.data.value.sides.some(side => side.rank && !side.known) ? '可以比较的方面都在同类的中间水平。' : '同类不足三个，或者数据不全，不作结论；各方面的数值见下表。',
   },
   {
     title: '与上期相比', sentences: load.data.value.changes,
-    none: load.data.value.sides.some(side => side.before !== null) ? '没有超出偶然波动的变化。' : '上期暂无数据。',
+    none: load.data.value.sides.some(side => side.before !== null && !side.known) ? '没有超出偶然波动的变化。' : '本期或者上期的数据不全，不作比较。',
   },
 ] : []))
 const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart'][]) => ({ width: `${part.cell.part / all[0]!.cell.part * 100}%` })
@@ -45,13 +46,13 @@ const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart
           <div class="who">
             <p class="hint">
               <RouterLink :to="{ path: '/portraits', query: { kind, ...days } }">{{ kinds[kind]?.word }}画像</RouterLink> · {{ data.card.about }}
+              <template v-if="kind === 'enterprise'"> · <RouterLink :to="`/sources/${key}`">企业档案</RouterLink></template>
             </p>
             <h1>{{ plainText(data.card.name) }}</h1>
             <p class="tags"><StateTag v-for="tag in data.card.tags" :key="tag.word" v-bind="tag" /></p>
           </div>
           <div class="acts no-print">
-            <RouterLink v-if="kind === 'enterprise'" :to="`/sources/${key}`">企业档案</RouterLink>
-            <DayRange v-model:from="chosen.from" v-model:to="chosen.to" />
+            <DayRange v-model:from="chosen.from" v-model:to="chosen.to" v-model:period="chosen.period" />
           </div>
           <figure v-if="isCompared(data.card)">
             <PeerRadar :percentiles="data.card.percentiles" :titles="data.sides.map(side => side.title)" />
@@ -83,7 +84,9 @@ const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart
             </thead>
             <tbody>
               <tr v-for="side in data.sides" :key="side.title">
-                <th scope="row" :title="side.measure.definition">{{ side.title }}</th>
+                <th scope="row" :title="side.measure.definition">
+                  {{ side.title }}<small v-if="side.known && side.value !== null">{{ side.known }}</small>
+                </th>
                 <td v-for="(one, at) in [{ value: side.value, cell: side.cell }, { value: side.before, cell: side.cellBefore }]" :key="at" class="number"
                   :class="{ now: at === 0 && one.value !== null }">
                   <RouterLink v-if="one.value !== null && one.cell.rows" :to="one.cell.path"
@@ -102,7 +105,7 @@ const share = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart
         <aside>
           <section v-for="makeup in data.makeups" :key="makeup.title" class="card">
             <h2>{{ makeup.title }}</h2>
-            <p v-if="!makeup.parts.length" class="hint">本期没有。</p>
+            <p v-if="!makeup.parts.length" class="hint">本期没有记录。</p>
             <RouterLink v-for="part in makeup.parts" :key="part.cell.path" :to="part.cell.path" class="part">
               <i :style="share(part, makeup.parts)" /><span :title="part.name">{{ plainText(part.name) }}</span><b>{{ part.cell.value }}{{ makeup.unit }}</b>
             </RouterLink>
@@ -142,6 +145,7 @@ li a { color: inherit; text-decoration: none; } li a:hover { color: var(--accent
 table { width: 100%; height: 100%; border-collapse: collapse; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-2); font-weight: 400; text-align: left; white-space: nowrap; } td, thead th { color: var(--ink-3); }
 tbody tr { border-top: 1px solid var(--line); } .number { text-align: right; } .now { color: var(--ink); font-size: 15px; font-weight: 600; }
+th small { display: block; min-width: 190px; color: var(--ink-2); font-size: 12px; white-space: normal; }
 td a { text-decoration: none; } .among { width: 58%; min-width: 300px; }
 .legend { text-align: center; } .legend i { display: inline-block; width: 10px; height: 10px; margin: 0 4px 0 14px; border-radius: 50%; vertical-align: -1px; }
 .own { background: var(--accent); } .before { border: 2px solid var(--series-3); } .peer { background: var(--paused); opacity: 0.5; }

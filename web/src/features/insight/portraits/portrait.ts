@@ -10,4 +10,4 @@ export const kinds: Record<string, { word: string, none: string }> = {
 /** Among too few peers there is no percentile, and so no radar to draw. */
 export const isCompared = (card: { percentiles: (number | null)[] }) => card.percentiles.some(one => one !== null)
 
-export const usualDays = () => ({ from: today(-89), to: today() })
+export const usualDays = () => ({ from: today(-89), to: today(), period: 'days' })

@@ -11,11 +11,13 @@ const props = defineProps<{ id: string, version: number, sheets: readonly Schema
 const open = defineModel<boolean>('open', { required: true })
 defineEmits<{ done: [] }>()
 const isAsked = (figure: Schemas['YearFigure']) => figure.counted === null || figure.partial
+const headingOf = ({ counted, partial, title, money }: Schemas['YearFigure']) =>
+  `${counted === null ? '' : partial ? '启用前的' : '增减'}${title}${money ? '（元）' : ''}${partial && counted ? `，已有 ${counted}` : ''}`
 const typed = computed(() => props.sheets.map(sheet => ({
   ...sheet,
   note: '',
   cells: sheet.cells.filter(({ figure }) => !figure.parts.length && (adding.value || isAsked(figure)))
-    .map(({ figure }) => ({ figure, heading: `${figure.counted === null ? '' : figure.partial ? '启用前的' : '增减'}${figure.title}${figure.money ? '（元）' : ''}` })),
+    .map(({ figure }) => ({ figure, heading: headingOf(figure) })),
 })).filter(sheet => sheet.cells.length))
 const all = computed(() => props.sheets.flatMap(sheet => sheet.cells.map(cell => cell.figure)))
 const model = ref({ figures: {} as Record<string, number | undefined>, typedNote: '' })
@@ -41,7 +43,7 @@ function save() {
 <template>
   <ActDialog v-model="model" v-model:open="open" title="填写数字" verb="保存" wide :save="save" @done="$emit('done')">
     <p class="ways">
-      本系统没有这些记录，请按本局的台账填写。
+      本系统没有这些记录，请按本局的台账填写。“启用前的”只填没有导入的部分，系统把它与已有的记录相加。
       <el-button size="small" @click="restIsNought">其余都是 0</el-button>
       <el-checkbox v-model="adding">还要增减系统统计的数字</el-checkbox>
     </p>

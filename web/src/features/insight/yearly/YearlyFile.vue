@@ -48,7 +48,7 @@ const given = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sentOn: one.
       <template #default="{ thing }">
         <p class="words">{{ plainText(`${thing.drafted}\n${thing.words}`) }}</p>
         <p v-if="thing.knownFrom && thing.state === 'draft'" class="blank">
-          本系统从 {{ thing.knownFrom }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；其余标着“待填”的，请填写启用以前的数。
+          本系统从 {{ thing.knownFrom }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
         </p>
         <p class="ways">
           <el-button class="no-print" @click="act(() => download(`${at}/paper`), '已下载')">下载年报</el-button>

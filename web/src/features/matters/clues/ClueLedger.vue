@@ -24,7 +24,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
     <header><PageTitle /><DayRange v-model:from="from" v-model:to="to" /></header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.length" class="hint">这段时间没有登记线索。</p>
+        <p v-if="!data.length" class="hint">这段时间没有登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查以后，这里按来源统计查实了多少。</p>
         <template v-else>
           <p class="legend"><span v-for="[key, word] in parts" :key="key"><i :class="key" />{{ word }}</span></p>
           <table>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, toRefs, watch } from 'vue'
 import { download, get } from '@/api/client'
 import type { Answer } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
@@ -7,6 +7,7 @@ import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { act } from '@/ui/say'
+import { useAddress } from '@/ui/useAddress'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, monthDays, today } from '@/ui/words'
@@ -16,7 +17,7 @@ type Line = Answer<'/api/complaints/monthly'>['lines'][number]
 /** 信访举报月报: what came in a month and what has become of it. Every number opens its rows. */
 const divisions = useDivisions()
 const [first, last] = monthDays(today())
-const [from, to] = [ref<string | undefined>(first), ref<string | undefined>(last)]
+const { from, to } = toRefs(useAddress({ from: first, to: last }))
 const month = computed({
   get: () => (from.value && monthDays(from.value).join() === [from.value, to.value].join() ? from.value : undefined),
   set: day => { [from.value, to.value] = monthDays(day ?? today()) },
@@ -57,16 +58,22 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
             <h2>{{ month ? monthName(data.from) : `${dayName(data.from)}至${dayName(data.to)}` }}收到的举报</h2>
             <div class="sums">
               <p v-for="[key, word] in figures" :key="key" :class="{ late: key === 'overdue' && total[key] }">
-                <span>{{ word }}</span><RouterLink :to="rowsOf(total, key)">{{ total[key] }}</RouterLink>
+                <span>{{ word }}</span>
+                <RouterLink v-if="!data.unknown" :to="rowsOf(total, key)">{{ total[key] }}</RouterLink><b v-else>无数据</b>
               </p>
             </div>
-            <p class="hint">按收到的日期归入，办理情况截至现在。已办结含不予受理和转其他部门；逾期含逾期办结的；撤回的不计。</p>
+            <p class="hint">
+              按收到的日期归入，办理情况截至现在。已办结含不予受理和转其他部门；逾期含逾期办结的；撤回的不计；导入时没有期限的，不计入按期办结和逾期。{{ data.incomplete }}
+            </p>
           </section>
           <section class="card">
             <h2>近 12 个月收到 <small class="hint"><i class="key late" />其中逾期</small></h2>
             <ol class="trend">
               <li v-for="one in data.trend" :key="one.from" :class="{ on: one.from === month }">
-                <button type="button" :aria-label="`${monthName(one.from)}收到 ${one.received} 件，逾期 ${one.overdue} 件`" @click="month = one.from">
+                <button v-if="one.unknown" type="button" :aria-label="`${monthName(one.from)}无数据`" @click="month = one.from">
+                  <span class="unknown">无数据</span>
+                </button>
+                <button v-else type="button" :aria-label="`${monthName(one.from)}收到 ${one.received} 件，逾期 ${one.overdue} 件`" @click="month = one.from">
                   <span>{{ one.received }}</span>
                   <i :style="{ height: `${one.received / highest * 84}px` }"><i class="late" :style="{ height: share(one.overdue, one.received) }" /></i>
                 </button>
@@ -91,7 +98,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
             </tbody>
           </table>
         </section>
-        <p v-else class="card hint">这段时间没有收到举报。</p>
+        <p v-else-if="!data.unknown" class="card hint">{{ data.incomplete ? '有数据的时间内' : '这段时间' }}没有收到举报。</p>
       </template>
     </LoadState>
   </div>
@@ -112,6 +119,7 @@ h2 small { margin-left: var(--gap-3); font-weight: 400; } .key { display: inline
 }
 .trend button > i { display: flex; flex-direction: column; justify-content: flex-end; width: 60%; background: #9fbdb4; }
 .on button > i { background: var(--accent); } .trend small { color: var(--ink-3); font-size: 12px; } .on small { color: var(--ink); font-weight: 600; }
+.unknown { padding-bottom: 4px; writing-mode: vertical-rl; }
 table { width: 100%; border-collapse: collapse; font-size: var(--text-table); }
 th, td { padding: 6px var(--gap-3); border-bottom: 1px solid var(--line); font-weight: 400; text-align: left; }
 .head th { background: var(--page); color: var(--ink-2); font-weight: 600; } .count { width: 9%; text-align: right; }

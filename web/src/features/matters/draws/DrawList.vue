@@ -24,7 +24,7 @@ const sum = (row: Row, of: 'objects' | 'count') => row.quotas.reduce((all, quota
   <ListPage name="draws" path="/api/draws" :row-path="row => `/draws/${row.id}`"
     :shows="['number', 'quarter', 'state', 'count', 'inspectors', 'valueName', 'valueOn', 'publishBy']"
     :looks="{ valueName: { label: '公开随机数' }, count: { label: '抽取', kind: 'text', text: row => `${sum(row, 'objects')} 家抽 ${sum(row, 'count')} 家` } }"
-    :empty="{ title: '暂无抽查', detail: '先封存名单，公开随机数公布以后再抽取，结果任何人都能复算。' }">
+    :empty="{ title: '暂无抽查', detail: '由执法负责人点“准备抽查”。先封存名单，公开随机数公布以后再抽取，结果任何人都能复算。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('dispatchTasks')">
         <el-button type="primary" @click="preparing = true">准备抽查</el-button>
@@ -32,7 +32,8 @@ const sum = (row: Row, of: 'objects' | 'count') => row.quotas.reduce((all, quota
       </template>
     </template>
     <template v-if="quota.data.value" #above>
-      <p class="quota">第{{ quota.data.value.quarter }}季度{{ owed ? `还须抽取：${owed}` : '的抽查比例已经达到' }}。</p>
+      <p v-if="!quota.data.value.quotas.some(one => Number(one.objects))" class="quota">本辖区还没有可以抽取的企业。</p>
+      <p v-else class="quota">第{{ quota.data.value.quarter }}季度{{ owed ? `还须抽取：${owed}` : '的抽查比例已经达到' }}。</p>
     </template>
   </ListPage>
 </template>

@@ -28,7 +28,7 @@ const longest = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(ste
     <p class="hint">监管、监测和监察发起的任务：各环节用了多久，是否超过时限，查实了多少。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.tasks" class="hint">这段时间没有任务。</p>
+        <p v-if="!data.tasks" class="hint">这段时间没有任务的记录。在<RouterLink to="/tasks">检查任务</RouterLink>派发以后，这里统计各环节的用时。</p>
         <template v-else>
           <div class="figures">
             <p><b>{{ data.tasks }}</b> 发起任务</p><p><b>{{ data.ended }}</b> 办结</p><p><b>{{ data.visited }}</b> 到现场</p><p><b>{{ data.found }}</b> 查实</p>

@@ -2,6 +2,7 @@
 import { computed, watch } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
+import { useMenuChoices } from '@/frame/menuChoices'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, monthAndDay, today, weekdayOf } from '@/ui/words'
@@ -15,7 +16,7 @@ import StartHere from './StartHere.vue'
 import TodayPanel from './TodayPanel.vue'
 
 /** How is today, and what needs me? Panels load by themselves in one grid, so nothing jumps. */
-const divisions = useDivisions()
+const [divisions, choices] = [useDivisions(), useMenuChoices()]
 const load = useLoad(() => get('/api/overview/today', divisions.scope))
 watch(() => divisions.scope, () => void load.reload())
 useLive(['verdicts', 'orders'], () => void load.reload(), 5_000)
@@ -27,7 +28,14 @@ const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'
 </script>
 
 <template>
-  <div class="overview">
+  <div v-if="choices.noLoggers" class="card">
+    <h1>本局不接收自动监测数据</h1>
+    <p>
+      这一页汇总自动监测和督办的情况，登记第一个排放口后显示。今天要办的事在<RouterLink to="/">工作台</RouterLink>，检查和办案的数字在<RouterLink
+        to="/evaluation">效能评估</RouterLink>。
+    </p>
+  </div>
+  <div v-else class="overview">
     <header>
       <h1 v-if="empty">暂无排放口联网，三步就能看到数据</h1>
       <Headline v-else-if="now" :now="now" />
@@ -44,7 +52,7 @@ const day = computed(() => `${monthAndDay(today())} 周${'一二三四五六日'
     <NearLimits :waits-for="later('有了小时值，最危险的排在最前')" />
     <MonthPanel :waits-for="later('每天一根柱，点开看是哪些小时')" />
     <StagesPanel :waits-for="later('第一张督办单发出后，看每一步用了几天')" />
-    <AreasPanel :waits-for="later('各县区的超限、传输和反馈放在一起比')" />
+    <AreasPanel :waits-for="later('超限、传输和反馈放在一起比')" />
   </div>
 </template>
 

@@ -1,0 +1,72 @@
+using Qingjian.Platform.Edge;
+
+namespace Qingjian.Platform.Datasets;
+
+/// <summary>The days on which no row of some kind means that nothing happened. Of all other days nothing is known.</summary>
+/// <param name="Opened">The first day of the installation. It and all later days are known.</param>
+/// <param name="Earlier">The known stretches before it, in their order and apart from one another. Both ends belong to them.</param>
+public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, DateOnly To)> Earlier)
+{
+    private const int MostNamed = 3;
+
+    /// <summary>The days since the opening, with some stretches that may overlap.</summary>
+    public static KnownDays Of(DateOnly opened, IEnumerable<(DateOnly From, DateOnly To)> stretches)
+    {
+        var (merged, eve) = (new List<(DateOnly From, DateOnly To)>(), opened.AddDays(-1));
+        foreach (var (from, to) in stretches.Where(each => each.From < opened).Order())
+            if (merged is [.., var last] && from.DayNumber <= last.To.DayNumber + 1)
+                merged[^1] = (last.From, Min(Max(last.To, to), eve));
+            else
+                merged.Add((from, Min(to, eve)));
+        return new(opened, merged);
+    }
+
+    /// <summary>How many of some days are known.</summary>
+    public int Among(DateOnly from, DateOnly to) => Within(from, to).Sum(each => each.To.DayNumber - each.From.DayNumber + 1);
+
+    /// <summary>Whether nine tenths of some days are known. With fewer, their figures are compared with no others.</summary>
+    public bool Covers(DateOnly from, DateOnly to) => Among(from, to) * 10 >= (to.DayNumber - from.DayNumber + 1) * 9;
+
+    /// <summary>Which of some days are known, e.g. 只有2027年1月5日以来的数据; null where all are.</summary>
+    public string? Brief(DateOnly from, DateOnly to) =>
+        Among(from, to) > to.DayNumber - from.DayNumber
+            ? null
+            : Within(from, to).ToList() switch
+            {
+                [] => "没有数据",
+                { Count: > MostNamed } => "只有部分月份的数据",
+                var some => $"只有{string.Join('、', some.Select(Said))}的数据",
+            };
+
+    /// <summary>Makes a note beside figures of such words.</summary>
+    public string Note(string brief) => $"{FirstDays.InWords(Opened)}，{brief}。没有数据的时间不算作0。";
+
+    private IEnumerable<(DateOnly From, DateOnly To)> Within(DateOnly from, DateOnly to) =>
+        Earlier
+            .Append((From: Opened, To: DateOnly.MaxValue))
+            .Select(each => (From: Max(each.From, from), To: Min(each.To, to)))
+            .Where(each => each.From <= each.To);
+
+    private string Said((DateOnly From, DateOnly To) days) =>
+        BeijingTime.InChinese(days.From)
+        + (
+            days.To >= Opened ? "以来"
+            : days.To > days.From ? $"至{BeijingTime.InChinese(days.To)}"
+            : ""
+        );
+
+    private static DateOnly Min(DateOnly one, DateOnly other) => one < other ? one : other;
+
+    private static DateOnly Max(DateOnly one, DateOnly other) => one > other ? one : other;
+}
+
+/// <summary>Finds the known days of a kind of rows.</summary>
+public interface IKnownDays
+{
+    /// <summary>Exact for the days that are asked; null where these begin with the installation or later.</summary>
+    /// <param name="imported">The kind of the tables of the past that hold such rows; null where there are none.</param>
+    /// <param name="asked">Area and days.</param>
+    /// <param name="daysOf">Gives the days of the rows in an area and some days.</param>
+    /// <param name="stop">Cancels.</param>
+    Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken stop);
+}
