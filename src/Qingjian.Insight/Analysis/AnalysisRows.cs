@@ -56,18 +56,30 @@ internal static class AnalysisRows
     }
 
     /// <summary>The same rows with what was asked of share and place.</summary>
-    public static List<AnalysisRow> Placed(List<AnalysisRow> rows, decimal? total, bool share, bool rank)
+    public static List<AnalysisRow> Placed(Selection selection, List<AnalysisRow> rows, decimal? total, bool share, bool rank)
     {
         var places = new Dictionary<decimal, int>();
-        foreach (var (at, value) in rows.Select(row => row.Cells[0].Now.Value).OfType<decimal>().OrderDescending().Index())
+        foreach (var (at, value) in rows.Select(row => Ranked(selection, row)).OfType<decimal>().OrderDescending().Index())
             places.TryAdd(value, at + 1);
         return rows.ConvertAll(row =>
             row with
             {
                 Share = share ? AnalysisCell.Percent(row.Cells[0].Now.Value, total) : null,
-                Rank = rank && row.Cells[0].Now.Value is { } value ? places[value] : null,
+                Rank = rank && Ranked(selection, row) is { } value ? places[value] : null,
             }
         );
+    }
+
+    /// <summary>The value by which a row is ranked. A period has none where it is partly unknown, or where its count is cut short.</summary>
+    public static decimal? Ranked(Selection selection, AnalysisRow row)
+    {
+        if (!IsTime(selection))
+            return row.Cells[0].Now.Value;
+        var cut =
+            selection is { Question.From: not null, Measures: [{ How: Aggregate.Count or Aggregate.Sum }, ..] }
+            && Periods.DaysOf(selection.By[0].Key, row.Members[0]) is { } whole
+            && Length(selection.DaysOf(row.Members)) * 10 < Length(whole) * 9;
+        return cut || row.Cells[0].Partial ? null : row.Cells[0].Now.Value;
     }
 
     public static (string First, string Last) KeyOf(IReadOnlyList<Member> members) => (members[0].Key, members[^1].Key);

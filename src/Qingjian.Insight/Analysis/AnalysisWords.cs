@@ -22,8 +22,7 @@ internal static class AnalysisWords
     public static IEnumerable<string> OfGroups(Selection selection, List<AnalysisRow> rows, decimal? total, string? against)
     {
         var (measure, dimension) = (selection.Measures[0], selection.By[0]);
-        // Counties share the days that are missing, and months do not.
-        var ranked = rows.Where(row => row.Cells[0].Now.Value is not null && !(row.Cells[0].Partial && AnalysisRows.IsTime(selection)));
+        var ranked = rows.Where(row => AnalysisRows.Ranked(selection, row) is not null);
         var levels = ranked.GroupBy(row => row.Cells[0].Now.Value!.Value).OrderBy(same => same.Key).ToList();
         if (levels.Count > 1)
         {

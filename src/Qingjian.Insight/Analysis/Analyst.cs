@@ -70,7 +70,7 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
 
         if (question.Share && now.By.Count > 0 && !AnalysisRows.AddsUp(now))
             notes.Add($"各项的{now.Measures[0].Title}相加不等于合计，不算占比。");
-        rows = AnalysisRows.Placed(rows, sum, question.Share && AnalysisRows.AddsUp(now), question.Rank);
+        rows = AnalysisRows.Placed(now, rows, sum, question.Share && AnalysisRows.AddsUp(now), question.Rank);
         var whole = question.Top == 0 || question.Top >= down.Count || AnalysisRows.IsTime(now);
         if (!whole)
         {

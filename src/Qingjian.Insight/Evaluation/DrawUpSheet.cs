@@ -66,7 +66,7 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
                 select new SourceShare(
                     source.Name,
                     cell,
-                    Percent(cell.Rows, own.Total.Rows),
+                    cell.Value is null ? null : Percent(cell.Rows, own.Total.Rows),
                     compared ? Percent(theirs.Where(each => each.Code == source.Key).Sum(cases), theirs.Sum(cases)) : null
                 );
             return new(level, own.Total, [.. shares]);

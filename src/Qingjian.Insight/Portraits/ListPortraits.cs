@@ -10,7 +10,8 @@ internal static class ListPortraits
     internal sealed record Tag(string Word, Tone Tone);
 
     /// <param name="Percentiles">One for each trait.</param>
-    internal sealed record Card(string Key, string Name, string About, IReadOnlyList<Tag> Tags, IReadOnlyList<int?> Percentiles);
+    /// <param name="Partial">No trait in which it has a rank is on record for enough of the days.</param>
+    internal sealed record Card(string Key, string Name, string About, IReadOnlyList<Tag> Tags, IReadOnlyList<int?> Percentiles, bool Partial);
 
     /// <param name="Total">How many there are, shown or not.</param>
     internal sealed record Gallery(Extent Extent, int Total, IReadOnlyList<Card> Cards);
@@ -60,6 +61,7 @@ internal static class ListPortraits
             sitter.Name,
             sitter.About,
             [.. words.Outstanding(sitter).Select(at => new Tag(words.Tag(sitter, at), words.ToneOf(sitter, at)))],
-            [.. field.Ranks(sitter).Select(rank => rank?.Percentile)]
+            [.. field.Ranks(sitter).Select(rank => rank?.Percentile)],
+            words.IsPartial(sitter)
         );
 }

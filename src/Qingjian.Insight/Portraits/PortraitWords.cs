@@ -28,6 +28,9 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
         orderby Math.Abs(each.Item!.Percentile - 50) descending
         select each.Index;
 
+    /// <summary>Whether its ranks all rest on too few of the days to say that nothing stands out.</summary>
+    public bool IsPartial(Sitter sitter) => field.Ranks(sitter).Zip(traits).All(each => each.First is null || each.Second.Known is not null);
+
     /// <summary>E.g. 立案偏高.</summary>
     public string Tag(Sitter sitter, int at) => $"{Title(at)}{(IsHigh(sitter, at) ? "偏高" : "偏低")}";
 

@@ -1,5 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Insight.Evaluation;
+using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Insight.Portraits;
 
@@ -66,6 +67,8 @@ internal static class ReadPortrait
             return Problems.NotFound();
         if (!asked.Settle(db, divisions).Try(out var own, out var why) || !(await gather.Of(of, own, stop)).Try(out var shown, out why))
             return why.ToProblem();
+        if (of == PortraitKind.Agency && own.To < await db.FirstDay(stop))
+            return Refusal.OfField("portrait-early", "from", "启用本系统以前的在岗人数不详，不能为机构画像。请改选启用以后的时间。").ToProblem();
         if (shown.Find(each => each.Key == key) is not { } found)
             return Problems.NotFound();
         var extent = own with { Division = found.Area };

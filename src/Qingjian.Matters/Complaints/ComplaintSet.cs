@@ -11,7 +11,9 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
     {
         public bool? InTime { get; init; }
         public bool? Content { get; init; }
-        public bool Filed { get; init; }
+
+        /// <summary>Null for an imported one: no table says whether a case followed.</summary>
+        public bool? Filed { get; init; }
     }
 
     private static readonly DatasetModel Described = new("complaints", "信访举报", "接到日期", Duty.ReadClues)
@@ -29,7 +31,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
             Measure.Count<Row>("count", "举报件数", "件", "接到的信访举报", _ => true),
             Measure.Rate<Row>("in-time-rate", "举报按期办结率", "期限内答复的举报 ÷ 已答复或者已到期的举报", row => row.InTime),
             Measure.Rate<Row>("satisfaction", "举报满意率", "评价为满意或者基本满意的举报 ÷ 举报人作了评价的举报", row => row.Content),
-            Measure.Rate<Row>("case-rate", "举报成案率", "其线索已立案或者已当场处罚的举报 ÷ 接到的举报", row => row.Filed),
+            Measure.Rate<Row>("case-rate", "举报成案率", "其线索已立案或者已当场处罚的举报 ÷ 接到的举报（历史导入的不计）", row => row.Filed),
         ],
     };
 
@@ -55,7 +57,9 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
                 one.State,
                 InTime = one.DueAt != null && (one.RepliedAt != null || one.DueAt < now) ? one.RepliedAt <= one.DueAt : (bool?)null,
                 one.Satisfaction,
-                Filed = db.Clues.Any(clue => clue.Id == one.ClueId && (clue.State == ClueState.Filed || clue.State == ClueState.Punished)),
+                Filed = one.ImportedOn != null
+                    ? (bool?)null
+                    : db.Clues.Any(clue => clue.Id == one.ClueId && (clue.State == ClueState.Filed || clue.State == ClueState.Punished)),
             })
             .ToCounted(
                 fields,

@@ -24,7 +24,8 @@ internal static class ComplaintTable
 
     /// <param name="From">Its first day.</param>
     /// <param name="Unknown">None of its days is on record, so its noughts say nothing.</param>
-    internal sealed record Month(DateOnly From, int Received, int Overdue, bool Unknown);
+    /// <param name="Partial">Too few are to compare it with another.</param>
+    internal sealed record Month(DateOnly From, int Received, int Overdue, bool Unknown, bool Partial);
 
     /// <param name="Trend">The twelve months up to the end of the period.</param>
     /// <param name="Unknown">None of its days is on record, so its noughts say nothing.</param>
@@ -72,10 +73,10 @@ internal static class ComplaintTable
         );
         var (from, to) = (query.From!.Value, query.To.Value);
         var known = await Known(query with { From = from < first ? from : first, To = first.AddMonths(Months).AddDays(-1) }, db, days, stop);
-        var trend = Enumerable
-            .Range(0, Months)
-            .Select(first.AddMonths)
-            .Select(month => new Month(month, came[month].Count(), late[month].Count(), known?.Among(month, month.AddMonths(1).AddDays(-1)) is 0));
+        var trend =
+            from month in Enumerable.Range(0, Months).Select(first.AddMonths)
+            let last = month.AddMonths(1).AddDays(-1)
+            select new Month(month, came[month].Count(), late[month].Count(), known?.Among(month, last) is 0, known?.Covers(month, last) is false);
         return TypedResults.Ok(new Table(from, to, await Lines(query, db, divisions, stop), [.. trend], known?.Among(from, to) is 0, Note(known, from, to)));
     }
 

@@ -56,7 +56,9 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
         Measures =
         [
             Measure.Count<Row>("count", "检查次数", "次", "到过现场并已反馈的检查任务，合并实施的算一次", _ => true),
-            Measure.Over<Row>(Aggregate.Sum, "person-times", "出动人次", "人次", "每次现场检查的执法人员人数之和", row => row.Officers.Count),
+            Measure.Over<Row>(Aggregate.Sum, "person-times", "出动人次", "人次", "每次现场检查的执法人员人数之和；导入时没有写人员的不计", row =>
+                row.Officers.Count > 0 ? row.Officers.Count : null
+            ),
             Measure.Count<Row>("found", "发现问题的检查", "次", "反馈为发现问题的现场检查", row => row.Found == true),
             Measure.Rate<Row>("find-rate", "现场检查发现率", "发现问题的现场检查 ÷ 现场检查", row => row.Found),
             Measure.Rate<Row>("random-share", "双随机占比", "双随机抽中的现场检查 ÷ 现场检查", row => row.Trigger == Drawn),

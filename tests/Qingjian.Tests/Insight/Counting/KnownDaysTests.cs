@@ -61,6 +61,8 @@ public abstract class KnownDaysTests(HostFixture host)
         var cards = (await leader.GetAsync($"/api/portraits/enterprise?{Earlier}").Done()).GetProperty("cards");
         var portrait = await leader.GetAsync($"/api/portraits/enterprise/{cards[0].Text("key")}?{Earlier}").Done();
         portrait.GetProperty("sides").EnumerateArray().ShouldAllBe(side => IsNull(side, "value") && IsNull(side, "rank"));
+        (await leader.GetAsync("/api/portraits/enterprise").Done()).GetProperty("cards")[0].GetProperty("partial").GetBoolean().ShouldBeTrue();
+        (await leader.GetAsync($"/api/portraits/agency/支队?{Earlier}").Code()).ShouldBe("portrait-early");
 
         var year = await leader.GetAsync("/api/evaluation").Done();
         year.Text("incomplete").ShouldStartWith("本系统2026年12月18日启用");
@@ -117,6 +119,10 @@ public abstract class KnownDaysTests(HostFixture host)
             "total"
         )[0];
         (autumn.GetProperty("before").GetProperty("value").GetDecimal(), IsNull(autumn, "change")).ShouldBe((0, true));
+        var cut = await lead.GetAsync("/api/analysis?dataset=complaints&period=days&from=2026-07-01&to=2026-09-10&by=month&rank=true").Done();
+        cut.GetProperty("rows").EnumerateArray().Select(row => IsNull(row, "rank")).ShouldBe([false, false, true]);
+        var filed = await lead.GetAsync("/api/datasets/complaints/table?measures=case-rate&from=2026-07-01&to=2026-09-30").Done();
+        IsNull(filed.GetProperty("total")[0], "value").ShouldBeTrue("no table says whether a case followed");
         (await Compared("2026-11-01", "2026-11-30")).ShouldStartWith("举报件数没有数据。");
         (await lead.GetStringAsync("/api/complaints/monthly/export?from=2026-11-01&format=csv")).ShouldNotContain("全部");
         (await lead.GetStringAsync("/api/complaints/monthly/export?from=2026-08-01&format=csv")).ShouldContain("全部,0,0");
@@ -167,6 +173,7 @@ public abstract class KnownDaysTests(HostFixture host)
             .ShouldBe(["cases.count", "decisions.count", "decisions.fines"]);
         gauges.Where(gauge => !gauge.GetProperty("partial").GetBoolean()).ShouldAllBe(gauge => gauge.GetProperty("head").Text("key").StartsWith("decisions."));
         (await lead.GetStringAsync($"/api/case-quality/export?{summer}&format=csv")).ShouldContain("逾期立案,,件");
+        IsNull(gauges.Single(gauge => gauge.GetProperty("head").Text("key") == "cases.off-site-share").GetProperty("now"), "value").ShouldBeTrue();
         var steps = (await lead.GetAsync($"/api/case-quality?{summer}").Done()).GetProperty("steps").EnumerateArray().ToList();
         (IsNull(steps[0], "median"), IsNull(steps[^1], "median")).ShouldBe((true, false));
     }

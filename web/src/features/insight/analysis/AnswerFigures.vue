@@ -12,6 +12,7 @@ defineProps<{ answer: Analysed }>()
       <p v-if="answer.measures.length > 1" class="hint">{{ one.title }}</p>
       <p>
         <b><CellLink :cell="answer.total[at]!.now" /></b> <template v-if="answer.total[at]!.now.value !== null">{{ one.unit }}</template>
+        <span v-if="answer.total[at]!.partial && answer.total[at]!.now.value !== null" class="hint" :title="answer.notes[0]">（数据不全）</span>
         <span v-if="answer.total[at]!.before" class="hint">
           {{ answer.against }} <CellLink :cell="answer.total[at]!.before!" />
           <template v-if="answer.total[at]!.change !== null">，{{ changeText(answer.total[at]!, one.unit) }}</template>

@@ -8,8 +8,8 @@ const [ink, quiet, line, earlier] = ['#1c2421', '#55605b', '#e3e8e5', '#b9c2bd']
 
 const short = (value: number) => (Math.abs(value) >= 10_000 ? `${numberText(value / 10_000, 1)}万` : numberText(value, 1))
 
-/** Bars, lines or a pie of an answer. Where there is no value there is a gap. */
-export function chartOf({ shape, plot, by, measures }: Analysed): EChartsCoreOption {
+/** Bars, lines or a pie of an answer. Where there is no value there is a gap, and a period that is partly unknown is pale. */
+export function chartOf({ shape, plot, by, measures, rows }: Analysed): EChartsCoreOption {
   const [timed, unit] = [by[0]!.period, measures[0]!.unit]
   const oneYear = new Set(plot.categories.map(one => one.name.slice(0, 5))).size === 1
   const names = plot.categories.map(one => (timed && oneYear && one.name.length > 5 ? one.name.slice(5) : one.name))
@@ -27,6 +27,8 @@ export function chartOf({ shape, plot, by, measures }: Analysed): EChartsCoreOpt
     axisLabel: { color: quiet, ...(timed ? {} : { interval: 0, width: lying ? 150 : 80, overflow: 'truncate' }) },
   }
   const up = { type: 'value', minInterval: whole ? 1 : 0, axisLabel: { color: quiet, formatter: short }, splitLine: { lineStyle: { color: line } } }
+  const pale = new Set(rows.filter(row => timed && row.cells[0]!.partial).map(row => row.members[0]!.key))
+  const point = (value: number | null, at: number) => (pale.has(plot.categories[at]!.key) ? { value, itemStyle: { opacity: 0.35 } } : value)
   const labelled = names.length * plot.series.length <= 24
   return {
     animation: false,
@@ -36,10 +38,11 @@ export function chartOf({ shape, plot, by, measures }: Analysed): EChartsCoreOpt
     xAxis: lying ? up : across,
     yAxis: lying ? across : up,
     series: plot.series.map((one, at) => ({
-      type: shape, name: one.name, color: one.earlier ? earlier : colours[at], z: one.earlier ? 2 : 3, data: one.cells.map(cell => cell?.value ?? null),
+      type: shape, name: one.name, color: one.earlier ? earlier : colours[at], z: one.earlier ? 2 : 3,
+      data: one.cells.map((cell, place) => (one.earlier ? cell?.value ?? null : point(cell?.value ?? null, place))),
       barMaxWidth: 44, barGap: '8%', symbol: 'circle', symbolSize: names.length > 40 ? 4 : 8, lineStyle: { type: one.earlier ? 'dashed' : 'solid' },
       label: {
-        show: labelled && !(one.earlier && shape === 'line'), position: lying ? 'right' : 'top', color: one.earlier ? quiet : ink,
+        show: labelled && !(one.earlier && shape === 'line'), position: lying ? 'right' : 'top', color: one.earlier ? quiet : ink, opacity: 1,
         formatter: ({ value }: { value: number }) => short(value),
       },
     })),

@@ -52,7 +52,7 @@ export const whereOf = (conditions: readonly Condition[]) =>
   conditions.filter(one => one.members.length).map(one => `${one.dimension}:${one.members.map(encodeURIComponent).join('|')}`).join(';')
 
 /** ↑12.5%; of a measure in percent, points. */
-export function changeText({ now, before, change }: Schemas['AnalysisCell'], unit: string) {
-  if (now.value !== null && now.value === before?.value) return '持平'
+export function changeText({ now, before, change, partial }: Schemas['AnalysisCell'], unit: string) {
+  if (!partial && now.value !== null && now.value === before?.value) return '持平'
   return change === null ? '—' : `${change < 0 ? '↓' : '↑'}${numberText(Math.abs(change), 2)}${unit === '%' ? '个百分点' : '%'}`
 }

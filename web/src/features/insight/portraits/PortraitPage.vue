@@ -28,7 +28,7 @@ watch(question, () => void load.reload())
 const told = computed(() => (load.data.value ? [
   {
     title: '与同类相比', sentences: load.data.value.standing,
-    none: load.data.value.sides.some(side => side.rank && !side.known) ? '可以比较的方面都在同类的中间水平。' : '同类不足三个，或者数据不全，不作结论；各方面的数值见下表。',
+    none: load.data.value.card.partial ? `${load.data.value.peerCount < 3 ? '同类不足三个' : '数据不全'}，不作结论；各方面的数值见下表。` : '可以比较的方面都在同类的中间水平。',
   },
   {
     title: '与上期相比', sentences: load.data.value.changes,

@@ -74,8 +74,8 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
                   <span class="unknown">无数据</span>
                 </button>
                 <button v-else type="button" :aria-label="`${monthName(one.from)}收到 ${one.received} 件，逾期 ${one.overdue} 件`" @click="month = one.from">
-                  <span>{{ one.received }}</span>
-                  <i :style="{ height: `${one.received / highest * 84}px` }"><i class="late" :style="{ height: share(one.overdue, one.received) }" /></i>
+                  <span v-if="one.partial">不全</span><span>{{ one.received }}</span>
+                  <i :style="{ height: `${one.received / highest * 68}px` }"><i class="late" :style="{ height: share(one.overdue, one.received) }" /></i>
                 </button>
                 <small>{{ Number(one.from.slice(5, 7)) }}月</small>
               </li>
