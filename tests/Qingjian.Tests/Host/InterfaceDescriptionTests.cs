@@ -93,6 +93,7 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     public async Task Every_documented_word_of_a_query_is_understood_and_another_is_not()
     {
         using var engineer = await host.As(Role.MonitoringEngineer);
+        using var lead = await host.As(Role.EnforcementLead);
         var tried = 0;
         foreach (var (path, query) in await Gets())
         foreach (var asked in query.Where(p => p.Words.Count > 0))
@@ -108,7 +109,12 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
             }
             (await Status("noSuchWord")).ShouldBe(HttpStatusCode.BadRequest, $"{path}?{asked.Name}");
 
-            async Task<HttpStatusCode> Status(string word) => (await engineer.GetAsync($"{path}?{asked.Name}={word}{others}")).StatusCode;
+            async Task<HttpStatusCode> Status(string word)
+            {
+                var address = $"{path}?{asked.Name}={word}{others}";
+                var status = (await engineer.GetAsync(address)).StatusCode;
+                return status == HttpStatusCode.Forbidden ? (await lead.GetAsync(address)).StatusCode : status;
+            }
         }
         tried.ShouldBeGreaterThan(20);
     }

@@ -1,6 +1,10 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Quality.Tallies;
 using Qingjian.Insight.Analysis;
+using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Tests.Fixtures;
@@ -174,8 +178,21 @@ public abstract class KnownDaysTests(HostFixture host)
         gauges.Where(gauge => !gauge.GetProperty("partial").GetBoolean()).ShouldAllBe(gauge => gauge.GetProperty("head").Text("key").StartsWith("decisions."));
         (await lead.GetStringAsync($"/api/case-quality/export?{summer}&format=csv")).ShouldContain("逾期立案,,件");
         IsNull(gauges.Single(gauge => gauge.GetProperty("head").Text("key") == "cases.off-site-share").GetProperty("now"), "value").ShouldBeTrue();
-        var steps = (await lead.GetAsync($"/api/case-quality?{summer}").Done()).GetProperty("steps").EnumerateArray().ToList();
-        (IsNull(steps[0], "median"), IsNull(steps[^1], "median")).ShouldBe((true, false));
+        (await FilingIsUnknown()).ShouldBeTrue();
+
+        // Earlier releases stored nought days.
+        await host.InScope(all =>
+            all.GetRequiredService<MattersDb>().Set<CaseTally>().ExecuteUpdateAsync(set => set.SetProperty(tally => tally.FilingDays, 0))
+        );
+        (await FilingIsUnknown()).ShouldBeFalse();
+        await host.InScope(async all =>
+        {
+            await all.GetRequiredService<KeepTallies>().Run(default);
+            return 0;
+        });
+        (await FilingIsUnknown()).ShouldBeTrue();
+
+        async Task<bool> FilingIsUnknown() => IsNull((await lead.GetAsync($"/api/case-quality?{summer}").Done()).GetProperty("steps")[0], "median");
     }
 
     private async Task<HttpClient> Opened(Role role)

@@ -113,6 +113,9 @@ public abstract class YearlyTests(HostFixture host)
         (await legal.Take(at, "submit").Code()).ShouldBe("yearly-stale");
         await legal.Take(at, "recount", new { withRevoked = true, inYuan = true }).Done();
         await lead.Take(at, "submit").Done();
+        await head.Take(at, "send-back", new { reason = "请再核对许可数" }).Done();
+        (await legal.GetAsync(at).Done()).GetProperty("thing").Text("state").ShouldBe("draft");
+        await lead.Take(at, "submit").Done();
         (await lead.EitherWay(() => lead.Take(at, "publish")).Code()).ShouldBe("yearly-own");
         var paper = $"/api/public/{at["/api/".Length..]}/paper";
         (await anybody.GetAsync(paper)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
