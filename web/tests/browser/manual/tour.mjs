@@ -10,7 +10,8 @@ const expect = expectBriefly.configure({ timeout: patience })
 const firm = '商州平湖矿业'
 const stops = [
   ...['complaints', 'tasks', 'inspections', 'cases', 'papers', 'publication'].map(list => [`${list}/`, firm]),
-  ['readings/latest', '洛南嘉禾热电'],
+  // It opens on air or on water, whichever exceeds at this hour.
+  ['readings/latest', /洛南嘉禾热电|柞水白露药业/],
   ['cross-checks', '数据碰撞'],
 ]
 
