@@ -24,15 +24,16 @@ internal static class AnalysisWords
         var (measure, dimension) = (selection.Measures[0], selection.By[0]);
         var ranked = rows.Where(row => AnalysisRows.Ranked(selection, row) is not null);
         var levels = ranked.GroupBy(row => row.Cells[0].Now.Value!.Value).OrderBy(same => same.Key).ToList();
+        var among = ranked.Count() < rows.Count(row => row.Cells[0].Now.Value is not null) ? "（只比较完整的）" : "";
         if (levels.Count > 1)
         {
             var (low, high) = (levels[0], levels[^1]);
             var share = AnalysisRows.AddsUp(selection) && AnalysisCell.Percent(high.Key, total) is { } part ? $"，{Each(high, "各")}占{Number(part)}%" : "";
-            yield return $"按{dimension.Title}看，{Names(high)}最高（{Each(high, "均为")}{Amount(high.Key, measure)}{share}），"
+            yield return $"按{dimension.Title}看{among}，{Names(high)}最高（{Each(high, "均为")}{Amount(high.Key, measure)}{share}），"
                 + $"{Names(low)}最低（{Each(low, "均为")}{Amount(low.Key, measure)}）。";
         }
         else if (levels is [var only] && rows.Exists(row => row.Cells[0].Now.Rows > 0))
-            yield return $"按{dimension.Title}看，{Names(only)}{Each(only, "均")}为{Amount(only.Key, measure)}。";
+            yield return $"按{dimension.Title}看{among}，{Names(only)}{Each(only, "均")}为{Amount(only.Key, measure)}。";
         if (levels.Count > 0 && rows.FindAll(row => row.Cells[0].Now.Value is null) is { Count: > 0 } unknown)
             yield return $"{Names(unknown)}没有数据。";
         var moves = rows.Where(row => Step(row.Cells[0]) is not (null or 0)).GroupBy(row => Math.Abs(Step(row.Cells[0])!.Value));
