@@ -5,7 +5,7 @@ import { createServer } from 'node:net'
 import { fileURLToPath } from 'node:url'
 
 export const inProject = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
-export const ownBuild = inProject('src/Qingjian.Host/bin/Release/net10.0/Qingjian.Host')
+export const ownBuild = inProject('src/Qingjian.Host/bin/Release/Qingjian.Host')
 
 // The environment of the service, and nothing that tunes .NET besides.
 export const env = Object.fromEntries([

@@ -78,7 +78,7 @@ async function measure(program, folder, whole) {
 const said = (seconds) => `${seconds.map((each) => each.toFixed(1)).join(', ')} s`
 const empty = []
 for (let n = 0; n < values.runs; n++) {
-  const run = start(inProject('bench/Empty/bin/Release/net10.0/Empty'))
+  const run = start(inProject('bench/Empty/bin/Release/Empty'))
   empty.push(await run.spentUntil(async () => (await statusOf('/')) === 200))
   await run.stop()
 }

@@ -6,8 +6,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . scripts/setup.sh
 free() { node -e 'const s=require("net").createServer();s.listen(0,"127.0.0.1",()=>{console.log(s.address().port);s.close()})'; }
 port=$(free) gateway=$(free) data=$(mktemp -d)
-server=src/Qingjian.Host/bin/Release/net10.0/Qingjian.Host.dll
-simulator=tools/Qingjian.Simulator/bin/Release/net10.0/qj-simulator.dll
+server=src/Qingjian.Host/bin/Release/Qingjian.Host.dll
+simulator=tools/Qingjian.Simulator/bin/Release/qj-simulator.dll
 started=()
 serve() { # name, port of the pages, further settings
   (

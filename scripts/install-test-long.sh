@@ -10,6 +10,7 @@ arm=$work/arm
 script() { rpm -qp --qf "%{$1}" "$rpm" | DPKG_ROOT=$arm sh -s "$2"; }
 try "the RPM for ARM64 installs into an empty root" rpm --root "$arm" --ignorearch --nodeps --noscripts -i "$rpm"
 try "its script says what to do next, and makes the user" eval 'script POSTIN 1 | grep -F "sudo qingjian setup" && grep ^qingjian: "$arm/etc/passwd"'
+try "its script refuses a processor below x86-64-v2" refuses_processor sh -c "$(rpm -qp --qf '%{PREIN}' "$rpm")" sh 2
 try "an upgrade and a removal go through without that" eval 'said=$(script PREIN 2 && script POSTIN 2 && script PREUN 1 && script PREUN 0) && [ -z "$said" ]'
 
 # Debian's libraries for ARM64, fetched and unpacked apart from those of this machine.

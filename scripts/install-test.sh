@@ -33,13 +33,30 @@ soon test -f web/dist/index.html
 try "packages are made, and all their native files load on glibc 2.28" scripts/package --built --fast "${only[@]}" "$packages"
 [ $failed -eq 0 ] || { echo "0 passed, 1 failed"; exit 1; }
 try "the photo decoder as it comes would not" \
-  eval "node scripts/native.mjs check src/Qingjian.Host/bin/Release/net10.0/runtimes/linux-{x64,arm64} >$work/unfit; [ \$(grep -c 'Magick.*needs GLIBC_2.29' $work/unfit) = 2 ]"
+  eval "node scripts/native.mjs check src/Qingjian.Host/bin/Release/runtimes/linux-{x64,arm64} >$work/unfit; [ \$(grep -c 'Magick.*needs GLIBC_2.29' $work/unfit) = 2 ]"
 mkdir -p "$root/var/lib/dpkg/info" "$root/var/lib/dpkg/updates"
 touch "$root/var/lib/dpkg/status"
-try "the Debian package installs into an empty root" \
-  dpkg --root="$root" --log=/dev/null --force-depends --force-not-root --force-script-chrootless -i "$packages"/qingjian_*_"$arch".deb
+# systemctl, restorecon and the firewall are stand-ins that note what they are asked.
+mkdir "$work/bin"
+for tool in systemctl firewall-cmd restorecon; do printf '#!/bin/sh\necho %s "$@" >>%s\n' $tool "$work/asked" >"$work/bin/$tool" && chmod +x "$work/bin/$tool"; done
+install_deb() { PATH=$work/bin:$PATH dpkg --root="$root" --log=/dev/null --force-depends --force-not-root --force-script-chrootless -i "$packages"/qingjian_*_"$arch".deb; }
+# refuses_processor COMMAND...: it fails and says what to change, where the root reports the processor model qemu64.
+refuses_processor() {
+  local said code
+  mkdir -p "$root/proc" && printf 'flags\t\t: fpu cmov mmx fxsr sse sse2 lm pni cx16 hypervisor lahf_lm\n' >"$root/proc/cpuinfo"
+  said=$(DPKG_ROOT=$root "$@" 2>&1)
+  code=$?
+  cp --remove-destination /proc/cpuinfo "$root/proc"
+  echo "$said"
+  [ $code -ne 0 ] && [[ $said == *"缺少 popcnt ssse3 sse4_1 sse4_2"*主机直通* ]]
+}
+try "the Debian package refuses a processor below x86-64-v2, and unpacks nothing" eval 'refuses_processor install_deb && [ ! -e "$root/usr" ]'
+try "the Debian package installs into an empty root" install_deb
 cp "$work/said" "$work/installed"
 try "it says in Chinese what to do next" grep -F 'sudo qingjian setup' "$work/installed"
+try "its command refuses that processor too" refuses_processor "$root/usr/bin/qingjian" setup
+mkdir -p "$root/run" && touch "$root/run/qingjian-upgrade"
+try "a refused upgrade starts the service that the old package has stopped" eval 'refuses_processor install_deb && grep -x "systemctl start qingjian" "$work/asked"'
 try "it holds the Chinese manual" diff -r docs/zh "$root/usr/share/doc/qingjian/zh"
 try "its photo decoder finds every function" eval "! LD_BIND_NOW=1 LD_PRELOAD=\$(echo $root/usr/lib/qingjian/runtimes/$platform/native/Magick*) /bin/true 2>&1 | grep ."
 try "it makes the user of the service" grep '^qingjian:' "$root/etc/passwd"
@@ -70,9 +87,6 @@ try "it lives" page /health/live healthy
 try "it serves the office and the public site" eval "page /sign-in '<form' && page /inbox '<div id=' && page /public '<div id='"
 try "it serves the description of the interface that the build wrote" eval "curl -sf $pages/openapi/v1.json | cmp - web/src/api/openapi.json"
 try "it knows no other health page" eval "! curl -sf $pages/health/nonsense"
-# systemctl, restorecon and the firewall are stand-ins that note what they are asked.
-mkdir "$work/bin"
-for tool in systemctl firewall-cmd restorecon; do printf '#!/bin/sh\necho %s "$@" >>%s\n' $tool "$work/asked" >"$work/bin/$tool" && chmod +x "$work/bin/$tool"; done
 qingjian() { bare PATH="$work/bin:/usr/bin:/bin" "$root/usr/bin/qingjian" "$@"; }
 first_administrator() {
   local code

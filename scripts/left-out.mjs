@@ -5,7 +5,7 @@ import { notQuick, quickWalk } from './part-table.mjs'
 const linesOf = (program, args, options) => execFileSync(program, args, { encoding: 'utf8', maxBuffer: 1e8, ...options }).split('\n')
 
 const ofProject = project =>
-  linesOf('dotnet', ['test', `tests/${project}/bin/Release/net10.0/${project}.dll`, '--list-tests', '--filter', notQuick])
+  linesOf('dotnet', ['test', `tests/${project}/bin/Release/${project}.dll`, '--list-tests', '--filter', notQuick])
     .filter(line => /^ {4}\S/.test(line)).length
 const walks = linesOf('npm', ['run', '--silent', 'browser-test', '--', '--list'], { cwd: 'web', env: { ...process.env, QINGJIAN_URL: 'none', QINGJIAN_LONG: '1' } })
   .filter(line => /^\s+\[\S+\.walk\.mjs\]/.test(line) && !line.includes(`[${quickWalk}]`)).length

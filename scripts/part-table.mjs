@@ -32,6 +32,7 @@ const campaigns = [
   ['bad-input', 'malformed bodies, uploads and mutated files', ['.Abuse.HostileBody', '.Abuse.HostileUpload', '.Abuse.MutatedInput']],
   ['whole-quarter', 'a county through a quarter, and a month of its entering elsewhere', ['.Matters.WholeQuarter.', '.WholeDrawQuarter', '.CountyMonth']],
   ['format-3', 'every answer of format 3, on both stores', ['.Released.Format3']],
+  ['format-4', 'every answer of format 4, on both stores', ['.Released.Format4']],
 ]
 const noCampaign = notNamed(campaigns.flatMap(([, , words]) => words))
 
@@ -44,7 +45,7 @@ const folders = [
   ['platform', ['Platform'], 3.5, 3],
   ['other-projects', ['Insight', 'Staff', 'Ambient', 'Exchange'], 2, 3],
   ['host', ['Host', 'Simulator'], 3.5, 4, /^src\/Qingjian\.Platform\/Core\/Storage\//],
-  ['released', ['Released'], 3, undefined, /\/Migrations\/|^tests\/released\//],
+  ['released', ['Released'], 4, undefined, /\/Migrations\/|^tests\/released\//],
 ]
 
 const ofFolders = folders.flatMap(([name, names, minutes, retoldMinutes, further]) => {

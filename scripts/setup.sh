@@ -3,26 +3,25 @@ started=$SECONDS
 step() { printf '[%3ds] %s\n' $((SECONDS - started)) "$*"; }
 
 need_dotnet() {
-  local version
-  # Beside global.json a dotnet without SDK 10 gives an error instead of its version.
+  local version needed=11
+  # Beside global.json a dotnet without that SDK gives an error instead of its version.
   version=$(dotnet --version 2>/dev/null || (cd / && dotnet --version 2>/dev/null) || true)
   case "$version" in
-    10.*) ;;
-    "") echo "需要 .NET 10 SDK，没有找到 dotnet。请安装后再试。 (.NET 10 SDK is needed; dotnet was not found.)" >&2; exit 2 ;;
-    *) echo "需要 .NET 10 SDK，现在是 $version。请安装 .NET 10 SDK。 (.NET 10 SDK is needed; this is $version.)" >&2; exit 2 ;;
+    "$needed".*) ;;
+    "") echo "需要 .NET $needed SDK，没有找到 dotnet。请安装后再试。 (.NET $needed SDK is needed; dotnet was not found.)" >&2; exit 2 ;;
+    *) echo "需要 .NET $needed SDK，现在是 $version。请安装 .NET $needed SDK。 (.NET $needed SDK is needed; this is $version.)" >&2; exit 2 ;;
   esac
   export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 }
 
 need_node() {
-  local version
+  local version needed=26
   version=$(node --version 2>/dev/null || true)
-  case "$version" in
-    v20.19.*|v20.[2-9][0-9].*|v2[1-9].*|v[3-9][0-9].*) ;;
-    "") echo "需要 Node.js 20，没有找到 node。请安装后再试。 (Node.js 20 is needed; node was not found.)" >&2; exit 2 ;;
-    *) echo "需要 Node.js 20.19 以上，现在是 $version。请更新。 (Node.js 20.19 or newer is needed; this is $version.)" >&2; exit 2 ;;
-  esac
-  command -v npm >/dev/null || { echo "没有找到 npm。请执行 apt-get install npm。 (npm is needed; Debian packs it apart from Node.js.)" >&2; exit 2; }
+  [[ $version =~ ^v([0-9]+) ]] ||
+    { echo "需要 Node.js $needed，没有找到 node。请安装后再试。 (Node.js $needed is needed; node was not found.)" >&2; exit 2; }
+  [ "${BASH_REMATCH[1]}" -ge $needed ] ||
+    { echo "需要 Node.js $needed 以上，现在是 $version。请更新。 (Node.js $needed or newer is needed; this is $version.)" >&2; exit 2; }
+  command -v npm >/dev/null || { echo "没有找到 npm。请安装带有 npm 的 Node.js。 (npm is needed; install a Node.js that brings it.)" >&2; exit 2; }
 }
 
 # The folder of PostgreSQL's programs: the one on the PATH, else the system's oldest from version 15 on. Fails where there is none.

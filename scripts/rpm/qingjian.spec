@@ -35,9 +35,9 @@ cp -al "%{tree}/." "%{buildroot}"
 
 %pre
 # The scripts are those of the Debian package. RPM gives them the number of versions that will be installed, dpkg a word.
-[ "$1" -gt 1 ] || exit 0
-set -- upgrade
-%include %{scripts}/prerm
+if [ "$1" -gt 1 ]; then set -- upgrade; else set -- install; fi
+%include %{scripts}/check-processor
+%include %{scripts}/preinst
 
 %post
 if [ "$1" -gt 1 ]; then set -- configure earlier; else set -- configure; fi

@@ -30,7 +30,7 @@ public static class AmbientModule
         services.AddQuality().AddRanking().AddEmissions();
         services.AddElements();
         services.AddRelease();
-        services.AddTracing().AddSurveys();
+        services.AddSourceTracing().AddSurveys();
         services.AddForecasts();
         services.AddEpisodes();
         services.AddLaboratories();

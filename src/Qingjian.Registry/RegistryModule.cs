@@ -44,7 +44,7 @@ public static class RegistryModule
     public static IServiceCollection AddRegistry(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddOptions<RegistryOptions>().Bind(configuration.GetSection("Registry")).ValidateDataAnnotations().ValidateOnStart();
-        services.AddOptions<MapOptions>().Bind(configuration.GetSection("Map")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<MapOptions>().Bind(configuration.GetSection("Map")).ValidateDataAnnotations();
         services.AddSetting<MapOptions>(MapOptions.Setting);
         services.AddModuleDb<RegistryDb>("registry");
         services.AddSingleton(new ViewOver("platform_segment", "registry_labelled", "registry_label"));

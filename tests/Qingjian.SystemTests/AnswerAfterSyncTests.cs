@@ -5,7 +5,6 @@ using Qingjian.SystemTests.Tracing;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.SystemTests;
 
@@ -92,9 +91,7 @@ public sealed class AnswerAfterSyncTests(ITestOutputHelper output)
     {
         try
         {
-            using var probe = Process.Start(new ProcessStartInfo("strace", ["-f", "-o", "/dev/null", "true"]) { RedirectStandardError = true })!;
-            await probe.WaitForExitAsync();
-            return probe.ExitCode == 0;
+            return (await Process.RunAsync("strace", ["-f", "-o", "/dev/null", "true"], silent: true)).ExitCode == 0;
         }
         catch (System.ComponentModel.Win32Exception)
         {

@@ -3,7 +3,6 @@ using System.Globalization;
 using Qingjian.SystemTests.Running;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.SystemTests;
 

@@ -3,7 +3,6 @@ using Qingjian.SystemTests.Running;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.SystemTests;
 

@@ -4,7 +4,6 @@ using Qingjian.SystemTests.Running;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.SystemTests;
 

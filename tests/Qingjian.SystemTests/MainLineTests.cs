@@ -82,11 +82,9 @@ public sealed class MainLineTests(DemoCity city) : IClassFixture<DemoCity>
             RedirectStandardError = true,
             Environment = { ["no_proxy"] = "127.0.0.1" },
         };
-        using var program = Process.Start(start)!;
-        var (said, refusal) = (program.StandardOutput.ReadToEndAsync(), program.StandardError.ReadToEndAsync());
-        await program.WaitForExitAsync();
-        program.ExitCode.ShouldBe(0, await refusal);
-        (await said).ShouldContain("got from a clue to the decision");
+        var program = await Process.RunAndCaptureTextAsync(start);
+        program.ExitStatus.ExitCode.ShouldBe(0, program.StandardError);
+        program.StandardOutput.ShouldContain("got from a clue to the decision");
     }
 
     private static async Task SendHourOverTheLimit(int port)

@@ -17,25 +17,25 @@ public sealed class OldToolsTests : IDisposable
     private readonly string tools = Directory.CreateTempSubdirectory("qingjian-tools-").FullName;
 
     [Theory]
-    [InlineData("echo 8.0.404", "echo v20.19.0", "需要 .NET 10 SDK，现在是 8.0.404")]
+    [InlineData("echo 10.0.100", "echo v26.0.0", "需要 .NET 11 SDK，现在是 10.0.100")]
     // With global.json beside it an old dotnet only complains; away from it, it names itself.
     [InlineData(
-        "[ $PWD = / ] && echo 9.0.100 || { echo 'A compatible .NET SDK was not found.' >&2; exit 145; }",
-        "echo v20.19.0",
-        "需要 .NET 10 SDK，现在是 9.0.100"
+        "[ $PWD = / ] && echo 10.0.100 || { echo 'A compatible .NET SDK was not found.' >&2; exit 145; }",
+        "echo v26.0.0",
+        "需要 .NET 11 SDK，现在是 10.0.100"
     )]
-    [InlineData(null, "echo v20.19.0", "没有找到 dotnet")]
-    [InlineData("echo 10.0.100", "echo v18.19.0", "需要 Node.js 20.19 以上，现在是 v18.19.0")]
-    [InlineData("echo 10.0.100", "echo v20.9.0", "需要 Node.js 20.19 以上，现在是 v20.9.0")]
-    [InlineData("echo 10.0.100", null, "没有找到 node")]
-    [InlineData("echo 10.0.100", "echo v22.1.0", "没有找到 npm")]
+    [InlineData(null, "echo v26.0.0", "没有找到 dotnet")]
+    [InlineData("echo 11.0.100", "echo v24.11.0", "需要 Node.js 26 以上，现在是 v24.11.0")]
+    [InlineData("echo 11.0.100", "echo v25.9.0", "需要 Node.js 26 以上，现在是 v25.9.0")]
+    [InlineData("echo 11.0.100", null, "没有找到 node")]
+    [InlineData("echo 11.0.100", "echo v26.0.0", "没有找到 npm")]
     public Task An_old_or_missing_tool_is_named_with_what_is_needed(string? dotnet, string? node, string said) => Refused(dotnet, node, said, "--build-only");
 
     [Fact]
     public Task The_packages_that_a_cluster_needs_are_named_before_the_build()
     {
         Put("npm", "");
-        return Refused("echo 10.0.100", "echo v20.19.0", "A cluster needs: apt-get install", "--cluster");
+        return Refused("echo 11.0.100", "echo v26.0.0", "A cluster needs: apt-get install", "--cluster");
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class OldToolsTests : IDisposable
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
         Put("npm", "");
-        await Refused("echo 10.0.100", "echo v20.19.0", $"端口 {port} 已被占用", "--port", $"{port}");
+        await Refused("echo 11.0.100", "echo v26.0.0", $"端口 {port} 已被占用", "--port", $"{port}");
     }
 
     private async Task Refused(string? dotnet, string? node, string said, params string[] options)
@@ -61,12 +61,10 @@ public sealed class OldToolsTests : IDisposable
             RedirectStandardError = true,
             Environment = { ["PATH"] = tools },
         };
-        using var run = Process.Start(start)!;
-        var (output, error) = (run.StandardOutput.ReadToEndAsync(), run.StandardError.ReadToEndAsync());
-        await run.WaitForExitAsync();
-        run.ExitCode.ShouldBe(2, await error);
-        (await error).Trim().Split('\n').ShouldHaveSingleItem().ShouldContain(said);
-        (await output).ShouldBeEmpty();
+        var run = await Process.RunAndCaptureTextAsync(start);
+        run.ExitStatus.ExitCode.ShouldBe(2, run.StandardError);
+        run.StandardError.Trim().Split('\n').ShouldHaveSingleItem().ShouldContain(said);
+        run.StandardOutput.ShouldBeEmpty();
     }
 
     [Fact]
@@ -77,11 +75,9 @@ public sealed class OldToolsTests : IDisposable
         foreach (var file in new[] { "run", "scripts/setup.sh" })
             File.Copy(Path.Combine(Checkout.Root, file), Path.Combine(tools, file));
         var usual = Directory.CreateDirectory(Path.Combine(tools, ".run", "data")).FullName;
-        var start = new ProcessStartInfo("/bin/bash", [Path.Combine(tools, "run"), "--fresh", "--data", "other"]) { RedirectStandardError = true };
-        using var run = Process.Start(start)!;
-        (await run.StandardError.ReadToEndAsync()).ShouldContain("Delete other yourself");
-        await run.WaitForExitAsync();
-        run.ExitCode.ShouldBe(2);
+        var run = await Process.RunAndCaptureTextAsync("/bin/bash", [Path.Combine(tools, "run"), "--fresh", "--data", "other"]);
+        run.StandardError.ShouldContain("Delete other yourself");
+        run.ExitStatus.ExitCode.ShouldBe(2);
         Directory.Exists(usual).ShouldBeTrue();
     }
 

@@ -38,6 +38,15 @@ public sealed class RefusedStartTests : IDisposable
     [InlineData("Gateway:KeepRaw", "5 years")]
     public async Task A_setting_cannot_be_read(string setting, string value) => await Refused(5, [$"读不懂 {setting} 的值"], [$"--{setting}={value}"]);
 
+    // The first is bound once. The others can be changed on a page too, so they have a validator of their own.
+    [Theory]
+    [InlineData("Map:Borders:Networks", "office")]
+    [InlineData("Media:Machine", "office")]
+    [InlineData("Assistant:WaitSeconds", "0")]
+    [InlineData("Cameras:Networks", "office")]
+    [InlineData("SignIn:Outside:Networks", "office")]
+    public async Task A_setting_is_not_valid(string setting, string value) => await Refused(5, ["设置不对", setting], [$"--{setting}={value}"]);
+
     [Fact]
     public async Task The_data_folder_is_read_only()
     {

@@ -23,7 +23,10 @@ public abstract class ReleasedSimulatorTests(DemoCity city, int format, string? 
         await ZipFile.ExtractToDirectoryAsync(Path.Combine(Checkout.Root, $"tests/released/{format}/qj-simulator.0.1.0.nupkg"), folder.FullName);
         string[] line =
         [
-            Path.Combine(folder.FullName, "tools/net10.0/any/qj-simulator.dll"),
+            // It was built for the .NET of its day.
+            "--roll-forward",
+            "Major",
+            folder.GetFiles("qj-simulator.dll", SearchOption.AllDirectories).Single().FullName,
             .. $"city --history-days 2 --port {city.Host.GatewayPort} --messages-port {Ports.Free()} --pages {city.Address}".Split(' '),
         ];
         using var simulator = Process.Start(new ProcessStartInfo("dotnet", line) { RedirectStandardOutput = true, RedirectStandardError = true })!;

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Tracing;
 /// <summary>溯源: from a rise at a site to the door to knock on.</summary>
 internal static class TracingModule
 {
-    public static IServiceCollection AddTracing(this IServiceCollection services) =>
+    public static IServiceCollection AddSourceTracing(this IServiceCollection services) =>
         services
             .AddSingleton<TracingLaw>()
             .AddSingleton<WatchSites.Pace>()

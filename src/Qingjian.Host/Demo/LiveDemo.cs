@@ -76,14 +76,14 @@ internal static class LiveDemo
 
         async Task Listen(Process simulator)
         {
-            await using var log = TextWriter.Synchronized(new StreamWriter(Path.Combine(folder, "simulator.log")) { AutoFlush = true });
-            var errors = Task.Run(async () =>
+            await using var log = new StreamWriter(Path.Combine(folder, "simulator.log")) { AutoFlush = true };
+            var plays = false;
+            await foreach (var output in simulator.ReadAllLinesAsync())
             {
-                while (await simulator.StandardError.ReadLineAsync() is { } line)
+                var line = output.Content;
+                if (output.StandardError)
                     await log.WriteLineAsync(line);
-            });
-            for (var plays = false; await simulator.StandardOutput.ReadLineAsync() is { } line; )
-                if (line.Split(' ') is ["time", var time])
+                else if (line.Split(' ') is ["time", var time])
                 {
                     plays = true;
                     past?.MoveTo(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture));
@@ -104,7 +104,7 @@ internal static class LiveDemo
                     if (line.Contains("demo city is ready", StringComparison.Ordinal))
                         Console.WriteLine($"演示城市已经准备好，请打开 {pages}");
                 }
-            await errors;
+            }
         }
 
         // From here on the time is the real one, whatever became of the simulator.

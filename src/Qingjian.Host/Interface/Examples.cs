@@ -23,8 +23,8 @@ internal sealed class Examples
             foreach (var parameter in (operation.Parameters ?? []).OfType<OpenApiParameter>().Where(each => each.Required))
                 parameter.Example = examples.Of(parameter.Schema!, parameter.Name!, null, 0);
             foreach (var content in operation.Responses!.Values.Select(answer => answer.Content).Append(operation.RequestBody?.Content))
-                if (content is not null && content.TryGetValue("application/json", out var json) && json.Schema is not null)
-                    examples.Give(json, json.Schema);
+                if (content is not null && content.TryGetValue("application/json", out var media) && media is OpenApiMediaType { Schema: { } schema } json)
+                    examples.Give(json, schema);
         }
     }
 

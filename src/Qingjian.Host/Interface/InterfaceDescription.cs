@@ -19,6 +19,7 @@ internal static class InterfaceDescription
             .AddSingleton<KeptDocument>()
             .AddOpenApi("v1", options =>
             {
+                options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
                 options.CreateSchemaReferenceId = NameOf;
                 options.AddOperationTransformer(CallAccess.Describe);
                 options.AddOperationTransformer(
@@ -166,7 +167,7 @@ internal static class InterfaceDescription
         foreach (
             var body in document
                 .Paths.Values.SelectMany(path => path.Operations ?? [])
-                .SelectMany(operation => operation.Value.RequestBody?.Content ?? new Dictionary<string, OpenApiMediaType>())
+                .SelectMany(operation => operation.Value.RequestBody?.Content ?? new Dictionary<string, IOpenApiMediaType>())
         )
             Reach(body.Value.Schema);
         foreach (var schema in schemas.Where(schema => !sent.Contains(schema.Key)).Select(schema => schema.Value).OfType<OpenApiSchema>())

@@ -74,10 +74,8 @@ public sealed record Deadline(
 }
 
 /// <summary>The engine's answer.</summary>
-public abstract record DeadlineAnswer
+public closed record DeadlineAnswer
 {
-    private DeadlineAnswer() { }
-
     /// <summary>The last day is known.</summary>
     public sealed record Known(Deadline Deadline) : DeadlineAnswer;
 

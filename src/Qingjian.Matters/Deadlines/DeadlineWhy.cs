@@ -45,7 +45,6 @@ internal static class DeadlineWhy
                 []
             ),
             DeadlineAnswer.Refused refused => new("期限", refused.Why.Message, [], inputs, [], []),
-            _ => throw new ArgumentOutOfRangeException(nameof(answer)),
         };
 
     /// <summary>Whether the date rests on a provisional calendar year.</summary>

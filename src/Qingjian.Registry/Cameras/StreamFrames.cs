@@ -62,19 +62,11 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
                 + "option allowed_media_types video\noption analyzeduration 1\noption fpsprobesize 0\n"
         );
         program.StandardInput.Close();
-        using var picture = new MemoryStream();
-        var copying = program.StandardOutput.BaseStream.CopyToAsync(picture, CancellationToken.None);
-        var (reordered, fault) = (false, NoPicture);
-        while (await program.StandardError.ReadLineAsync(CancellationToken.None) is { } line)
-        {
-            reordered |= line.Contains(" type:B ", StringComparison.Ordinal);
-            if (line.Contains("unknown keyword", StringComparison.Ordinal))
-                fault = NoProgram;
-            else if (line.Contains("failed: 401", StringComparison.Ordinal))
-                fault = NoLogin;
-        }
-        await copying;
+        var (picture, errors) = await program.ReadAllBytesAsync(CancellationToken.None);
         stop.ThrowIfCancellationRequested();
-        return picture.ToArray() is [0xFF, 0xD8, .., 0xFF, 0xD9] whole ? new(whole, "", reordered) : new([], fault);
+        var log = Encoding.UTF8.GetString(errors);
+        return picture is [0xFF, 0xD8, .., 0xFF, 0xD9] ? new(picture, "", Reordered: log.Contains(" type:B ", StringComparison.Ordinal))
+            : log.Contains("unknown keyword", StringComparison.Ordinal) ? new([], NoProgram)
+            : new([], log.Contains("failed: 401", StringComparison.Ordinal) ? NoLogin : NoPicture);
     }
 }

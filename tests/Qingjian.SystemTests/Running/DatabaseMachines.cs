@@ -143,8 +143,7 @@ internal abstract class DatabaseMachines(string script, IReadOnlyList<string>? a
             tree() { [ "$1" = KILL ] || kill -"$1" "$2"; for child in $(cat /proc/"$2"/task/*/children); do tree "$1" "$child"; done; kill -"$1" "$2"; }
             tree "$@" 2>/dev/null
             """;
-        using var shell = Process.Start("bash", ["-c", tree, "tree", signal, root]);
-        await shell.WaitForExitAsync();
+        await Process.RunAsync("bash", ["-c", tree, "tree", signal, root]);
     }
 
     public async ValueTask DisposeAsync()

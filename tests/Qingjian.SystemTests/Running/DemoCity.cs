@@ -13,7 +13,7 @@ public sealed class DemoCity : IAsyncLifetime
 
     public string Address => $"http://127.0.0.1:{Host.HttpPort}";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         folder = await DemoFolder.Make();
         // As in ./run: all loggers of a simulator come from one address.
@@ -21,7 +21,7 @@ public sealed class DemoCity : IAsyncLifetime
         await Host.Ready();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         using (folder)
         await using (Host)

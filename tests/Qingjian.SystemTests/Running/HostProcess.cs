@@ -146,8 +146,7 @@ internal sealed class HostProcess : IAsyncDisposable
     /// <returns>Exit code.</returns>
     public async Task<int> Stop()
     {
-        using (var term = Process.Start("kill", ["-TERM", Pid.ToString(CultureInfo.InvariantCulture)]))
-            await term.WaitForExitAsync();
+        await Process.RunAsync("kill", ["-TERM", Pid.ToString(CultureInfo.InvariantCulture)]);
         using var limit = new CancellationTokenSource(Patience.Limit);
         await process.WaitForExitAsync(limit.Token);
         return process.ExitCode;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Qingjian.Tests.Fixtures;
@@ -65,8 +66,7 @@ internal sealed class Nginx : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // Its workers end with it only when it is asked to stop.
-        using (var term = Process.Start("kill", ["-TERM", process.Id.ToString(System.Globalization.CultureInfo.InvariantCulture)]))
-            await term.WaitForExitAsync();
+        process.SafeHandle.Signal(PosixSignal.SIGTERM);
         await process.WaitForExitAsync();
         process.Dispose();
         certificate.Dispose();

@@ -33,12 +33,7 @@ internal sealed class SmallDisk : IDisposable
     public void Free() => File.Delete(Ballast);
 
     /// <summary>Runs a command of the system; whether it went well.</summary>
-    public static bool Run(string command, params string[] arguments)
-    {
-        using var process = Process.Start(command, arguments);
-        process.WaitForExit();
-        return process.ExitCode == 0;
-    }
+    public static bool Run(string command, params string[] arguments) => Process.Run(command, arguments).ExitCode == 0;
 
     public void Dispose()
     {

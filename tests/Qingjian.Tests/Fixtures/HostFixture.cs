@@ -44,7 +44,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
     /// <returns>The connection string on PostgreSQL; null for SQLite.</returns>
     protected virtual Task<string?> Furnish() => PreparedHouse.Copy(kind, folder);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Directory.CreateDirectory(folder);
         database = await Furnish();
@@ -105,7 +105,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
         Address = new Uri(app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         using var pooled = new SqliteConnection(app.Services.GetRequiredService<HouseStore>().SqliteConnectionString);
         await app.StopAsync();

@@ -147,11 +147,7 @@ public static class PostgresServer
     private static void Run(string program, params string[] arguments)
     {
         // Output is not piped: the server inherits the pipes and would keep them open.
-        using var process = Process.Start(
-            new ProcessStartInfo("sh", ["-c", "exec \"$0\" \"$@\" >/dev/null 2>&1 </dev/null", program, .. arguments]) { UseShellExecute = false }
-        )!;
-        process.WaitForExit();
-        if (process.ExitCode != 0)
-            throw new InvalidOperationException($"{program} {string.Join(' ', arguments)} ended with {process.ExitCode}.");
+        if (Process.Run(program, arguments, silent: true).ExitCode is not 0 and var code)
+            throw new InvalidOperationException($"{program} {string.Join(' ', arguments)} ended with {code}.");
     }
 }

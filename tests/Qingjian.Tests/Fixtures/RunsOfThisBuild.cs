@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
-using Xunit.Sdk;
+using Xunit.v3;
 
 [assembly: Qingjian.Tests.Fixtures.RunsOfThisBuild]
 
@@ -15,7 +15,7 @@ internal sealed class RunsOfThisBuildAttribute : BeforeAfterTestAttribute
 {
     private static readonly ConcurrentDictionary<string, bool> Begun = new();
 
-    public override void Before(MethodInfo methodUnderTest) => Begun[$"{methodUnderTest.ReflectedType!.FullName}.{methodUnderTest.Name}"] = true;
+    public override void Before(MethodInfo methodUnderTest, IXunitTest test) => Begun[$"{test.TestCase.TestClassName}.{methodUnderTest.Name}"] = true;
 
     /// <summary>Adds what this process has done so far, and answers the names of all tests and endpoints.</summary>
     public static HashSet<string> Gather()

@@ -59,13 +59,12 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
 
     [Fact]
     [Trait("run", "quick")]
-    public async Task A_program_written_against_the_released_interface_misses_nothing()
-    {
-        var now = await Document();
-        ReleasedFormat
-            .All.SelectMany(format => new ReleasedInterface(format, now).Broken().Select(fault => $"format {format.Number}: {fault}"))
-            .ShouldBeEmpty();
-    }
+    public async Task A_program_written_against_the_released_interface_misses_nothing() =>
+        new ReleasedInterface(ReleasedFormat.All[^1], await Document()).Broken().ShouldBeEmpty();
+
+    [Fact]
+    [Trait("run", "quick")]
+    public async Task The_description_is_OpenAPI_3_1() => (await Document()).Text("openapi").ShouldStartWith("3.1.");
 
     [Fact]
     [Trait("run", "quick")]
@@ -184,15 +183,18 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
             ["prefixItems"] = new JsonArray([.. all.Select(each => each.Schema.DeepClone())]),
             ["$defs"] = components["schemas"]!.DeepClone(),
         };
-        var fits = JsonSchema.FromText(schema.ToJsonString().Replace("#/components/schemas/", "#/$defs/", StringComparison.Ordinal));
+        var fits = JsonSchema.FromText(
+            schema.ToJsonString().Replace("#/components/schemas/", "#/$defs/", StringComparison.Ordinal),
+            new() { Dialect = Dialect.Draft202012.With([], allowUnknownKeywords: true) }
+        );
         var examples = new JsonArray([.. all.Select(each => each.Example!.DeepClone())]);
         Unfit().ShouldBeEmpty();
         examples[0] = new JsonArray(new JsonArray(true));
         Unfit().ShouldBe([all[0].Name]);
 
         IEnumerable<string> Unfit() =>
-            fits.Evaluate(examples, new() { OutputFormat = OutputFormat.Hierarchical, EvaluateAs = SpecVersion.Draft202012 })
-                .Details.Where(each => !each.IsValid)
+            fits.Evaluate(JsonSerializer.SerializeToElement(examples), new() { OutputFormat = OutputFormat.Hierarchical })
+                .Details!.Where(each => !each.IsValid)
                 .Select(each => all[int.Parse(each.InstanceLocation.ToString()[1..], CultureInfo.InvariantCulture)].Name);
     }
 

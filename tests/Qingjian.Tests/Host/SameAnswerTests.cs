@@ -6,7 +6,6 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Fixtures.BothStores;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host;
 

@@ -139,8 +139,14 @@ public sealed class Format2OnSqlite(Format2SqliteHost host) : LaterFormatTests(h
 [Trait("run", "full")]
 public sealed class Format2OnPostgres(Format2PostgresHost host) : LaterFormatTests(host), IClassFixture<Format2PostgresHost>;
 
-[Trait("run", "quick")]
-public sealed class Format3OnSqlite(Format3SqliteHost host) : NewestFormatTests(host), IClassFixture<Format3SqliteHost>;
+[Trait("run", "full")]
+public sealed class Format3OnSqlite(Format3SqliteHost host) : LaterFormatTests(host), IClassFixture<Format3SqliteHost>;
 
 [Trait("run", "full")]
-public sealed class Format3OnPostgres(Format3PostgresHost host) : NewestFormatTests(host), IClassFixture<Format3PostgresHost>;
+public sealed class Format3OnPostgres(Format3PostgresHost host) : LaterFormatTests(host), IClassFixture<Format3PostgresHost>;
+
+[Trait("run", "quick")]
+public sealed class Format4OnSqlite(Format4SqliteHost host) : NewestFormatTests(host), IClassFixture<Format4SqliteHost>;
+
+[Trait("run", "full")]
+public sealed class Format4OnPostgres(Format4PostgresHost host) : NewestFormatTests(host), IClassFixture<Format4PostgresHost>;

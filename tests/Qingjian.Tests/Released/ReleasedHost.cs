@@ -62,3 +62,7 @@ public sealed class Format2PostgresHost() : ReleasedHost(StorageKind.Postgres, f
 public sealed class Format3SqliteHost() : ReleasedHost(StorageKind.Embedded, format: 3);
 
 public sealed class Format3PostgresHost() : ReleasedHost(StorageKind.Postgres, format: 3);
+
+public sealed class Format4SqliteHost() : ReleasedHost(StorageKind.Embedded, format: 4);
+
+public sealed class Format4PostgresHost() : ReleasedHost(StorageKind.Postgres, format: 4);

@@ -37,9 +37,9 @@ async function start(...settings) {
   origin = `http://127.0.0.1:${await freePort()}`
   rmSync(logFile(), { force: true })
   server = spawn('dotnet', [
-    join(root, 'src/Qingjian.Host/bin/Release/net10.0/Qingjian.Host.dll'), 'demo', `--Urls=${origin}`, `--Gateway:Port=${await freePort()}`,
+    join(root, 'src/Qingjian.Host/bin/Release/Qingjian.Host.dll'), 'demo', `--Urls=${origin}`, `--Gateway:Port=${await freePort()}`,
     `--Storage:Folder=${folder}`, `--Web:Root=${join(root, 'web/dist')}`, ...settings,
-    `--Demo:Simulator=${join(root, 'tools/Qingjian.Simulator/bin/Release/net10.0/qj-simulator.dll')}`,
+    `--Demo:Simulator=${join(root, 'tools/Qingjian.Simulator/bin/Release/qj-simulator.dll')}`,
   ], { stdio: ['ignore', 'pipe', 'inherit'] })
   let said = ''
   server.stdout.setEncoding('utf8').on('data', text => said += text)

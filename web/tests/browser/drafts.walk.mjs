@@ -8,7 +8,7 @@ import { patience, settled, sizes, visit } from './house.mjs'
 import { ask, expectText, inOrder, openLine } from './stations.mjs'
 import { inspect, send, take } from './visits.mjs'
 
-const simulator = fileURLToPath(new URL('../../../tools/Qingjian.Simulator/bin/Release/net10.0/qj-simulator.dll', import.meta.url))
+const simulator = fileURLToPath(new URL('../../../tools/Qingjian.Simulator/bin/Release/qj-simulator.dll', import.meta.url))
 const { desk, walks } = openLine()
 const soon = expect.configure({ timeout: patience })
 const firm = '演示山阳松涧钢铁有限公司'

@@ -13,11 +13,9 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
 
     public async Task Check(RowCheck check, CancellationToken stop)
     {
-        var lines =
-            from step in db.Set<Step>()
-            from entry in db.Evidence.Where(row => row.Id == step.EntryId).DefaultIfEmpty()
-            orderby step.Position
-            select new { Step = step, Entry = entry };
+        var lines = db.Set<Step>()
+            .LeftJoin(db.Evidence, step => step.EntryId, entry => entry.Id, (step, entry) => new { Step = step, Entry = entry })
+            .OrderBy(line => line.Step.Position);
         await check.Each("platform_step", lines, line => line.Step.Position, (line, place) => Look(check, line.Step, line.Entry, place), stop);
 
         var lost = db.Evidence.Where(row =>

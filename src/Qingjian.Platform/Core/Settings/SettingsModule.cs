@@ -14,9 +14,11 @@ public static class SettingsModule
     public static IServiceCollection AddSetting<TOptions>(this IServiceCollection services, SettingGroup group)
         where TOptions : class => services.AddSetting(group).FollowSettings<TOptions>();
 
-    /// <summary>For options that read a group which another room stores.</summary>
+    /// <summary>For options that read a group which another module stores. They are validated at the start without <c>ValidateOnStart</c>, which refuses
+    /// every <see cref="IOptions{TOptions}"/> but the framework's own.</summary>
     public static IServiceCollection FollowSettings<TOptions>(this IServiceCollection services)
-        where TOptions : class => services.AddSingleton<IOptions<TOptions>, CurrentOptions<TOptions>>();
+        where TOptions : class =>
+        services.AddSingleton<IOptions<TOptions>, CurrentOptions<TOptions>>().AddSingleton<IAsyncStartupValidator, StartupValidator<TOptions>>();
 
     /// <summary>Puts what is stored in force, at the start and in commands. Data without the table have none.</summary>
     public static async Task RecallSettings(this IServiceProvider services, CancellationToken stop)
@@ -49,6 +51,13 @@ public static class SettingsModule
     private sealed class FollowOtherPrograms(Cluster.NodeNews news, IServiceProvider services) : BackgroundService
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(StoredSettings.Topic, services.RecallSettings, stoppingToken);
+    }
+
+    private sealed class StartupValidator<TOptions>(IOptions<TOptions> options) : IAsyncStartupValidator
+        where TOptions : class
+    {
+        // Reading the value binds and validates it.
+        public Task ValidateAsync(CancellationToken cancellationToken) => Task.FromResult(options.Value);
     }
 
     // Bound anew after a stored change only: a file that somebody is editing must not reach a running program.

@@ -43,7 +43,7 @@ public sealed record PaperContent(string Code, string Agency, string Title, stri
 [JsonDerivedType(typeof(SignatureLines), "signatures")]
 [JsonDerivedType(typeof(SignedLine), "signed")]
 [JsonDerivedType(typeof(Photo), "photo")]
-public abstract record Block;
+public closed record Block;
 
 /// <summary>A paragraph. Body text begins with an indent of two characters.</summary>
 public sealed record Paragraph(string Text, ParagraphKind Kind = ParagraphKind.Body) : Block

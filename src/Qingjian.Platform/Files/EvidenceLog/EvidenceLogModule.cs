@@ -8,7 +8,7 @@ internal static class EvidenceLogModule
 {
     public static IServiceCollection AddEvidenceLog(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<LogOptions>().Bind(configuration.GetSection("Evidence")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<LogOptions>().Bind(configuration.GetSection("Evidence")).ValidateDataAnnotations();
         services.AddSingleton<HouseLog>().AddSingleton<Sequencer>().AddSingleton<ObjectWords>();
         services.AddSingleton<SharedLog>().AddSingleton<SharedSequencer>().AddSingleton<CheckShared>();
         services.AddScoped(all => new MoveEntries(

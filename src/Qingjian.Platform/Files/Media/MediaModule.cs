@@ -19,8 +19,7 @@ internal static class MediaModule
         services
             .AddOptions<MediaOptions>()
             .BindConfiguration("Media")
-            .Validate(options => options.IsValid, "Media:Machine 和 Media:Listen 应为 IP 地址，Media:Port 和 Media:ControlPort 应为端口号。")
-            .ValidateOnStart();
+            .Validate(options => options.IsValid, "Media:Machine 和 Media:Listen 应为 IP 地址，Media:Port 和 Media:ControlPort 应为端口号。");
         services.AddSetting<MediaOptions>(MediaSettings.Group).AddSingleton<MediaConnection>().AddSingleton<MediaSessions>().AddSingleton<MediaProcess>();
         services.AddScoped<MediaHealth>().AddScoped<IHealthSource, MediaHealth>().AddRecurring<EraseCallRecordings>(TimeSpan.FromMinutes(1));
         services.AddSingleton(all => new MediaServer(

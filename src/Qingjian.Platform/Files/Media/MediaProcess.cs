@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Net.NetworkInformation;
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Hosting;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Storage;
@@ -21,8 +22,6 @@ internal sealed partial class MediaProcess(
     ILogger<MediaProcess> log
 ) : BackgroundService
 {
-    // The child is interrupted when its standard input closes, so that it never outlives this process, even one that was killed.
-    private const string Launcher = """exec 3<&0; (read -r _ <&3; kill -INT $$) >/dev/null 2>&1 & exec "$0" mediamtx.yml 2>&1""";
     private const int MostFaults = 5000,
         SilentSweepsAllowed = 4;
 
@@ -74,19 +73,21 @@ internal sealed partial class MediaProcess(
     {
         DataFolder.Make(Folder);
         await File.WriteAllTextAsync(Path.Combine(Folder, "mediamtx.yml"), MediaConfiguration.Of(wanted, connection.Password), stop);
-        var start = new ProcessStartInfo("/bin/sh", ["-c", Launcher, program])
+        var start = new ProcessStartInfo(program, ["mediamtx.yml"])
         {
             WorkingDirectory = Folder,
-            RedirectStandardInput = true,
             RedirectStandardOutput = true,
+            RedirectStandardError = true,
         };
+        if (OperatingSystem.IsLinux())
+            start.KillOnParentExit = true;
         // It needs none of this process's secrets, and a variable MTX_… would override the file. Recordings are named by the time.
         start.Environment.Clear();
         start.Environment["TZ"] = "UTC";
         foreach (var protocol in MediaConfiguration.Unused)
             start.Environment[protocol] = "no";
         using var child = Process.Start(start)!;
-        var ended = ReadLog(child.StandardOutput);
+        var ended = ReadLog(child);
         Runs = true;
         try
         {
@@ -100,7 +101,8 @@ internal sealed partial class MediaProcess(
         finally
         {
             Runs = false;
-            child.StandardInput.Close();
+            if (!child.HasExited)
+                child.SafeHandle.Signal(PosixSignal.SIGINT);
             if (await Task.WhenAny(ended, Task.Delay(TimeSpan.FromSeconds(3), CancellationToken.None)) != ended)
                 child.Kill();
         }
@@ -120,11 +122,11 @@ internal sealed partial class MediaProcess(
         }
     }
 
-    private async Task ReadLog(StreamReader output)
+    private async Task ReadLog(Process child)
     {
-        while (await output.ReadLineAsync() is { } line)
+        await foreach (var line in child.ReadAllLinesAsync())
         {
-            var parts = LogLine().Match(Address().Replace(line, "…")).Groups;
+            var parts = LogLine().Match(Address().Replace(line.Content, "…")).Groups;
             // The errors of its HTTP interfaces, whose lines begin with the interface's name, are answered to the caller.
             if (parts["level"].Value != "WAR" && (parts["path"].Success || !parts["text"].Value.StartsWith('[')))
                 Note(parts["path"].Value, parts["text"].Value);

@@ -13,7 +13,6 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 using static Qingjian.Tests.Cases.Discretion.WeighingStory;
 
 namespace Qingjian.Tests.Cases.Discretion;

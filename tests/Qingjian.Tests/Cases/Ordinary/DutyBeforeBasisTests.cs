@@ -15,7 +15,7 @@ public sealed class DutyBeforeBasisTests(SqliteHost host) : IClassFixture<Sqlite
 {
     private static readonly CaseLaw Catalogue = new(Law.Book);
 
-    public static TheoryData<DateOnly> Days => [new(2019, 6, 1), new(2025, 6, 1), new(2026, 8, 14), new(2026, 8, 15)];
+    public static TheoryData<DateOnly> Days => [new DateOnly(2019, 6, 1), new DateOnly(2025, 6, 1), new DateOnly(2026, 8, 14), new DateOnly(2026, 8, 15)];
 
     private static Violation Act(string code, DateOnly day) => new(1, code, "", "", "", day, day, day, HarmDone.None);
 

@@ -46,11 +46,8 @@ internal static class PageScript
 
     private static async Task<string[]> Node(params string[] args)
     {
-        using var node = Process.Start(new ProcessStartInfo("node", args) { RedirectStandardOutput = true, RedirectStandardError = true })!;
-        var error = node.StandardError.ReadToEndAsync();
-        var output = await node.StandardOutput.ReadToEndAsync();
-        await node.WaitForExitAsync();
-        node.ExitCode.ShouldBe(0, await error);
-        return output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var node = await Process.RunAndCaptureTextAsync("node", args);
+        node.ExitStatus.ExitCode.ShouldBe(0, node.StandardError);
+        return node.StandardOutput.Split('\n', StringSplitOptions.RemoveEmptyEntries);
     }
 }

@@ -7,7 +7,6 @@ using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Exchange.Upward;
 

@@ -7,7 +7,6 @@ using Qingjian.Tests.Registry;
 using Qingjian.Tests.Released;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Abuse;
 

@@ -12,7 +12,6 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Abuse;
 

@@ -18,7 +18,6 @@ using Qingjian.Tests.Platform.Files;
 using Qingjian.Tests.Registry;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Abuse;
 

@@ -11,7 +11,6 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Released;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Abuse;
 

@@ -18,7 +18,6 @@ using Qingjian.Tests.Platform.Files;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Abuse;
 

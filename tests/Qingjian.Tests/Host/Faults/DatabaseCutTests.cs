@@ -14,7 +14,6 @@ using Qingjian.Tests.Monitoring.Line.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Host.Faults;
 

@@ -12,7 +12,6 @@ using Qingjian.Tests.Monitoring.Line.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Tests.Host.Faults;

@@ -46,8 +46,8 @@ public sealed class FontSettingTests(SqliteHost host) : IClassFixture<SqliteHost
     // The machine's Noto Sans CJK, which the tests of papers need too, under another name.
     private static async Task<byte[]> FontThatIsNotInstalled()
     {
-        using var ask = Process.Start(new ProcessStartInfo("fc-match", ["--format=%{file}", "Noto Sans CJK SC"]) { RedirectStandardOutput = true })!;
-        var font = await File.ReadAllBytesAsync(await ask.StandardOutput.ReadToEndAsync());
+        var match = await Process.RunAndCaptureTextAsync("fc-match", ["--format=%{file}", "Noto Sans CJK SC"]);
+        var font = await File.ReadAllBytesAsync(match.StandardOutput);
         foreach (var encoding in (Encoding[])[Encoding.ASCII, Encoding.BigEndianUnicode])
         foreach (var old in ((string[])["Noto Sans", "NotoSans"]).Select(encoding.GetBytes))
             for (int at = 0, next; (next = font.AsSpan(at).IndexOf(old)) >= 0; at += next + old.Length)

@@ -4,7 +4,6 @@ using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Judgement;
 

@@ -35,14 +35,14 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
     private readonly List<string> imports = [];
     private HttpClient lead = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         host.Clock.SetBeijing(2027, 1, 4, 10);
         await MattersScene.Set(host);
         lead = await host.As(Role.EnforcementLead, "611000");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await UndoAll();
         lead.Dispose();

@@ -10,7 +10,6 @@ using Qingjian.Tests.Matters.Handbook;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Matters.Drafting;
 

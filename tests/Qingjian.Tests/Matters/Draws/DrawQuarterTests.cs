@@ -11,7 +11,6 @@ using Qingjian.Tests.Matters.Corrections;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Matters.Draws;
 

@@ -50,7 +50,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
     private string At => $"/api/tasks/{id}";
     private DateTimeOffset Now => host.Clock.GetUtcNow();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         scene = await Set(host);
@@ -60,11 +60,11 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
         host.Clock.Advance(TimeSpan.FromMinutes(10));
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         lead.Dispose();
         wang.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     [Fact]

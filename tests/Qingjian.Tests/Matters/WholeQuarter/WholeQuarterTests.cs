@@ -7,7 +7,6 @@ using Qingjian.Matters.Rectification;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
-using Xunit.Abstractions;
 
 namespace Qingjian.Tests.Matters.WholeQuarter;
 

@@ -50,7 +50,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
         public int LanesHeld => Get<OwnLanes>().Mine.Numbers.Count();
     }
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         MasterKey.Make(Key);
         database = (await PreparedHouse.Copy(StorageKind.Postgres, folder))!;
@@ -280,9 +280,9 @@ public sealed class ManyProgramsTests : IAsyncLifetime
         return member;
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
-        await Task.WhenAll(running.Select(each => each.DisposeAsync()));
+        await Task.WhenAll(running.Select(each => each.DisposeAsync().AsTask()));
         PostgresServer.Drop(database);
         Directory.Delete(folder, true);
     }

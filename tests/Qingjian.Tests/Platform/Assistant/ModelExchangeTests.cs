@@ -20,13 +20,13 @@ public sealed class ModelExchangeTests : IAsyncLifetime
             WaitSeconds = 600,
         };
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         Mock.Says(Answer);
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
-    public Task DisposeAsync() => Mock.DisposeAsync().AsTask();
+    public ValueTask DisposeAsync() => Mock.DisposeAsync();
 
     [Theory]
     [InlineData("https://model.test", "https://model.test/v1")]

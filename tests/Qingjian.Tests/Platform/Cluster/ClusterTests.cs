@@ -47,7 +47,7 @@ public sealed class ClusterTests : IAsyncLifetime
         protected override Task<string?> Furnish() => Task.FromResult<string?>(null);
     }
 
-    public async Task InitializeAsync() => (await CommandLine.Run(["new-key", Key])).ShouldBe(0);
+    public async ValueTask InitializeAsync() => (await CommandLine.Run(["new-key", Key])).ShouldBe(0);
 
     [Fact]
     [Trait("run", "long")]
@@ -321,7 +321,7 @@ public sealed class ClusterTests : IAsyncLifetime
     private async Task<Whole> Start(string name, string? roles)
     {
         var program = new Whole(database, Key, name) { Roles = roles };
-        ends.Push(() => Directory.Exists(program.Folder) ? program.DisposeAsync() : Task.CompletedTask);
+        ends.Push(() => Directory.Exists(program.Folder) ? program.DisposeAsync().AsTask() : Task.CompletedTask);
         await program.InitializeAsync();
         return program;
     }
@@ -347,7 +347,7 @@ public sealed class ClusterTests : IAsyncLifetime
             Stopwatch.GetElapsedTime(since).ShouldBeLessThan(TimeSpan.FromMinutes(2));
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (var end in ends)
             await end();

@@ -54,8 +54,7 @@ public sealed partial class PrintedFacesTests(SqliteHost host) : IClassFixture<S
         var pdf = Path.Combine(host.Folder, "commas.pdf");
         await File.WriteAllBytesAsync(pdf, made[0]);
 
-        using var reader = Process.Start(new ProcessStartInfo("pdftotext", ["-raw", pdf, "-"]) { RedirectStandardOutput = true })!;
-        var printed = await reader.StandardOutput.ReadToEndAsync();
+        var printed = (await Process.RunAndCaptureTextAsync("pdftotext", ["-raw", pdf, "-"])).StandardOutput;
 
         printed.Count(letter => letter == '、').ShouldBe(200);
         printed.Split('\n').Count(line => line.Length == 28).ShouldBeGreaterThan(30, "a line has 28 characters");
@@ -91,8 +90,8 @@ public sealed partial class PrintedFacesTests(SqliteHost host) : IClassFixture<S
         {
             var pdf = Path.Combine(host.Folder, $"signed{at}.pdf");
             await File.WriteAllBytesAsync(pdf, printed);
-            using var reader = Process.Start(new ProcessStartInfo("pdftotext", ["-raw", pdf, "-"]) { RedirectStandardOutput = true })!;
-            var pages = (await reader.StandardOutput.ReadToEndAsync()).Split('\f', StringSplitOptions.RemoveEmptyEntries);
+            var reader = await Process.RunAndCaptureTextAsync("pdftotext", ["-raw", pdf, "-"]);
+            var pages = reader.StandardOutput.Split('\f', StringSplitOptions.RemoveEmptyEntries);
             pages[^1].ShouldContain("末行", customMessage: $"paper {at}");
             broken += pages.Length - 1;
         }

@@ -151,8 +151,7 @@ public sealed partial class PrintedFacesTests
     {
         var pdf = Path.Combine(host.Folder, "to-seal.pdf");
         await File.WriteAllBytesAsync(pdf, await Printed(paper));
-        using var process = Process.Start(new ProcessStartInfo(program, [.. options.Split(' '), pdf, output]) { RedirectStandardOutput = true })!;
-        return await process.StandardOutput.ReadToEndAsync();
+        return (await Process.RunAndCaptureTextAsync(program, [.. options.Split(' '), pdf, output])).StandardOutput;
     }
 
     private static Dictionary<string, byte[]> Parts(byte[] ofd)

@@ -103,10 +103,9 @@ internal sealed class SigningScene : IDisposable
             RedirectStandardError = true,
         };
         start.Environment["SOFTHSM2_CONF"] = this["softhsm2.conf"];
-        using var process = Process.Start(start)!;
-        var said = string.Concat(await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));
-        await process.WaitForExitAsync();
-        process.ExitCode.ShouldBe(0, said);
+        var tool = await Process.RunAndCaptureTextAsync(start);
+        var said = tool.StandardOutput + tool.StandardError;
+        tool.ExitStatus.ExitCode.ShouldBe(0, said);
         return said;
     }
 

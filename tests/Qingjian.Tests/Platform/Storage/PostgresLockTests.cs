@@ -13,9 +13,9 @@ public sealed class PostgresLockTests : IAsyncLifetime
     private NpgsqlConnection first = null!,
         second = null!;
 
-    public async Task InitializeAsync() => (first, second) = (await source.OpenConnectionAsync(), await source.OpenConnectionAsync());
+    public async ValueTask InitializeAsync() => (first, second) = (await source.OpenConnectionAsync(), await source.OpenConnectionAsync());
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await first.DisposeAsync();
         await second.DisposeAsync();

@@ -147,10 +147,11 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
         }
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
     // The port of a mock that is gone may belong to another test by now, so no later test calls its camera.
-    public Task DisposeAsync() => host.InScope(all => all.GetRequiredService<RegistryDb>().Entries.Where(entry => entry.Kind == "camera").ExecuteDeleteAsync());
+    public async ValueTask DisposeAsync() =>
+        await host.InScope(all => all.GetRequiredService<RegistryDb>().Entries.Where(entry => entry.Kind == "camera").ExecuteDeleteAsync());
 }
 
 [Trait("run", "full")]

@@ -25,7 +25,7 @@ public sealed class InputFormTests(SqliteHost host) : IClassFixture<SqliteHost>,
         ("演示商州九成生活垃圾焚烧发电有限公司", "DA001", "air"),
     ];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         using var engineer = await host.Engineer();
         if ((await engineer.GetFromJsonAsync<JsonElement>("/api/sources?q=鹤鸣")).GetProperty("total").GetInt32() > 0)
@@ -37,7 +37,7 @@ public sealed class InputFormTests(SqliteHost host) : IClassFixture<SqliteHost>,
         }
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>name | industry | longitude | latitude | telephone of each enterprise that is in afterwards.</summary>
     [Theory]

@@ -25,7 +25,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
     private const string Reported = "reported-faults-2",
         Plant = "演示丹凤古渡污水处理有限公司";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         host.Clock.SetBeijing(2026, 12, 10, 10);
         using var engineer = await host.Engineer();
@@ -33,7 +33,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
             await engineer.PostAsJsonAsync($"/api/sources/{await engineer.NewEnterprise(Plant)}/outlets", RegistryHosts.Outlet("DW001", "water")).Done();
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task In_no_list_of_any_import_a_denied_or_qualified_word_becomes_the_choice_that_it_holds()

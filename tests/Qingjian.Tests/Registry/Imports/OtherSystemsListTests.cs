@@ -15,7 +15,7 @@ public sealed class OtherSystemsListTests(SqliteHost host) : IClassFixture<Sqlit
 
     private HttpClient engineer = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         host.Clock.SetBeijing(2026, 12, 10, 10);
         engineer = await host.Engineer();
@@ -25,10 +25,10 @@ public sealed class OtherSystemsListTests(SqliteHost host) : IClassFixture<Sqlit
         await Take("outlets", $"企业名称,排放口编号,排放口名称,介质\n{Firm},DA001,1号锅炉排气筒,废气");
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         engineer.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     [Fact]

@@ -41,13 +41,13 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
 
     private sealed record Hook(string Path, string Secret, string KeyId);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         security = await host.As(Role.SecurityAdministrator);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (var path in paths)
             await security.Take(path, "end", new { reason = "测试结束" });

@@ -115,7 +115,7 @@ async function publish() {
   const faults = await citizen(`/public${line.draw}`, async page => {
     await expectText(page, '家全部对得上', line.firm)
     const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: '下载全部材料' }).click()])
-    const verifier = new URL('../../../../tools/Qingjian.Verifier/bin/Release/net10.0/qj-verify.dll', import.meta.url).pathname
+    const verifier = new URL('../../../../tools/Qingjian.Verifier/bin/Release/qj-verify.dll', import.meta.url).pathname
     const { status, stdout, stderr } = spawnSync('dotnet', [verifier, await saved.path()], { encoding: 'utf8' })
     if (status !== 0) throw new Error(`qj-verify: ${stdout}${stderr}`)
   })

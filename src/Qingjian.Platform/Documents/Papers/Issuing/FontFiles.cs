@@ -96,13 +96,13 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
             return null;
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
             limit.CancelAfter(Limit);
-            await using var end = limit.Token.Register(process.Kill);
-            var said = await process.StandardOutput.ReadToEndAsync(stop);
-            await process.WaitForExitAsync(stop);
-            return said;
+            return (await Process.RunAndCaptureTextAsync(program, arguments, limit.Token)).StandardOutput;
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            return null;
         }
         catch (Win32Exception) // not installed
         {

@@ -106,17 +106,9 @@ public sealed class PdfConverter : IDisposable
 
     private async Task<bool> Run(string soffice, string folder, List<string> sources, Func<int, Task> done, CancellationToken stop)
     {
-        var start = new ProcessStartInfo(soffice)
-        {
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        foreach (
-            var argument in (string[])
-                [$"-env:UserInstallation=file://{profile}", "--headless", "--norestore", "--convert-to", Format, "--outdir", folder, .. sources]
-        )
-            start.ArgumentList.Add(argument);
+        string[] arguments = [$"-env:UserInstallation=file://{profile}", "--headless", "--norestore", "--convert-to", Format, "--outdir", folder, .. sources];
+        using var discarded = File.OpenNullHandle();
+        var start = new ProcessStartInfo(soffice, arguments) { StandardOutputHandle = discarded, StandardErrorHandle = discarded };
         if (Path.Combine(folder, FontTable) is var table && File.Exists(table))
             start.Environment["FONTCONFIG_FILE"] = table;
         using var process = Process.Start(start)!;
@@ -124,11 +116,7 @@ public sealed class PdfConverter : IDisposable
         limit.CancelAfter(Limit + More * (sources.Count - 1));
         try
         {
-            var ended = Task.WhenAll(
-                process.WaitForExitAsync(limit.Token),
-                process.StandardOutput.ReadToEndAsync(limit.Token),
-                process.StandardError.ReadToEndAsync(limit.Token)
-            );
+            var ended = process.WaitForExitAsync(limit.Token);
             while (await Task.WhenAny(ended, Task.Delay(Glance, CancellationToken.None)) != ended)
                 await done(Directory.GetFiles(folder, "*.pdf").Length);
             await ended;

@@ -42,7 +42,6 @@ internal static class PaperBlocks
             SignedLine signed => [Signed(signed, main)],
             SignatureLines lines => lines.Lines.Select((line, at) => Held(Styled(PaperLook.Flush, line), at < lines.Lines.Count - 1)),
             Photo photo => Sheet(photo, main),
-            _ => throw new ArgumentOutOfRangeException(nameof(block)),
         };
 
     public static W.Paragraph Styled(string style, string text)

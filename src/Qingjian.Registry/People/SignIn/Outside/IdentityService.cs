@@ -38,8 +38,7 @@ internal static class IdentityService
             .Bind(configuration.GetSection("SignIn:Oidc"))
             .Bind(configuration.GetSection("SignIn:Outside"))
             .Validate(options => options.IsFit, "SignIn:Oidc:Authority 应是 https 开头的地址，同时要写 SignIn:Oidc:ClientId；Seconds 在 1 到 60 之间")
-            .Validate(options => Networks.AreReadable(options.Networks), "SignIn:Outside:Networks 应为地址或者网段，用逗号隔开")
-            .ValidateOnStart();
+            .Validate(options => Networks.AreReadable(options.Networks), "SignIn:Outside:Networks 应为地址或者网段，用逗号隔开");
         services.AddSetting<IdentityServiceOptions>(IdentitySettings.Group);
         var schemes = services.AddAuthentication();
         foreach (var (name, path) in new[] { (Ticket, Address), (Trial, IdentitySettings.Address) })

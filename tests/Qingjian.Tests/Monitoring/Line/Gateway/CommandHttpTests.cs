@@ -74,7 +74,7 @@ public abstract class CommandHttpTests(HostFixture host)
         var known = await engineer.GetAsync("/api/commands").Done();
         foreach (var row in Commands)
         {
-            var (command, fields, area) = ((int)row[0], (string)row[1], (string)row[2]);
+            var (command, fields, area) = row.Data;
             known.EnumerateArray().ShouldContain(form => form.GetProperty("command").GetInt32() == command, $"{command}");
             var conversation = (await Send(engineer, monitor, command, fields).Done()).GetString()!;
             var frame = logger.Answer().ShouldNotBeNull($"{command}");
