@@ -109,7 +109,7 @@ public static partial class Typed
         {
             var (minutes, seconds) = (Part("minutes"), Part("seconds"));
             if (minutes < 60 && seconds < 60)
-                return Math.Round(Part("degrees") + minutes / 60 + seconds / 3600, 6);
+                return (Part("degrees") + minutes / 60 + seconds / 3600).RoundTo(6);
 
             double Part(string name) => parts.Groups[name] is { Success: true } found ? double.Parse(found.Value, CultureInfo.InvariantCulture) : 0;
         }

@@ -54,7 +54,7 @@ public sealed partial record WrittenAmount(char Unit, decimal? From, decimal To)
         if (figure.Split('点') is not [var whole, var rest])
             return ChineseNumber.Read(figure);
         var places = rest.TrimEnd('万', '亿');
-        return (ChineseNumber.Read(whole) + ChineseNumber.Read(places) / (decimal)Math.Pow(10, places.Length))
+        return (ChineseNumber.Read(whole) + ChineseNumber.Read(places) / Math.Pow(10, places.Length).ToDecimal())
             * ChineseNumber.Read($"一{rest[places.Length..]}");
     }
 }

@@ -31,7 +31,7 @@ internal sealed record RankRelation(string Name, int Points, double? Coefficient
             low > 0 ? "它高的时候，浓度往往也高"
             : high < 0 ? "它高的时候，浓度往往较低"
             : "看不出关系，也不能说明没有关系";
-        return new(name, points.Count, Math.Round(coefficient, 2), Math.Round(low, 2), Math.Round(high, 2), say);
+        return new(name, points.Count, coefficient.RoundTo(2), low.RoundTo(2), high.RoundTo(2), say);
     }
 
     private static double Memory(double[] series) => Correlation.Pearson(series[1..], series[..^1]) is var found && double.IsFinite(found) ? found : 0;

@@ -92,5 +92,5 @@ internal static class ShowEffect
     }
 
     private static decimal DaysSoFar(EpisodeStage stage, DateTimeOffset now) =>
-        Math.Max(0, (decimal)((stage.To < now ? stage.To : now) - stage.From).TotalDays);
+        Math.Max(0, ((stage.To < now ? stage.To : now) - stage.From).TotalDays.ToDecimal());
 }

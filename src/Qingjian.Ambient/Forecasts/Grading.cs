@@ -77,7 +77,7 @@ internal sealed class Grading(AmbientLaw law, LawTable<WarningLevels> warnings, 
     public ForecastGrade Demanded(DateOnly day, int? target) => Water(law.Water(day).Body.Grades[(target ?? law.Water(day).Body.GoodUpTo) - 1]).Grade;
 
     private static Dictionary<string, decimal> Values(IReadOnlyList<ForecastCurve> curves, int later, Func<ForecastBands, IReadOnlyList<double?>> end) =>
-        curves.Where(curve => end(curve.Days)[later] is not null).ToDictionary(curve => curve.Code, curve => (decimal)end(curve.Days)[later]!.Value);
+        curves.Where(curve => end(curve.Days)[later] is not null).ToDictionary(curve => curve.Code, curve => end(curve.Days)[later]!.Value.ToDecimal());
 
     // A day all of whose hours have the day's value has that value as its mean, and as its greatest of eight hours.
     private AirIndex.Result AirOf(Dictionary<string, decimal> values, DateOnly day) =>

@@ -72,5 +72,5 @@ internal static class ShowSkill
     }
 
     private static double? Percent(IEnumerable<bool?> hits) =>
-        hits.Average(hit => hit is { } known ? (known ? 100.0 : 0) : (double?)null) is { } percent ? Math.Round(percent, 1) : null;
+        hits.Average(hit => hit is { } known ? (known ? 100.0 : 0) : (double?)null) is { } percent ? percent.RoundTo(1) : null;
 }

@@ -21,7 +21,7 @@ internal sealed record NoiseLimits(
 
     /// <summary>Levels of equally long times are averaged by their energy, to one decimal.</summary>
     public static decimal Leq(IEnumerable<decimal> levels) =>
-        Math.Round((decimal)(10 * Math.Log10(levels.Average(level => Math.Pow(10, (double)level / 10)))), 1);
+        Math.Round((10 * Math.Log10(levels.Average(level => Math.Pow(10, (double)level / 10)))).ToDecimal(), 1);
 
     /// <summary>A level is rounded to whole decibels, as the limit is written, before it is compared (GB/T 8170).</summary>
     public static bool Meets(decimal level, decimal limit) => Math.Round(level) <= limit;

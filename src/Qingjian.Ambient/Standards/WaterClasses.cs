@@ -34,7 +34,8 @@ internal sealed record WaterClasses(IReadOnlyList<WaterClasses.Limit> Limits, IR
     internal sealed record Result(Grade? Grade, IReadOnlyList<string> Deciding, IReadOnlyList<Part> Parts);
 
     /// <summary>pH is a logarithm, so it is the activities that are averaged.</summary>
-    public static decimal MeanPh(IEnumerable<decimal> values) => (decimal)-Math.Log10(values.Average(value => Math.Pow(10, -(double)Math.Clamp(value, 0, 14))));
+    public static decimal MeanPh(IEnumerable<decimal> values) =>
+        -Math.Log10(values.Average(value => Math.Pow(10, -(double)Math.Clamp(value, 0, 14)))).ToDecimal();
 
     public Result Of(IReadOnlyDictionary<string, decimal> values, bool lake)
     {

@@ -111,8 +111,8 @@ internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyLi
         };
         return new(
             row.At,
-            Math.Round(place.Longitude, 6),
-            Math.Round(place.Latitude, 6),
+            place.Longitude.RoundTo(6),
+            place.Latitude.RoundTo(6),
             [.. row.Values.Select(value => IsValue(value) ? value : null)],
             row.WindFrom is >= 0 and <= 360 ? row.WindFrom : null,
             row.WindSpeed is >= 0 and < 100 ? row.WindSpeed : null

@@ -16,5 +16,5 @@ internal static class Curves
 
     /// <summary>Three significant digits, for a sentence.</summary>
     public static string Said(double value) =>
-        $"{Math.Round(value, value == 0 ? 0 : Math.Clamp(2 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 8)):0.########}";
+        $"{value.RoundTo(value == 0 ? 0 : Math.Clamp(2 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 8)):0.########}";
 }

@@ -38,7 +38,7 @@ internal sealed record OutfallMatch(
             return null;
         var (threshold, values) = (rules.OutfallRise.Threshold(usual, cause.LeastRise), curve.ToDictionary(point => point.At, point => point.Value));
         var tried = Enumerable.Range(lags.Least, lags.Most - lags.Least + 1).Select(At).OfType<OutfallMatch>().ToList();
-        if (tried.Where(match => match.Rose).OrderByDescending(match => Math.Round(match.Likeness, 2)).ThenBy(Off).FirstOrDefault() is { } best)
+        if (tried.Where(match => match.Rose).OrderByDescending(match => match.Likeness.RoundTo(2)).ThenBy(Off).FirstOrDefault() is { } best)
             return best;
         return tried.MinBy(Off) is { } flat ? flat with { RoseLater = Enumerable.Range(1, hours.Count).Any(later => LevelAt(-later) > threshold) } : null;
 

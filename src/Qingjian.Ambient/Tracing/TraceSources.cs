@@ -93,7 +93,7 @@ internal sealed class TraceSources(
                     .Select(hour => new TracePoint(hour.Key, hour.Select(point => point.Value).Median())),
             ],
             wind,
-            [.. (water?.Lines ?? []).Select(line => line.Select(at => new[] { Math.Round(at.Longitude, 5), Math.Round(at.Latitude, 5) }).ToList())],
+            [.. (water?.Lines ?? []).Select(line => line.Select(at => new[] { at.Longitude.RoundTo(5), at.Latitude.RoundTo(5) }).ToList())],
             [.. shown[false]],
             [.. shown[true]],
             complaints.ConvertAll(each => new TraceComplaint(

@@ -71,6 +71,7 @@ public static class EntryReader
             return "An entry needs type, id, t, actor, obj and sha256.";
         if (
             !t.EndsWith("+08:00", StringComparison.Ordinal)
+            || t.Contains("T24", StringComparison.Ordinal)
             || !DateTimeOffset.TryParseExact(t, "yyyy-MM-dd'T'HH:mm:ss.fffzzz", CultureInfo.InvariantCulture, DateTimeStyles.None, out var at)
         )
             return "The time of an entry has the form 2026-01-02T03:04:05.678+08:00.";

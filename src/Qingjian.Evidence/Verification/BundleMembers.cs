@@ -67,7 +67,7 @@ internal sealed class BundleMembers : IDisposable
     /// <summary>A member of any size; null when there is none.</summary>
     public Stream? Read(string name) => _members.TryGetValue(name, out var member) ? member.Open() : null;
 
-    /// <summary>A member of up to 16 MB in memory; null when there is none.</summary>
+    /// <summary>A member of up to 16 MB in memory; null when there is none. One that fails the zip's own checksum is empty, so it proves nothing.</summary>
     /// <exception cref="InvalidDataException">It is larger.</exception>
     public byte[]? Small(string name)
     {
@@ -76,13 +76,16 @@ internal sealed class BundleMembers : IDisposable
             return null;
         using var bytes = new MemoryStream();
         var buffer = new byte[1 << 16];
-        for (int read; (read = stream.Read(buffer)) > 0; ) // the size a zip declares is not to be trusted
+        try
         {
-            if (bytes.Length + read > MostSmall)
-                throw new InvalidDataException($"{name} is larger than {MostSmall} bytes.");
-            bytes.Write(buffer, 0, read);
+            for (int read; bytes.Length <= MostSmall && (read = stream.Read(buffer)) > 0; ) // the size a zip declares is not to be trusted
+                bytes.Write(buffer, 0, read);
         }
-        return bytes.ToArray();
+        catch (InvalidDataException)
+        {
+            return [];
+        }
+        return bytes.Length <= MostSmall ? bytes.ToArray() : throw new InvalidDataException($"{name} is larger than {MostSmall} bytes.");
     }
 
     public void Dispose() => _archive.Dispose();

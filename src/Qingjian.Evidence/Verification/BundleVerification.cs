@@ -130,7 +130,16 @@ public static class BundleVerification
         {
             report.Files++;
             using var content = members.Read(path);
-            digests[(path, entry.Salt)] = found = content is null ? null : SaltedDigest.Of(content, entry.Salt);
+            try
+            {
+                digests[(path, entry.Salt)] = found = content is null ? null : SaltedDigest.Of(content, entry.Salt);
+            }
+            // It fails the zip's own checksum. The other members are still checked.
+            catch (InvalidDataException)
+            {
+                report.Add(new Fault(FaultCode.FileChanged, entry.Subject, path, null, entry.Sha256.ToHex(), null));
+                return ItemState.Changed;
+            }
         }
         if (found == entry.Sha256)
             return ItemState.Whole;

@@ -47,7 +47,10 @@ internal static class FineFormula
         decimal Of(LogicalExpression part) =>
             part switch
             {
-                ValueExpression { Value: int or long or decimal or double } number => Convert.ToDecimal(number.Value, CultureInfo.InvariantCulture),
+                ValueExpression { Value: int number } => number,
+                ValueExpression { Value: long number } => number,
+                ValueExpression { Value: decimal number } => number,
+                ValueExpression { Value: double number } => number.ToDecimal(),
                 Identifier name => name.Name.ToUpperInvariant() switch
                 {
                     Low => least,

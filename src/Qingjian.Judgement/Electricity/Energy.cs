@@ -24,9 +24,9 @@ public readonly record struct Energy(decimal Kwh, decimal Covered)
                 end = until;
             if (end <= begin)
                 continue;
-            kwh += Math.Max(0, readings[i].Kw) * (decimal)(end - begin).TotalHours;
+            kwh += Math.Max(0, readings[i].Kw) * (end - begin).TotalHours.ToDecimal();
             covered += end - begin;
         }
-        return new(decimal.Round(kwh, 3), Math.Min(1, decimal.Round((decimal)(covered / (until - from)), 4)));
+        return new(decimal.Round(kwh, 3), Math.Min(1, decimal.Round((covered / (until - from)).ToDecimal(), 4)));
     }
 }

@@ -33,7 +33,7 @@ public enum LinkageFault
 public readonly record struct LinkageFinding(LinkageFault Fault, DateTimeOffset From, DateTimeOffset To)
 {
     /// <summary>Length in minutes.</summary>
-    public decimal Minutes => decimal.Round((decimal)(To - From).TotalMinutes, 1);
+    public decimal Minutes => decimal.Round((To - From).TotalMinutes.ToDecimal(), 1);
 }
 
 /// <summary>Treatment must run before production starts, while it runs, and stop after it.</summary>

@@ -222,8 +222,12 @@ public sealed partial record FormQuestion(
         }
     }
 
+    // The parser takes 24:00 for the next midnight, which the phone does not.
     private static DateTime? Clock(string answer, string format) =>
-        DateTime.TryParseExact(answer, format, CultureInfo.InvariantCulture, DateTimeStyles.NoCurrentDateDefault, out var at) ? at : null;
+        DateTime.TryParseExact(answer, format, CultureInfo.InvariantCulture, DateTimeStyles.NoCurrentDateDefault, out var at)
+        && at.ToString(format, CultureInfo.InvariantCulture) == answer
+            ? at
+            : null;
 
     private static (string East, string North)? Degrees(string answer) =>
         TwoNumbers().IsMatch(answer)

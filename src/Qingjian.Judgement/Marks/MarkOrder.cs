@@ -23,7 +23,7 @@ public static class MarkOrder
             return [];
         var doubts = new List<MarkDoubt?>();
         var rest = others.Where(other => other.Id != mark.Id).ToList();
-        var hours = (decimal)(mark.To - mark.From).TotalHours;
+        var hours = (mark.To - mark.From).TotalHours.ToDecimal();
         if (kind.EventHours is { } longest && hours > longest && kind.Level == MarkLevel.Source)
             doubts.Add(
                 MarkDoubt.Of(

@@ -92,7 +92,7 @@ public static class MarkVerdict
     }
 
     private static decimal Over(TimedMark mark, MarkTimeliness day) =>
-        Math.Round((decimal)(mark.MadeAt - day.Due).TotalMinutes / 60m, 1, MidpointRounding.ToEven);
+        Math.Round((mark.MadeAt - day.Due).TotalMinutes.ToDecimal() / 60m, 1, MidpointRounding.ToEven);
 
     // 5时至8时 for the hours that begin at 5, 6 and 7.
     private static IEnumerable<string> Stretches(IReadOnlyList<DateTime> hours)

@@ -15,11 +15,11 @@ internal static class DataFaults
             )
             .Concat(
                 Each(series, since, rule.Find("D02"), (check, hour) =>
-                    hour.Delay is { } delay && (decimal)delay.TotalHours > check["hours"]
+                    hour.Delay is { } delay && delay.TotalHours.ToDecimal() > check["hours"]
                         ? new(
-                            Math.Round((decimal)delay.TotalHours, 1),
+                            Math.Round(delay.TotalHours.ToDecimal(), 1),
                             check["hours"],
-                            $"数据在{Show(Math.Round((decimal)delay.TotalHours, 1))}小时后才补传",
+                            $"数据在{Show(Math.Round(delay.TotalHours.ToDecimal(), 1))}小时后才补传",
                             0.3m
                         )
                         : null

@@ -105,7 +105,12 @@ public static class Electricity
                 began ??= readings[at].At;
                 continue;
             }
-            if (began is { } start && readings[at - 1].Until is var end && (decimal)(end - start).TotalMinutes is var minutes && minutes >= pattern["minutes"])
+            if (
+                began is { } start
+                && readings[at - 1].Until is var end
+                && (end - start).TotalMinutes.ToDecimal() is var minutes
+                && minutes >= pattern["minutes"]
+            )
                 hits.Add(
                     FindPatterns.Hit(
                         pattern,

@@ -147,7 +147,7 @@ public static class LoggerEvents
                 drop.Factor,
                 open,
                 drop.To,
-                Math.Max(0m, (decimal)(drop.From - open).TotalMinutes),
+                Math.Max(0m, (drop.From - open).TotalMinutes.ToDecimal()),
                 pattern["minutes"],
                 1m,
                 $"{open:HH:mm}站房门打开，随后数值骤降：{drop.Say}"

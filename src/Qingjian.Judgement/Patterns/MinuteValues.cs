@@ -47,7 +47,7 @@ public static class MinuteValues
             yield break;
         foreach (var (from, to, value) in Flat(series))
         {
-            var minutes = (decimal)(to - from).TotalMinutes;
+            var minutes = (to - from).TotalMinutes.ToDecimal();
             // A value of zero is left to the check for zero (P01).
             if (minutes >= pattern["minutes_air"] && value > 0m && !Level.AtDetectionLimit(value, null, series.LastDecimal))
                 yield return FindPatterns.Hit(
@@ -122,7 +122,9 @@ public static class MinuteValues
         var begins = factors
             .SelectMany(series =>
                 Flat(series)
-                    .Where(run => (decimal)(run.To - run.From).TotalMinutes >= pattern["minutes"] && (run.Most > 0m || Runs(factors, run.From, run.To, rule)))
+                    .Where(run =>
+                        (run.To - run.From).TotalMinutes.ToDecimal() >= pattern["minutes"] && (run.Most > 0m || Runs(factors, run.From, run.To, rule))
+                    )
                     .Select(run => (run.From, run.To, series.Factor))
             )
             .GroupBy(run => run.From)

@@ -19,7 +19,7 @@ internal static class Nights
         if (nights.Count < 2 || days.Count < 2)
             yield break;
         var difference = nights.Average() - days.Average();
-        var error = (decimal)Math.Sqrt((double)(Variance(nights) / nights.Count + Variance(days) / days.Count));
+        var error = Math.Sqrt((double)(Variance(nights) / nights.Count + Variance(days) / days.Count)).ToDecimal();
         if (error == 0 || Math.Abs(difference) <= pattern["errors"] * error)
             yield break;
         // Without meters the pattern cannot be told from a plant that works by day.

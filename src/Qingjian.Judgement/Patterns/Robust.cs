@@ -123,7 +123,7 @@ internal static class Robust
     internal static double Surprise(double z) => 3 * Math.Log(1 + z * z / 5);
 
     /// <summary>A statistic as findings keep it.</summary>
-    internal static decimal Kept(double value) => double.IsNaN(value) ? 0m : Math.Round((decimal)Math.Clamp(value, -1e15, 1e15), 4);
+    internal static decimal Kept(double value) => double.IsNaN(value) ? 0m : Math.Round(Math.Clamp(value, -1e15, 1e15).ToDecimal(), 4);
 
     // Gauss on the upper half of the normal equations. A column that says nothing new gets no coefficient.
     private static double[] Solve(double[] sums, int size)

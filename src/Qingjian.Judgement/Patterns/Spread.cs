@@ -48,7 +48,7 @@ internal static class Spread
     }
 
     private static decimal Relative(List<decimal> values, decimal mean) =>
-        (decimal)Math.Sqrt((double)(values.Sum(value => (value - mean) * (value - mean)) / values.Count)) / mean;
+        Math.Sqrt((double)(values.Sum(value => (value - mean) * (value - mean)) / values.Count)).ToDecimal() / mean;
 
     // The window ends before the hour judged; a median absolute deviation of 0 counts as one last decimal.
     private static IEnumerable<PatternHit> Jumps(Course course, DateTime from, Pattern pattern)
@@ -130,7 +130,7 @@ internal static class Spread
         decimal Share(decimal low, decimal high) => (decimal)values.Count(hour => hour.Value > low * limit && hour.Value <= high * limit) / values.Count;
         var (under, over) = (Share(pattern["low"], 1m), Share(1m, pattern["over"]));
         var (below, above) = (Share(1m - pattern["z_band"], 1m) * values.Count, Share(1m, 1m + pattern["z_band"]) * values.Count);
-        var z = below + above == 0 ? 0m : (below - above) / (decimal)Math.Sqrt((double)(below + above));
+        var z = below + above == 0 ? 0m : (below - above) / Math.Sqrt((double)(below + above)).ToDecimal();
         if (!(under >= pattern["share"] && over <= pattern["over_share"]) || z <= pattern["z"])
             yield break;
         yield return new(

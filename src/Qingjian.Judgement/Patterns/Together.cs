@@ -77,7 +77,7 @@ internal static class Together
             var (a, b) = ((double)(x - one), (double)(y - two));
             (both, first, second) = (both + a * b, first + a * a, second + b * b);
         }
-        return first == 0 || second == 0 ? null : (decimal)(both / Math.Sqrt(first * second));
+        return first == 0 || second == 0 ? null : (both / Math.Sqrt(first * second)).ToDecimal();
     }
 
     private static IEnumerable<(int From, int Count)> FlatRuns(FactorSeries series, int least)

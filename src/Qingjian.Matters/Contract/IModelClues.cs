@@ -122,7 +122,7 @@ public sealed record TargetingRule(
         var (middle, half) = (share + pull / 2, BandQuantile * Math.Sqrt((share * (1 - share) + pull / 4) / trials));
         return new(Percent(share), Percent((middle - half) / (1 + pull)), Percent((middle + half) / (1 + pull)));
 
-        static decimal Percent(double of) => Math.Round((decimal)Math.Clamp(of, 0, 1) * 100, 1, MidpointRounding.AwayFromZero);
+        static decimal Percent(double of) => Math.Round(Math.Clamp(of, 0, 1).ToDecimal() * 100, 1, MidpointRounding.AwayFromZero);
     }
 }
 

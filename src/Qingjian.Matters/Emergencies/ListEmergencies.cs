@@ -112,6 +112,6 @@ internal static class ListEmergencies
 
     private static double? Kilometres(Emergency at, SourceEnterprise firm) =>
         at is { Longitude: { } lon, Latitude: { } lat } && firm is { Longitude: { } firmLon, Latitude: { } firmLat }
-            ? Math.Round(new Coordinates(lon, lat).MetresTo(new(firmLon, firmLat)) / 1000, 1)
+            ? (new Coordinates(lon, lat).MetresTo(new(firmLon, firmLat)) / 1000).RoundTo(1)
             : null;
 }

@@ -52,9 +52,7 @@ internal static class FindDoubles
             .Select(same => ("名称只差组织形式", same.ToList()));
         // About eleven metres.
         var placed = all.Where(e => e is { Longitude: not null, Latitude: not null })
-            .GroupBy(e =>
-                (Math.Round(e.Longitude!.Value, 4), Math.Round(e.Latitude!.Value, 4), FirmName.Core(e.Name)[..Math.Min(4, FirmName.Core(e.Name).Length)])
-            )
+            .GroupBy(e => (e.Longitude!.Value.RoundTo(4), e.Latitude!.Value.RoundTo(4), FirmName.Core(e.Name)[..Math.Min(4, FirmName.Core(e.Name).Length)]))
             .Where(same => same.Count() > 1)
             .Select(same => ("位置相同，名称相近", same.ToList()));
         var permitted = all.Where(e => e.PermitNo is not null)

@@ -71,7 +71,7 @@ internal sealed class Borders
                 division.Code,
                 Above(division.Code).FirstOrDefault()?.Code ?? "",
                 divisions.IsZone(division.Code) ? ZoneRank : RankOf(division.Level),
-                Feature(division, [Math.Round(middle.X, 5), Math.Round(middle.Y, 5)], geometry),
+                Feature(division, [middle.X.RoundTo(5), middle.Y.RoundTo(5)], geometry),
                 rings,
                 new Area(rings)
             );

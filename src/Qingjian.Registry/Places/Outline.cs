@@ -57,7 +57,7 @@ internal static class Outline
     /// <summary>The rings of all polygons. A place lies within an odd number of them exactly when it lies in the area, if that is valid.</summary>
     public static List<double[][]> Rings(Geometry area) => [.. Polygons(area).SelectMany(polygon => polygon)];
 
-    public static double[][] Corners(Geometry line) => [.. line.Coordinates.Select(corner => new[] { Math.Round(corner.X, 6), Math.Round(corner.Y, 6) })];
+    public static double[][] Corners(Geometry line) => [.. line.Coordinates.Select(corner => new[] { corner.X.RoundTo(6), corner.Y.RoundTo(6) })];
 
     /// <summary>Corners as a cell has them: 110.1 33.8, 110.2 33.7.</summary>
     public static string Text(IEnumerable<double[]> corners) =>

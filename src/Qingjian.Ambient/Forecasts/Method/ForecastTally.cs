@@ -39,11 +39,11 @@ internal sealed record ForecastScore(int Hours, double Error, double Within, dou
             : new(
                 hours,
                 Gapped.Shown(error / hours)!.Value,
-                Math.Round(100.0 * tallies.Sum(each => each.Within) / hours, 1),
+                (100.0 * tallies.Sum(each => each.Within) / hours).RoundTo(1),
                 Skill(tallies.Sum(each => each.Persistence)),
                 Skill(tallies.Sum(each => each.Seasonal))
             );
 
-        double? Skill(double peer) => peer > 0 ? Math.Round(100 * (1 - error / peer), 1) : null;
+        double? Skill(double peer) => peer > 0 ? (100 * (1 - error / peer)).RoundTo(1) : null;
     }
 }

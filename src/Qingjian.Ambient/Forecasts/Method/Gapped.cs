@@ -38,5 +38,5 @@ internal static class Gapped
     public static double? Shown(double value) =>
         !double.IsFinite(value) ? null
         : value == 0 ? 0
-        : Math.Round(value, Math.Clamp(Digits - 1 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 12));
+        : value.RoundTo(Math.Clamp(Digits - 1 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 12));
 }

@@ -58,7 +58,7 @@ internal sealed class HourTable
             .ToDictionary(
                 hour => hour,
                 IReadOnlyDictionary<string, decimal> (hour) =>
-                    all.Where(one => !double.IsNaN(one.Hours[hour])).ToDictionary(one => one.Code, one => (decimal)one.Hours[hour])
+                    all.Where(one => !double.IsNaN(one.Hours[hour])).ToDictionary(one => one.Code, one => one.Hours[hour].ToDecimal())
             );
     }
 

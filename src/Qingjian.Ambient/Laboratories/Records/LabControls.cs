@@ -18,7 +18,7 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
     public decimal Result(decimal value, decimal? duplicate)
     {
         var result = Mean(value, duplicate);
-        while (result > 0 && result.Scale < item.DetectionLimit?.Scale && result * (decimal)Math.Pow(10, result.Scale) < FullDigits)
+        while (result > 0 && result.Scale < item.DetectionLimit?.Scale && result * Math.Pow(10, result.Scale).ToDecimal() < FullDigits)
             result *= 1.0m;
         return result;
     }

@@ -122,7 +122,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
         Like Compare(string name, LikeOrigin origin, string path, decimal? fine, Traits its)
         {
             var apart = mine.Apart(its);
-            return new(name, origin, path, its.Facts, its.On, fine, Math.Round(Traits.Distance(apart), 4), apart);
+            return new(name, origin, path, its.Facts, its.On, fine, Traits.Distance(apart).RoundTo(4), apart);
         }
     }
 

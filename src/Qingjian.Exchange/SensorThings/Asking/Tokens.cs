@@ -60,7 +60,7 @@ internal static partial class Tokens
             ("instant", _) => new(DateTimeOffset.Parse(text.Replace(' ', '+'), CultureInfo.InvariantCulture)),
             ("zoneless", _) => throw UnansweredException.Wrong($"时间 {text} 要带时区，例如 Z 或者 +08:00"),
             ("day", _) => new(BeijingTime.StartOf(DateOnly.Parse(text, CultureInfo.InvariantCulture))),
-            ("clock", _) => new(TimeOnly.Parse(text, CultureInfo.InvariantCulture).ToTimeSpan()),
+            ("clock", _) => new(TimeSpan.ParseExact(text, ["c", @"hh\:mm"], CultureInfo.InvariantCulture)),
             ("number", _) => new(decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture)),
             (_, "true" or "false") => new(text == "true"),
             (_, "null") => new((object?)null),

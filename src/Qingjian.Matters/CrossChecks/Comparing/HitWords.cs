@@ -50,7 +50,7 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
                     $"{month.Key / 12}-{(month.Key % 12) + 1:00}",
                     finding.Chart.Count == 0
                         ? [month.DistinctBy(row => row[At("本行")]).Count()]
-                        : [.. finding.Chart.Select(name => Math.Round(month.Sum(row => row[At(name)] as double? ?? 0), 3))]
+                        : [.. finding.Chart.Select(name => month.Sum(row => row[At(name)] as double? ?? 0).RoundTo(3))]
                 )),
         ];
 
@@ -58,7 +58,7 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
         check.Tolerances.FirstOrDefault(each => each.Name == name) is { } one ? $"{Typed.Trimmed(one.Value)}{one.Unit}" : null;
 
     private static string Words(object? value, CrossKind kind) =>
-        CrossField.Words(kind == CrossKind.Number && value is double number ? Math.Round(number, 2) : value, kind);
+        CrossField.Words(kind == CrossKind.Number && value is double number ? number.RoundTo(2) : value, kind);
 
     private static DateOnly? Day(object? value) => value is double day ? DateOnly.FromDayNumber((int)day) : null;
 

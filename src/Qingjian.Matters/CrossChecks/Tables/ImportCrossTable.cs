@@ -230,7 +230,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             : new(east, north);
         if (!place.AreInChina)
             cells.Fault("经度", "坐标不在境内，请核对经度和纬度是否写反。");
-        (read.Values["经度"], read.Values["纬度"]) = (Math.Round(place.Longitude, 6), Math.Round(place.Latitude, 6));
+        (read.Values["经度"], read.Values["纬度"]) = (place.Longitude.RoundTo(6), place.Latitude.RoundTo(6));
         cells.LiesAt(cells.Text("图斑编号"), place.Longitude, place.Latitude);
     }
 

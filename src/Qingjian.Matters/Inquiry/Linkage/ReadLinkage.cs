@@ -110,7 +110,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         );
     }
 
-    private static decimal Hours(DateTimeOffset from, DateTimeOffset to) => Math.Round((decimal)(to - from).TotalHours, 2);
+    private static decimal Hours(DateTimeOffset from, DateTimeOffset to) => Math.Round((to - from).TotalHours.ToDecimal(), 2);
 
     private static decimal? Median(IEnumerable<decimal> values)
     {

@@ -20,7 +20,7 @@ internal static class StageTimes
             if (!Enum.TryParse<TaskState>(to, ignoreCase: true, out var state) || now?.State == state)
                 continue;
             if (now is { } before)
-                stages.Add(new(before.State, before.At, Math.Round((decimal)(at - before.At).TotalHours, 2)));
+                stages.Add(new(before.State, before.At, Math.Round((at - before.At).TotalHours.ToDecimal(), 2)));
             now = (state, at);
         }
         return stages;

@@ -109,10 +109,10 @@ internal sealed class CheckLines(
             OutsideTime = now.Time - before.Time,
             SystemMismatch = now.System - before.System,
             CodeUnknown = now.Code - before.Code,
-            ClockSeconds = (decimal?)view.ClockDifference?.TotalSeconds,
+            ClockSeconds = view.ClockDifference?.TotalSeconds.ToDecimal(),
             TwoAddresses = view.ClonedAt >= before.At,
-            SilentMinutes = view.LastPacketAt is { } last ? Math.Round((decimal)(at - last).TotalMinutes, 1) : 0m,
-            SilentAfterMinutes = rule is null ? 10m : (decimal)LinkSilence.At(view.LastPacketAt, at, station.RtdInterval, rule).SilentAfter.TotalMinutes,
+            SilentMinutes = view.LastPacketAt is { } last ? Math.Round((at - last).TotalMinutes.ToDecimal(), 1) : 0m,
+            SilentAfterMinutes = rule is null ? 10m : LinkSilence.At(view.LastPacketAt, at, station.RtdInterval, rule).SilentAfter.TotalMinutes.ToDecimal(),
             HourValues = sent.Count,
             LabelledByEnd = sent.Count(reading => reading.Factors[0].ReceivedAt >= reading.Time && reading.Factors[0].ReceivedAt < reading.Time.AddHours(1)),
         };

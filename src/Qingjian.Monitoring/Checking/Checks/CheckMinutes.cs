@@ -104,7 +104,7 @@ internal sealed class CheckMinutes(
                     )
                 );
             }
-            series.Add(new(factor.Code, duty.Outlet.Medium, station.MinInterval, (decimal)Math.Pow(10, -scale), values));
+            series.Add(new(factor.Code, duty.Outlet.Medium, station.MinInterval, Math.Pow(10, -scale).ToDecimal(), values));
         }
         return series;
     }

@@ -62,7 +62,7 @@ internal static class ListViolations
             v.FromAt,
             v.ToAt,
             v.GoingOn,
-            decimal.Round((decimal)(v.ToAt - v.FromAt).TotalMinutes, 0),
+            decimal.Round((v.ToAt - v.FromAt).TotalMinutes.ToDecimal(), 0),
             v.Kwh,
             v.Say,
             v.ToldAt is not null,

@@ -145,7 +145,7 @@ internal static class ListMarks
             mark.Effect,
             mark.FromAt,
             mark.ToAt,
-            Math.Round((decimal)(mark.ToAt - mark.FromAt).TotalHours, 2),
+            Math.Round((mark.ToAt - mark.FromAt).TotalHours.ToDecimal(), 2),
             mark.Note,
             mark.Late,
             mark.Doubtful,

@@ -38,7 +38,7 @@ internal static class MarkEvents
     /// <param name="trust">Trust of the rule.</param>
     public static Act Lasting(this Act act, Mark mark, decimal? longest, decimal share, DateTimeOffset now, Trust trust)
     {
-        var hours = Math.Round((decimal)(mark.ToAt - mark.FromAt).TotalHours, 1);
+        var hours = Math.Round((mark.ToAt - mark.FromAt).TotalHours.ToDecimal(), 1);
         if (!Faults.Contains(mark.Kind) || longest is not { } most || hours < share * most)
             return act;
         var sentence = string.Create(

@@ -12,7 +12,7 @@ internal static class ListOutages
         ["endedAt"] = new("恢复") { None = "中断中" },
         ["cause"] = new("情况", 26),
         ["state"] = new("认定"),
-        ["lasted"] = new("持续（小时）", row => row.EndedAt is { } end ? Math.Round((decimal)(end - row.Since).TotalHours, 1) : null, 20),
+        ["lasted"] = new("持续（小时）", row => row.EndedAt is { } end ? Math.Round((end - row.Since).TotalHours.ToDecimal(), 1) : null, 20),
         ["note"] = new("说明", 40) { None = "无" },
     };
 }

@@ -58,7 +58,8 @@ internal static class RosterActs
         var turns = new List<PlanShifts.ShiftPattern>();
         foreach (var turn in request.Turns)
         {
-            if (!TimeOnly.TryParseExact(turn.Start, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var start))
+            // The parser takes 24:00 for 00:00, which would begin the shift a day early.
+            if (turn.Start == "24:00" || !TimeOnly.TryParseExact(turn.Start, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var start))
                 return Refusal.OfField("roster-turns", "turns", "班次的开始时间请写成 08:00 这样的时间。").ToProblem();
             turns.Add(new(turn.Name, start, turn.Hours));
         }

@@ -49,7 +49,7 @@ internal sealed class CountForReports(
             .Where(a => a.Division.StartsWith(area) && a.At >= since && a.At < until)
             .Select(a => new { a.At, a.AcknowledgedAt })
             .ToListAsync(stop);
-        var waits = alarms.Where(a => a.AcknowledgedAt is not null).Select(a => (decimal)(a.AcknowledgedAt!.Value - a.At).TotalMinutes).Order().ToList();
+        var waits = alarms.Where(a => a.AcknowledgedAt is not null).Select(a => (a.AcknowledgedAt!.Value - a.At).TotalMinutes.ToDecimal()).Order().ToList();
 
         var query = new ListQuery(Division: division, From: from, To: to);
         var byClass = await OrderStatistics.Read(query, StatisticsBy.Class, db, book, divisions, stop);

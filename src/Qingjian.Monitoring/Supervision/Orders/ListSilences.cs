@@ -83,7 +83,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
                     station?.EnterpriseName ?? "已注销的企业",
                     latest.Division,
                     group.Count(),
-                    Math.Round((decimal)hours, 1),
+                    Math.Round(hours.ToDecimal(), 1),
                     latest.Since,
                     latest.EndedAt is not null
                 );

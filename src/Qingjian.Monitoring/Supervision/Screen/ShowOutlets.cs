@@ -81,7 +81,7 @@ internal static class ShowOutlets
                 [
                     .. from row in rows
                     where row is { Longitude: not null, Latitude: not null }
-                    select new Dot(Math.Round(row.Longitude!.Value, 4), Math.Round(row.Latitude!.Value, 4), row.State),
+                    select new Dot(row.Longitude!.Value.RoundTo(4), row.Latitude!.Value.RoundTo(4), row.State),
                 ],
                 BeijingTime.InstantOf(span.First),
                 await curves.Of(rows, stop),

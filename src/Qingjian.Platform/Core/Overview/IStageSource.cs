@@ -50,6 +50,6 @@ public sealed record StageSpan(DateOnly From, DateOnly To)
         if (sorted.Count == 0)
             return null;
         var middle = (sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2;
-        return decimal.Round((decimal)middle.TotalDays, 1);
+        return decimal.Round(middle.TotalDays.ToDecimal(), 1);
     }
 }

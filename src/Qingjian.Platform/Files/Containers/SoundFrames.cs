@@ -32,7 +32,7 @@ internal static class SoundFrames
         // Titles and padding may follow the sound.
         if (tape.Length - at > Math.Max(512, tape.Length / 100) && !tape.Has(at, "APETAGEX"u8))
             throw UnopenableException.Damaged();
-        return MediaFacts.None with { Codec = codec, Length = Tape.Lasting(Math.Round(seconds, 3)) };
+        return MediaFacts.None with { Codec = codec, Length = Tape.Lasting(seconds.RoundTo(3)) };
     }
 
     // An ID3 tag says its size in four times seven bits; noughts may pad it further.

@@ -120,7 +120,7 @@ public static class Outlines
             return TooLarge;
         if (geometry.Coordinates.FirstOrDefault(corner => !new Coordinates(corner.X, corner.Y).AreInChina) is { } strange)
             return Abroad(strange);
-        return geometry.Moved((x, y) => new(Math.Round(x, 6), Math.Round(y, 6)));
+        return geometry.Moved((x, y) => new(x.RoundTo(6), y.RoundTo(6)));
     }
 
     private static Refusal Abroad(Coordinate corner) =>

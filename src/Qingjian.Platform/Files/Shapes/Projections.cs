@@ -26,7 +26,7 @@ public static class Projections
                         .. corners
                             .ToCoordinateArray()
                             .Select(corner => convert(corner.X, corner.Y))
-                            .Select(at => new Coordinate(Math.Round(at.Longitude, 7), Math.Round(at.Latitude, 7))),
+                            .Select(at => new Coordinate(at.Longitude.RoundTo(7), at.Latitude.RoundTo(7))),
                     ])
             )
         );

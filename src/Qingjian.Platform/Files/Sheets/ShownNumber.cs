@@ -110,7 +110,7 @@ internal sealed partial class ShownNumber
     private static string Plain(double number, int power) =>
         Math.Abs(number) is < 1e-12 and > 0
             ? (number * Math.Pow(10, power)).ToString("R", CultureInfo.InvariantCulture)
-            : Math.Round((decimal)number * (decimal)Math.Pow(10, power), 12).ToString("0.############", CultureInfo.InvariantCulture);
+            : Math.Round(number.ToDecimal() * Math.Pow(10, power).ToDecimal(), 12).ToString("0.############", CultureInfo.InvariantCulture);
 
     [GeneratedRegex("""(?i)"[^"]*"|\[[^\]]*\]|[\\!_*].|General|G/通用格式|E[+-]|.""")]
     private static partial Regex Token();

@@ -63,5 +63,5 @@ internal sealed class XlsxRows(XmlWriter xml)
 
     // Spreadsheets round to seconds, which would move the last instant of a day to the next.
     private static string Serial(DateTime clock) =>
-        Math.Round((clock.AddTicks(-(clock.Ticks % TimeSpan.TicksPerSecond)) - DayZero).TotalDays, 9).ToString("R", Invariant);
+        (clock.AddTicks(-(clock.Ticks % TimeSpan.TicksPerSecond)) - DayZero).TotalDays.RoundTo(9).ToString("R", Invariant);
 }

@@ -148,7 +148,7 @@ internal sealed class Pulse(
         var share = (now.Cpu - before.Cpu) / Stopwatch.GetElapsedTime(before.At, now.At) / Environment.ProcessorCount;
         before = now;
         await db.Database.ExecuteSqlAsync($"SELECT count(*) FROM platform_program", stop);
-        var took = Math.Round(Stopwatch.GetElapsedTime(now.At).TotalMilliseconds, 1);
+        var took = Stopwatch.GetElapsedTime(now.At).TotalMilliseconds.RoundTo(1);
         var traffic = lines.FirstOrDefault()?.Take();
         return new()
         {

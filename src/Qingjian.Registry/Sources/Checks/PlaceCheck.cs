@@ -55,7 +55,7 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
             check.Fault("longitude", $"坐标（{Text(lon)}，{Text(lat)}）不在中国范围内{swapped}；请用十进制度填写。");
             return null;
         }
-        at = new(Math.Round(at.Longitude, 7), Math.Round(at.Latitude, 7));
+        at = new(at.Longitude.RoundTo(7), at.Latitude.RoundTo(7));
         if (datum is Datum.Gcj02 or Datum.Bd09)
             check.Note("longitude", $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{Text(at.Longitude)}，{Text(at.Latitude)}。");
         if (division.Length < 6)

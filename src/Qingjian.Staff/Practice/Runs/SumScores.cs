@@ -31,7 +31,7 @@ internal static class SumScores
             [
                 .. from same in runs.GroupBy(key)
                 where same.Key is not null
-                let score = Math.Round(same.Average(run => run.Score)!.Value, 1)
+                let score = same.Average(run => run.Score)!.Value.RoundTo(1)
                 orderby score descending, same.Count() descending
                 select new Mean(
                     name(same.First())!,

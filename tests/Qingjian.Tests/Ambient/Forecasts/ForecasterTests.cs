@@ -22,7 +22,7 @@ public sealed class ForecasterTests
             from hour in Enumerable.Range(-daysBefore * 24, (daysBefore + daysAfter) * 24)
             let measured = value(hour)
             where measured is not null
-            select new SiteReading("", BeijingTime.StartOf(Day).AddHours(hour), new Dictionary<string, decimal> { [Code] = (decimal)measured.Value }),
+            select new SiteReading("", BeijingTime.StartOf(Day).AddHours(hour), new Dictionary<string, decimal> { [Code] = measured.Value.ToDecimal() }),
             Day.AddDays(-daysBefore),
             Day.AddDays(daysAfter)
         );

@@ -5,6 +5,7 @@ using Qingjian.Ambient.Quality;
 using Qingjian.Ambient.Standards;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -42,7 +43,7 @@ public sealed class WaterEvaluationTests
     {
         var (day, sample) = (new DateOnly(year, 5, 1), Values("氨氮=2 总磷=0.1 化学需氧量=20"));
         DayMeans[] days = [new(day, Values("氨氮=0.4 化学需氧量=10")), new(day.AddDays(1), sample) { ByHand = [.. sample.Keys] }];
-        Water.Of(Section, QualityPeriod.Month(day, Day), days)!.Parts.Select(part => part.Value).ShouldBe([15, (decimal)ammonia, 0.1m]);
+        Water.Of(Section, QualityPeriod.Month(day, Day), days)!.Parts.Select(part => part.Value).ShouldBe([15, ammonia.ToDecimal(), 0.1m]);
     }
 
     [Theory]

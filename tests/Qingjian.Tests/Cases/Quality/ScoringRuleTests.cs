@@ -10,6 +10,7 @@ using Qingjian.Platform.Law;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Registry.Rivers;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -54,7 +55,7 @@ public sealed class ScoringRuleTests
     public void Median_and_ninth_decile_follow_from_the_counts(int[] days, double? median, int? p90)
     {
         var spread = new DaySpread(days.CountBy(each => each).Select(each => (each.Key, each.Value)));
-        (spread.Median, spread.P90).ShouldBe(((decimal?)median, p90));
+        (spread.Median, spread.P90).ShouldBe((median?.ToDecimal(), p90));
     }
 
     [Theory]

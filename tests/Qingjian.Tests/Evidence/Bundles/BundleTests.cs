@@ -86,6 +86,17 @@ public sealed class BundleTests
     }
 
     [Fact]
+    public async Task A_photo_that_fails_the_checksum_of_the_zip_is_named_as_changed()
+    {
+        var bundle = await SomeBundle.Make();
+        var photo = SomeBundle.Members(bundle).Single(member => member.Name.EndsWith(".jpg", StringComparison.Ordinal));
+        bundle[photo.Start] ^= 1;
+        var report = Verify(bundle);
+        report.Faults.Select(fault => (fault.Code, fault.File)).ShouldBe([(FaultCode.FileChanged, photo.Name)]);
+        (report.Verdict, report.Entries).ShouldBe((Verdict.Tampered, 3));
+    }
+
+    [Fact]
     public async Task No_changed_byte_of_the_whole_zip_throws_and_no_cut_is_intact()
     {
         var bundle = await SomeBundle.Make();

@@ -1,5 +1,6 @@
 using Qingjian.Insight.Counting;
 using Qingjian.Platform.Datasets;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -19,7 +20,7 @@ public sealed class CountedCellTests
         var measure = Measure.Over<Row>(how, "k", "", "", "", row => row.Value);
         CountedCell.Of(measure, [new Row(null)], "").Value.ShouldBe(ofNone);
         var cell = CountedCell.Of(measure, [new Row(null), .. Enumerable.Range(1, 11).Reverse().Select(value => new Row(value))], "");
-        (cell.Value, cell.Rows).ShouldBe(((decimal)ofEleven, 11));
+        (cell.Value, cell.Rows).ShouldBe((ofEleven.ToDecimal(), 11));
         Row[] groups = [new(9) { Times = 2 }, new(null) { Times = 5 }, new(1) { Times = 3 }, new(4)];
         CountedCell.Of(measure, groups, "").ShouldBe(CountedCell.Of(measure, groups.SelectMany(row => Enumerable.Repeat(new Row(row.Value), row.Times)), ""));
     }

@@ -259,6 +259,6 @@ public sealed class HeaviestKindTests
     public void The_words_of_a_register_give_kind_and_gains(string words, string column, double gains)
     {
         var read = PenaltyInWords.Read(words, new Money(100));
-        (HeaviestKind.Of(read).Name, read.Confiscated?.Yuan ?? 0).ShouldBe((column, (decimal)gains));
+        (HeaviestKind.Of(read).Name, read.Confiscated?.Yuan ?? 0).ShouldBe((column, gains.ToDecimal()));
     }
 }

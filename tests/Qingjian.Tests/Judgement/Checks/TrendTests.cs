@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Qingjian.Judgement;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -24,7 +25,7 @@ public class TrendTests
     [InlineData(new[] { 90.0, 95, 99, 100.1 }, false)]
     [InlineData(new[] { 70.0, 80, 90, 100 }, true)]
     public void Hours_that_rise_towards_the_limit(double[] values, bool reminds) =>
-        Trend([.. values.Select(value => (decimal)value)]).Any(trend => trend.Kind == TrendKind.Rising).ShouldBe(reminds);
+        Trend([.. values.Select(value => value.ToDecimal())]).Any(trend => trend.Kind == TrendKind.Rising).ShouldBe(reminds);
 
     [Fact]
     public void A_rise_says_when_the_limit_is_reached()
@@ -39,7 +40,7 @@ public class TrendTests
     [InlineData(8, 44.9, false)]
     [InlineData(7, 60, false)]
     public void A_day_mean_is_forecast_from_eight_o_clock(int hours, double value, bool reminds) =>
-        Trend([.. Enumerable.Repeat((decimal)value, hours)], null, 50m).Any(trend => trend.Kind == TrendKind.Forecast).ShouldBe(reminds);
+        Trend([.. Enumerable.Repeat(value.ToDecimal(), hours)], null, 50m).Any(trend => trend.Kind == TrendKind.Forecast).ShouldBe(reminds);
 
     [Fact]
     public void The_rest_of_the_day_is_taken_to_be_like_the_last_three_hours()

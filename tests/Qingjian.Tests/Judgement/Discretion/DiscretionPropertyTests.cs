@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -83,7 +84,7 @@ public class DiscretionPropertyTests
     [InlineData("NR-PERMIT-AIR", KnownFact.Permit, 2, "简化管理")]
     [InlineData("NR-EIA", KnownFact.Repeats, 4, "3次以上")]
     public void A_number_of_the_file_falls_under_the_grade_whose_words_name_it(string id, KnownFact fact, double value, string words) =>
-        Law.Book.Discretion(id, Law.Day)!.Factors.Single(factor => factor.Facts.Contains(fact)).GradeOf(fact, (decimal)value)!.Text.ShouldStartWith(words);
+        Law.Book.Discretion(id, Law.Day)!.Factors.Single(factor => factor.Facts.Contains(fact)).GradeOf(fact, value.ToDecimal())!.Text.ShouldStartWith(words);
 
     [Theory]
     [InlineData("max(LOW, min(f1 * 0.1 * HIGH, 250000.5))", 250001)]

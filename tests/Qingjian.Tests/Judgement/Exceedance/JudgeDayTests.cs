@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -148,7 +149,7 @@ public class JudgeDayTests
             "o",
             day with
             {
-                Hours = day.Hours.Select(hour => hour with { WaterTemperature = (decimal?)temperature }).ToList(),
+                Hours = day.Hours.Select(hour => hour with { WaterTemperature = temperature?.ToDecimal() }).ToList(),
             },
             Law.Sewage()
         );

@@ -116,7 +116,7 @@ public class JudgeHourTests
     [InlineData(null, "oxygen-missing")]
     public void Without_usable_oxygen_the_converted_value_is_invalid(double? oxygen, string reason)
     {
-        var verdict = Kiln(Gas("a34013", 500m) with { Oxygen = (decimal?)oxygen });
+        var verdict = Kiln(Gas("a34013", 500m) with { Oxygen = oxygen?.ToDecimal() });
         verdict.Outcome.ShouldBe(VerdictOutcome.NotJudged);
         verdict.Reason.ShouldBe(reason);
         verdict.Validity.ShouldBe(Validity.Invalid);
@@ -182,9 +182,9 @@ public class JudgeHourTests
             "o",
             new HourValue("w01001", Law.At(8))
             {
-                Avg = (decimal)mean,
-                Min = (decimal)min,
-                Max = (decimal)max,
+                Avg = mean.ToDecimal(),
+                Min = min.ToDecimal(),
+                Max = max.ToDecimal(),
             },
             Law.Sewage()
         );

@@ -96,7 +96,7 @@ public class SelectLimitsTests
     public void A_limit_text_is_a_number_or_a_range(string text, double? low, double high)
     {
         LimitRange.TryRead(text, out var range).ShouldBeTrue();
-        range.ShouldBe(new LimitRange((decimal?)low, (decimal)high));
+        range.ShouldBe(new LimitRange(low?.ToDecimal(), high.ToDecimal()));
     }
 
     [Theory]

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Qingjian.Judgement;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -107,7 +108,7 @@ public class MarkDoubtTests
     [InlineData("drying", 9.0, 60, true)]
     [InlineData("start-up", 9.0, 60, false)]
     public void K06_little_oxygen_while_nothing_is_said_to_burn(string code, double oxygen, int minutes, bool hit) =>
-        Against(Mark(code, 0, 2), minutes, sample => sample with { Oxygen = (decimal)oxygen }).Contains("oxygen-low").ShouldBe(hit);
+        Against(Mark(code, 0, 2), minutes, sample => sample with { Oxygen = oxygen.ToDecimal() }).Contains("oxygen-low").ShouldBe(hit);
 
     [Theory]
     [InlineData(31, true)]

@@ -86,7 +86,7 @@ public class MeanOfTests
     [InlineData(52.6, 50.0, true)]
     [InlineData(5, 0, true)]
     public void A_sent_mean_differs_by_more_than_five_percent_of_itself(double made, double sent, bool differs) =>
-        new ComputedMean((decimal)made, null, 60, 45, 'N', 'N').DiffersFrom((decimal)sent, 0.1m, Air).ShouldBe(differs);
+        new ComputedMean(made.ToDecimal(), null, 60, 45, 'N', 'N').DiffersFrom(sent.ToDecimal(), 0.1m, Air).ShouldBe(differs);
 
     [Fact]
     public void A_difference_of_one_last_decimal_is_none() => new ComputedMean(0.2m, null, 60, 45, 'N', 'N').DiffersFrom(0.3m, 0.1m, Air).ShouldBeFalse();

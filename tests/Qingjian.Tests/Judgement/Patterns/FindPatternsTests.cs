@@ -177,7 +177,7 @@ public class FindPatternsTests
     [InlineData(3.0, false)]
     [InlineData(3.1, true)]
     public void P22_velocity_while_marked_stopped(double velocity, bool hit) =>
-        Hits("P22", Series(24, (n, hour) => n == 3 ? hour with { MarkedStopped = true, Velocity = (decimal)velocity } : hour)).Any().ShouldBe(hit);
+        Hits("P22", Series(24, (n, hour) => n == 3 ? hour with { MarkedStopped = true, Velocity = velocity.ToDecimal() } : hour)).Any().ShouldBe(hit);
 
     [Fact]
     public void Scores_combine_and_every_hit_names_its_numbers()

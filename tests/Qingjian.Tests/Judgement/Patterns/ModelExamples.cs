@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Vocabulary;
 using static Qingjian.Tests.Judgement.Given;
 
 namespace Qingjian.Tests.Judgement;
@@ -96,7 +97,7 @@ internal static class ModelExamples
             LastDecimal = 0.01m,
         };
 
-    private static decimal? Sent(double value) => double.IsNaN(value) ? null : Math.Round((decimal)value, 2);
+    private static decimal? Sent(double value) => double.IsNaN(value) ? null : Math.Round(value.ToDecimal(), 2);
 
     private static Func<int, double, double> Sinks(double share, int hours) =>
         (n, value) => value * (1 - share * Math.Max(0, n - (Today + 23 - hours)) / hours);

@@ -48,5 +48,5 @@ internal static class QuietOutlet
     internal static IReadOnlyList<ScoredMatter> Scored(this FactorSeries[] outlet, PatternRule rule) =>
         ScoreMatters.Of(outlet.Hits(rule), outlet[0].Hours[^1].Start.AddHours(3), rule);
 
-    private static SeriesHour Hour(int at, double value) => new(Given.First.AddHours(at), double.IsNaN(value) ? null : Math.Round((decimal)value, 2));
+    private static SeriesHour Hour(int at, double value) => new(Given.First.AddHours(at), double.IsNaN(value) ? null : Math.Round(value.ToDecimal(), 2));
 }

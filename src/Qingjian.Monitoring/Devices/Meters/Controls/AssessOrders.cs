@@ -56,7 +56,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
             if (day < earliest && known.ContainsKey(day))
                 continue;
             var energy = Sum(power.Of(meters, from, to, rule).Values, from, to, rule);
-            var hours = (decimal)(to - from).TotalHours;
+            var hours = (to - from).TotalHours.ToDecimal();
             var finding = AssessControl.Day(order.Measure, order.LimitShare, target.BaselineKwh, energy, hours, rule);
             if (known.TryGetValue(day, out var row) && row.Result == finding.Result && row.Say == finding.Say)
                 continue;

@@ -163,7 +163,7 @@ internal static class ReadControl
                 points.Add(
                     new(
                         at.ToOffset(BeijingTime.Offset),
-                        energy.Covered == 0 ? null : decimal.Round(energy.Kwh / (decimal)(end - at).TotalHours / energy.Covered, 1)
+                        energy.Covered == 0 ? null : decimal.Round(energy.Kwh / (end - at).TotalHours.ToDecimal() / energy.Covered, 1)
                     )
                 );
             }

@@ -35,6 +35,16 @@ public sealed class PostgresRawStoreTests : RawStoreContract
             """
         );
         change.ExecuteNonQuery();
+        // A deleted piece can be read until it is vacuumed, and that waits for the older transactions of all other tests.
+        SpinWait.SpinUntil(IsPieceGone, TimeSpan.FromMinutes(2)).ShouldBeTrue();
+    }
+
+    private bool IsPieceGone()
+    {
+        using var vacuum = source.CreateCommand("VACUUM monitoring.raw_chunk_2026_11");
+        vacuum.ExecuteNonQuery();
+        using var read = source.CreateCommand("SELECT max(md5(bytes)) FROM monitoring.raw_chunk_2026_11");
+        return Record.Exception(read.ExecuteScalar) is PostgresException { SqlState: PostgresErrorCodes.DataCorrupted };
     }
 
     private protected override void Restart()
