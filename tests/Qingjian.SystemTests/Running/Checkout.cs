@@ -8,9 +8,9 @@ internal static class Checkout
 {
     private static readonly DirectoryInfo Built = new(AppContext.BaseDirectory.TrimEnd('/'));
 
-    public static string Root { get; } = Path.GetFullPath(Path.Combine(Built.FullName, "../../../../.."));
+    public static string Root { get; } = Path.GetFullPath(Path.Combine(Built.FullName, "../../../.."));
 
-    public static string Program { get; } = Path.Combine(Root, "src/Qingjian.Host/bin", Built.Parent!.Name, Built.Name, "Qingjian.Host.dll");
+    public static string Program { get; } = Path.Combine(Root, "src/Qingjian.Host/bin", Built.Name, "Qingjian.Host.dll");
 
     /// <summary>The variables that the unit of systemd sets for the program.</summary>
     public static IReadOnlyDictionary<string, string> ServiceEnvironment { get; } =
