@@ -29,7 +29,7 @@ const pages = {
 }
 
 async function ask(path, cookie, body) {
-  const headers = { cookie, origin, 'x-requested-with': 'qingjian', 'x-strict': '1', 'content-type': 'application/json' }
+  const headers = { cookie, origin, 'x-requested-with': 'qingjian', 'content-type': 'application/json' }
   const answer = await fetch(`${origin}/api/${path}`, { headers, method: body ? 'POST' : 'GET', body: JSON.stringify(body) })
   if (!answer.ok) throw new Error(`${path}: ${answer.status} ${await answer.text()}`)
   return answer

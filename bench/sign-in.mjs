@@ -11,7 +11,7 @@ async function refusal(name) {
   const began = performance.now()
   const answer = await fetch(`${house}/api/session`, {
     method: 'POST',
-    headers: { 'content-type': 'application/json', 'x-requested-with': 'qingjian', 'x-strict': '1', 'x-forwarded-for': `198.51.100.${sent++ % 250}` },
+    headers: { 'content-type': 'application/json', 'x-requested-with': 'qingjian', 'x-forwarded-for': `198.51.100.${sent++ % 250}` },
     body: JSON.stringify({ name, password: 'not the password' }),
   })
   const { code } = await answer.json()

@@ -91,7 +91,7 @@ qingjian() { bare PATH="$work/bin:/usr/bin:/bin" "$root/usr/bin/qingjian" "$@"; 
 first_administrator() {
   local code
   code=$(qingjian address | sed -nE "s|^首次使用：请打开 $pages/setup\?code=(\w+) .*|\1|p")
-  curl -sSf "$pages/api/setup" -H 'X-Requested-With: qingjian' -H 'X-Strict: 1' -H 'Content-Type: application/json' \
+  curl -sSf "$pages/api/setup" -H 'X-Requested-With: qingjian' -H 'Content-Type: application/json' \
     -d "{\"code\":\"$code\",\"name\":\"周某\",\"userName\":\"zhoumou\",\"password\":\"Qj-$RANDOM-shan-shui-$RANDOM\"}"
 }
 try "one command tells the link that creates the first administrator" first_administrator

@@ -78,7 +78,6 @@ const systemCampaigns = [
   ['patroni', 'the primary dies under Patroni; restores from its archive', ['.AutomaticFailOverTests.', '.PatroniArchiveTests.', '.PatroniSetUpTests.']],
   ['backup', '5 GB are backed up under load and restored', ['.BackupTests.']],
   ['upgrade', 'killed migrations and moves', ['.UpgradeTests.']],
-  ['simulators', 'the simulators of the released formats', ['.ReleasedSimulatorOf']],
   ['disk-and-clients', 'a full disk; 10,000 hostile connections', ['.DiskFullTests.', '.HostileClientsTests.']],
   ['soak', 'steady load for --soak-minutes', ['.SoakTests.']],
 ]

@@ -130,7 +130,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
             }
         );
         await db.Commit(new Act("bench.sign-in", "account", account, "测量登录"), default);
-        var client = new HttpClient { BaseAddress = Pages, DefaultRequestHeaders = { { "X-Strict", "1" } } };
+        var client = new HttpClient { BaseAddress = Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", secret);
         return client;
     }

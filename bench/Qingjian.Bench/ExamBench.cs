@@ -142,7 +142,7 @@ internal sealed class ExamBench(CrowdHouse house, string exam)
         var account = db.Set<Account>().First();
         account.PasswordHash = scope.ServiceProvider.GetRequiredService<IPasswordHasher<Account>>().HashPassword(account, Password);
         await db.Commit(new Act("bench.password", "account", account.Id, "测量口令"), default);
-        using var browser = new HttpClient { BaseAddress = house.Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" }, { "X-Strict", "1" } } };
+        using var browser = new HttpClient { BaseAddress = house.Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
         using var pace = new PeriodicTimer(every);
         for (var left = TimeSpan.FromMinutes(1); left > TimeSpan.Zero && await pace.WaitForNextTickAsync(); left -= every)
             await Time("sign in", browser.PostAsJsonAsync("/api/session", new { name = account.UserName, password = Password }));

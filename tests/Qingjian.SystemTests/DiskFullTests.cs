@@ -65,7 +65,6 @@ public sealed class DiskFullTests(ITestOutputHelper output)
     {
         using var anyone = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{host.HttpPort}") };
         anyone.DefaultRequestHeaders.Add("X-Requested-With", "qingjian");
-        anyone.DefaultRequestHeaders.Add("X-Strict", "1");
         using var engineer = await Desk.Of("jiankong", host);
         using var administrator = await Desk.Of("xitong", host);
         var monitor = (await engineer.Get($"/api/links?q={Checkout.Plants[0].Mn}"))["items"]![0]!["id"];

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Qingjian.Host.Backup;
 using Qingjian.Simulator.Loggers;
@@ -71,20 +70,6 @@ public sealed class MainLineTests(DemoCity city) : IClassFixture<DemoCity>
         );
         var clue = await officer.Await("/api/clues", row => Text(row, "orderNumber") == Text(order, "number"), "a clue from the upheld order");
         Text(clue, "target").ShouldBe(EnterpriseName);
-    }
-
-    [Fact]
-    public async Task The_released_program_of_format_1_gets_from_a_clue_to_the_decision()
-    {
-        var start = new ProcessStartInfo("python3", [Path.Combine(Checkout.Root, "tests/released/1/program.py"), city.Address])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["no_proxy"] = "127.0.0.1" },
-        };
-        var program = await Process.RunAndCaptureTextAsync(start);
-        program.ExitStatus.ExitCode.ShouldBe(0, program.StandardError);
-        program.StandardOutput.ShouldContain("got from a clue to the decision");
     }
 
     private static async Task SendHourOverTheLimit(int port)

@@ -98,7 +98,7 @@ public sealed class StrangerBudgetTests(ITestOutputHelper output)
         {
             BaseAddress = new Uri($"http://127.0.0.1:{host.HttpPort}"),
             Timeout = Patience.Limit,
-            DefaultRequestHeaders = { { "X-Requested-With", "qingjian" }, { "X-Strict", "1" } },
+            DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } },
         };
 
     private static async Task<string> Complain(HttpClient stranger)

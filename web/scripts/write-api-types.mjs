@@ -118,12 +118,6 @@ ${lists.map(([path, list]) => `  '${path}': ${JSON.stringify(list)},`).join('\n'
 }
 `
 
-// A field with a default would be typed as one that must be sent. The pages ask for the guards by a header, and leave this one out.
-for (const schema of Object.values(document.components.schemas)) {
-  delete schema.properties?.strict?.default
-  if (schema.properties?.strict) schema.required = schema.required?.filter(name => name !== 'strict')
-}
-
 // What an act on many is given are the fields of that act. An object that names none would be typed as one that can hold none.
 document.components.schemas.TakeManyRequest.properties.body.additionalProperties = true
 

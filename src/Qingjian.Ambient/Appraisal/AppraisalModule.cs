@@ -32,9 +32,7 @@ internal static class AppraisalModule
                     .Field(x => x.Scope)
                     .Field(x => x.Day)
                     .Meets([
-                        new("correction-value", Lawful, "核查不晚于登记的那天", "", x =>
-                            x.Day > BeijingTime.DayOf(x.BegunAt) ? "核查日期不能晚于登记的那天。" : null
-                        ),
+                        new("correction-value", "核查不晚于登记的那天", "", x => x.Day > BeijingTime.DayOf(x.BegunAt) ? "核查日期不能晚于登记的那天。" : null),
                     ])
                     .ReliedOn(x => x.State != StationAuditState.Auditing, "已经反馈给监测站")
                     .WithdrawnBy("cancel")

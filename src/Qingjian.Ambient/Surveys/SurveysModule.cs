@@ -24,7 +24,7 @@ internal static class SurveysModule
                     .Field(x => x.Text)
                     .Field(x => x.Element)
                     .Field(x => x.FoundAt)
-                    .Meets([new("correction-value", Lawful, "发现不晚于登记", "", x => x.FoundAt > x.EnteredAt ? "发现时间不能晚于登记时间。" : null)])
+                    .Meets([new("correction-value", "发现不晚于登记", "", x => x.FoundAt > x.EnteredAt ? "发现时间不能晚于登记时间。" : null)])
                     .WithdrawnBy("dismiss")
             )
             .AddEnteredFiles(SurveyLife.Table.Type, Duty.ReadReports)

@@ -23,21 +23,20 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
 
     private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
         [
-            new("track-open", Lawful, "查封扣押、移送、复议等事项都已办完", Article, async it =>
+            new("track-open", "查封扣押、移送、复议等事项都已办完", Article, async it =>
                 (await tracks.Of(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
                     ? $"{open.Kind}尚未办完，案卷归档后不得增加材料。请办完后归档。"
                     : null
             ),
-            new("paper-waiting", Lawful, "没有等待盖章、签名的文书", "", it => db.AwaitsStampOrSignature(it.Case.Owners(), it.Stop)),
+            new("paper-waiting", "没有等待盖章、签名的文书", "", it => db.AwaitsStampOrSignature(it.Case.Owners(), it.Stop)),
             new(
                 "unpaid",
-                Lawful,
                 "款项已经缴清、核销或者退还",
                 Article,
                 async it => (await debts.Book(it.Case, it.Stop)).On(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 },
                 "尚有款项没有缴清、核销或者退还，案卷归档后不得增加材料。请了结后归档。"
             ),
-            new(SuitOpen, Lawful, "起诉期限已经届满", Article, async it =>
+            new(SuitOpen, "起诉期限已经届满", Article, async it =>
                 it.Case.Decision is { NoPenalty: false }
                 && CourtWindow.ContestedUntil(it.Case, await debts.ClocksOf(it.Case, it.Stop)) is { } last
                 && db.Today <= last

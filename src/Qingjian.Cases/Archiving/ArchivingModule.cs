@@ -67,7 +67,7 @@ internal static class ArchivingModule
                     .Later(x => x.Receiver)
                     .Later(x => x.ReceivedOn)
                     .Later(x => x.ReceiptNumber)
-                    .Meets([new("correction-value", Lawful, "接收不早于移交", "", x => x.ReceivedTooEarly() ? ArchiveTransfer.TooEarly : null)])
+                    .Meets([new("correction-value", "接收不早于移交", "", x => x.ReceivedTooEarly() ? ArchiveTransfer.TooEarly : null)])
                     .CorrectedBy("reopen")
                     .WithdrawnBy("cancel")
             );

@@ -7,8 +7,8 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 {
     private static readonly Rule<(Refusal? Taken, bool HasFonds)>[] Unique =
     [
-        new("volume-number-taken", Lawful, "设置了全宗号的，档号不重复", "", it => it.HasFonds ? it.Taken : null),
-        new("volume-number-taken", AddedLater, "档号不重复", "", it => it.Taken),
+        new("volume-number-taken", "设置了全宗号的，档号不重复", "", it => it.HasFonds ? it.Taken : null),
+        new("volume-number-taken", "档号不重复", "", it => it.Taken),
     ];
 
     public static readonly Refusal NoCase = Refusal.Of("no-case", "没有找到这卷档案的案件，或者它的执法机关已不在“机构”中，请联系系统管理员。");
@@ -71,7 +71,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
                 return Refusal.OfField("field-unfit", "number", "请填写档号。要自动编号，请执法机构负责人先在“案卷归档”中设置全宗号。");
             volume.Number = await Next(fonds, volume.ClassCode, work.Stop);
         }
-        // Released callers could give one number twice. Such a volume gets no package until its number is corrected.
+        // Stored volumes may share a number. Such a volume gets no package until its number is corrected.
         if (await work.Check(Unique, (await Claim(volume, work.Stop), fonds is not null)) is { } taken)
             return taken;
         volume.Term = request.Term ?? await Proposed(file, work.Stop);

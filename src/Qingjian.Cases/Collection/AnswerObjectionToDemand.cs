@@ -17,7 +17,6 @@ internal sealed class AnswerObjectionToDemand(CaseOffice office) : ActOnCase<Ans
         [
             new(
                 "no-objection",
-                Lawful,
                 "有等待复核的陈述申辩",
                 "行政强制法第三十六条",
                 it => it.Case.Execution?.Objections is not [.., { AnsweredOn: null }],

@@ -17,7 +17,6 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
         [
             new(
                 "nothing-owed",
-                Lawful,
                 "还有罚款没有缴纳",
                 "",
                 async it => !((await debts.Of(it.Case, it.Today, it.Stop))?.Principal.Yuan > 0),
@@ -26,10 +25,9 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
             {
                 Hides = true,
             },
-            new("deferral-open", Lawful, "没有等待答复的申请", "", it => it.Case.Execution?.Deferral is { AnsweredOn: null }, "已经提出申请，请等待答复。"),
+            new("deferral-open", "没有等待答复的申请", "", it => it.Case.Execution?.Deferral is { AnsweredOn: null }, "已经提出申请，请等待答复。"),
             new(
                 "deferral-granted",
-                Lawful,
                 "还没有批准过延期（分期）缴纳",
                 "",
                 it => it.Case.Execution?.Deferral is { Plan.Count: > 0 },
@@ -42,7 +40,6 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
         [
             new(
                 "deferral-day",
-                Lawful,
                 "申请日期在收到决定书之后，不晚于今天",
                 "",
                 it => AppliedOn(it.Work, it.Ask.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
@@ -71,7 +68,7 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
     private static DateOnly AppliedOn(CaseWork work, DateOnly? typed) => ByParty(work) ? work.Today : typed ?? work.Today;
 
     private Rule<(CaseWork Work, DateOnly On)> InTime =>
-        new("deferral-late", Lawful, "在缴纳期限届满以前申请", "生态环境行政处罚办法第七十四条", async it =>
+        new("deferral-late", "在缴纳期限届满以前申请", "生态环境行政处罚办法第七十四条", async it =>
             Debts.PayClock(it.Work.Case, await debts.ClocksOf(it.Work.Case, it.Work.Stop))?.DueOn is { } due && it.On > due
                 ? $"缴纳期限已于{BeijingTime.InChinese(due)}届满，延期（分期）缴纳须在届满前书面申请。"
                 : null

@@ -57,7 +57,7 @@ internal sealed class ApproveDeferral(CaseOffice office, Debts debts, CourtWindo
     ];
 
     private static Rule<Offered> Plan(string condition, string article, Func<Offered, string?> why) =>
-        new("deferral-plan", Lawful, condition, article, why) { Field = "instalments" };
+        new("deferral-plan", condition, article, why) { Field = "instalments" };
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

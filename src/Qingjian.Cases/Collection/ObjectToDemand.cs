@@ -16,30 +16,21 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "demand-not-served",
-                Lawful,
-                "催告书已经送达",
-                "行政强制法第三十六条",
-                it => it.Case.Execution?.DemandedOn is null,
-                "催告书尚未送达，请先登记送达。"
-            ),
+            new("demand-not-served", "催告书已经送达", "行政强制法第三十六条", it => it.Case.Execution?.DemandedOn is null, "催告书尚未送达，请先登记送达。"),
             new(
                 "objection-open",
-                Lawful,
                 "没有等待复核的陈述申辩",
                 "",
                 it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
                 "已经提出陈述申辩，请等待复核。"
             ),
-            new("nothing-owed", Lawful, "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             new(
                 "objection-day",
-                Lawful,
                 "收到日期在催告书送达之后，不晚于今天",
                 "",
                 it => On(it.Work, it.Ask) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),

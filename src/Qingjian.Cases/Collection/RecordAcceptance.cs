@@ -17,10 +17,9 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("court-accepted", Lawful, "还没有登记法院受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "已经登记法院受理。"),
+            new("court-accepted", "还没有登记法院受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "已经登记法院受理。"),
             new(
                 "court-not-asked",
-                Lawful,
                 "已经申请强制执行",
                 "行政强制法第五十五条、第五十六条",
                 it => it.Case.Execution?.AppliedToCourtOn is null && !CourtWindow.OfReviewBody(it.Case),
@@ -32,7 +31,6 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
         [
             new(
                 "court-day",
-                Lawful,
                 "受理日期在申请之后",
                 "",
                 it => it.Ask.On < (it.Case.Execution!.AppliedToCourtOn ?? it.Case.Decision!.On),

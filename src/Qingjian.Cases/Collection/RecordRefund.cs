@@ -22,7 +22,6 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
         [
             new(
                 "nothing-to-refund",
-                Lawful,
                 "有应当退还的款项",
                 "",
                 async it => (await debts.Book(it.Case, it.Work.Stop)).On(it.Today).ToRefund == Money.Zero,
@@ -30,7 +29,6 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
             ),
             new(
                 "refund-day",
-                Lawful,
                 "退款日期在应退之日以后",
                 "",
                 async it => await debts.Book(it.Case, it.Work.Stop) is var book && book.On(it.Ask.On).ToRefund < book.On(it.Today).ToRefund,

@@ -14,11 +14,11 @@ internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCas
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
-        [new("court-accepted", Lawful, "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
+        [new("court-accepted", "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("court-day", Lawful, "裁定日期在申请之后", "", it => it.Ask.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期应在申请之后、今天之前。")
+            new("court-day", "裁定日期在申请之后", "", it => it.Ask.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期应在申请之后、今天之前。")
             {
                 Field = "on",
             },

@@ -21,7 +21,6 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
         [
             new(
                 "court-not-accepted",
-                Lawful,
                 "已经登记法院受理",
                 "行政强制法第五十六条、第五十七条",
                 it => it.Case.Execution?.CourtAcceptedOn is null,
@@ -29,7 +28,6 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
             ),
             new(
                 "nothing-owed",
-                Lawful,
                 "还有款项没有缴清或者核销",
                 "",
                 async it => it.Case.Execution!.Rulings.Count > 0 && (await debts.Owed(it)).Yuan == 0,
@@ -38,15 +36,13 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
-        [new("ruling-order", Lawful, "先有是否准予执行的裁定，再有终结执行的裁定", "行政强制法第五十七条、第五十八条", it => (
-                    it.Case.Execution!.Rulings.Count == 0
-                )
+        [new("ruling-order", "先有是否准予执行的裁定，再有终结执行的裁定", "行政强制法第五十七条、第五十八条", it => (it.Case.Execution!.Rulings.Count == 0)
                     is var first
                 && first == it.Ask.Result is RulingResult.Resting or RulingResult.Ended
                     ? first
                         ? "请先登记是否准予执行的裁定。"
                         : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
-                    : null) { Field = "result" }, new("court-day", Lawful, "裁定日期在受理和前一份裁定之后", "", it => it.Ask.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
+                    : null) { Field = "result" }, new("court-day", "裁定日期在受理和前一份裁定之后", "", it => it.Ask.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -9,7 +9,6 @@ internal sealed class RefuseDeferral(CaseOffice office, Debts debts) : ActOnCase
 {
     public static readonly Rule<CaseWork> Asked = new(
         "deferral-not-asked",
-        Lawful,
         "有等待答复的申请",
         "行政处罚法第六十六条",
         it => it.Case.Execution?.Deferral is not { AnsweredOn: null },

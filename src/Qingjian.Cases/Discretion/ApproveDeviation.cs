@@ -18,7 +18,7 @@ internal sealed class ApproveDeviation(CaseOffice office) : ActOnCase<Reasoned>(
 
     public static readonly Rule<CaseWork>[] Answerable =
     [
-        new("no-deviation", Lawful, "有等待批准的偏离", "", it => it.Case.Deviating() is null, "本案没有等待批准的偏离，请刷新后再看。") { Hides = true },
+        new("no-deviation", "有等待批准的偏离", "", it => it.Case.Deviating() is null, "本案没有等待批准的偏离，请刷新后再看。") { Hides = true },
         CaseSeparation.Rule(CaseRoleKind.Decider, _ => CaseRoleKind.Decider),
     ];
 }

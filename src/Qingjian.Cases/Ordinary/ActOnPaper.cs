@@ -15,7 +15,7 @@ internal abstract class ActOnPaper<TAsk>(CaseOffice office) : ActOnCase<TAsk>(of
     protected sealed override async Task<bool> Useful(CaseWork work) => work.Part is Paper paper && Fits(paper) && await Allowed(work);
 
     protected sealed override Rule<CaseWork>[] Rules =>
-        [new("no-paper", Lawful, "文书属于本案", "", it => it.Part is not Paper, "没有找到这份文书，请刷新后再试。"), .. PaperRules];
+        [new("no-paper", "文书属于本案", "", it => it.Part is not Paper, "没有找到这份文书，请刷新后再试。"), .. PaperRules];
 
     protected sealed override Task<Refusal?> Do(CaseWork work, TAsk request) => Do(work, (Paper)work.Part!, request);
 }

@@ -5,7 +5,6 @@ internal static class CaseRules
 {
     public static readonly Rule<CaseWork> NotClosedElsewhere = new(
         "past-closed",
-        Lawful,
         "不是历史导入的已办结案件",
         "",
         it => it.Case.ClosedElsewhere(),
@@ -17,7 +16,6 @@ internal static class CaseRules
 
     public static readonly Rule<CaseWork> NotArchived = new(
         "case-archived",
-        Lawful,
         "案卷尚未归档",
         "生态环境行政处罚办法第八十条",
         it => it.Case.Closing?.Archived is not null,
@@ -27,7 +25,7 @@ internal static class CaseRules
         Hides = true,
     };
 
-    public static readonly Rule<CaseWork> Handler = new("not-handler", WhoActs, "由本案的承办人办理", "", it =>
+    public static readonly Rule<CaseWork> Handler = new("not-handler", "由本案的承办人办理", "", it =>
         it.ByHandler ? null : $"您不是本案的承办人，不能{it.Act.Title}。请联系承办人或由负责人调整。"
     );
 
@@ -36,19 +34,17 @@ internal static class CaseRules
     [
         new(
             "two-officers",
-            WhoActs,
             "本案有两名以上承办人",
             "行政处罚法第四十二条",
             it => it.Case.Investigators.Count() < 2,
             "调查须由两名以上具有执法资格的人员进行，本案承办人不足两名。"
         ),
         Handler,
-        new("certificate", WhoActs, "承办人都在岗，执法证件当日有效", "行政处罚法第四十二条", it => it.UnfitOfficer()),
+        new("certificate", "承办人都在岗，执法证件当日有效", "行政处罚法第四十二条", it => it.UnfitOfficer()),
     ];
 
     public static readonly Rule<CaseWork> NotDaily = new(
         "daily-fixed",
-        Lawful,
         "不是按日连续处罚案件",
         "按日连续处罚办法第十七条、第十九条",
         it => it.Case.Daily is not null,
@@ -60,7 +56,6 @@ internal static class CaseRules
 
     public static readonly Rule<CaseWork> AgainstFirm = new(
         "firm-only",
-        Lawful,
         "不是责任人员的案件",
         "",
         it => it.Case.Party.Post is not null,
@@ -72,7 +67,6 @@ internal static class CaseRules
 
     public static readonly Rule<CaseWork> PartySettled = new(
         "party-pending",
-        Lawful,
         "没有等待审批的更正当事人申请",
         "",
         it => it.Case.PartyChange is not null,
@@ -80,17 +74,14 @@ internal static class CaseRules
     );
 
     /// <summary>For the steps that would have to be taken again on a new basis.</summary>
-    public static readonly Rule<CaseWork> BasisCurrent = new("law-changed", Lawful, "选定依据以后法律有变化的，已经重新选定", "行政处罚法第三十七条", it =>
+    public static readonly Rule<CaseWork> BasisCurrent = new("law-changed", "选定依据以后法律有变化的，已经重新选定", "行政处罚法第三十七条", it =>
         it.Law.Outdated(it.Case, it.Today)
     );
 
-    public static readonly Rule<CaseWork> InTime = new("limitation", Lawful, "违法行为在追责期限内被发现", "行政处罚法第三十六条", it =>
-        it.Law.Lapsed(it.Case)
-    );
+    public static readonly Rule<CaseWork> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => it.Law.Lapsed(it.Case));
 
     public static readonly Rule<CaseWork> Reviewed = new(
         "not-reviewed",
-        Lawful,
         "案件审查已经通过，此后事实、证据没有变化",
         "生态环境行政处罚办法第三十九条",
         it => !it.Case.Stands(it.Case.Review),
@@ -99,7 +90,6 @@ internal static class CaseRules
 
     public static readonly Rule<CaseWork> ProposesPenalty = new(
         "no-penalty-proposed",
-        Lawful,
         "调查报告建议了处罚",
         "行政处罚法第四十四条、第五十九条",
         it => (it.Case.Notice?.Penalty ?? it.Case.Report?.Proposed)?.IsNone() == true,
@@ -111,7 +101,6 @@ internal static class CaseRules
 
     public static readonly Rule<CaseWork> HasEvidence = new(
         "no-evidence",
-        Lawful,
         "案卷中有证据",
         "生态环境行政处罚办法第二十六条",
         async it => (await it.Evidence()).Count == 0,
@@ -123,18 +112,13 @@ internal static class CaseRules
     };
 
     /// <summary>Evidence that came after the decision was not its ground.</summary>
-    public static readonly Rule<CaseWork> ResultTold = new(
-        "result-not-told",
-        Lawful,
-        "监测报告的结果已经告知当事人",
-        "生态环境行政处罚办法第二十九条",
-        async it =>
-            (await it.Evidence()).FirstOrDefault(each =>
-                each.MonitoringReport && !(each.AddedAt > it.Case.Decision?.At) && (each.ResultToldOn is null || each.ResultToldOn > it.Case.Decision?.On)
-            )
-                is { } untold
-                ? $"没有把监测报告“{untold.Name}”的结果告知当事人。未告知属于案卷重大缺陷，请先告知并登记告知日期。"
-                : null
+    public static readonly Rule<CaseWork> ResultTold = new("result-not-told", "监测报告的结果已经告知当事人", "生态环境行政处罚办法第二十九条", async it =>
+        (await it.Evidence()).FirstOrDefault(each =>
+            each.MonitoringReport && !(each.AddedAt > it.Case.Decision?.At) && (each.ResultToldOn is null || each.ResultToldOn > it.Case.Decision?.On)
+        )
+            is { } untold
+            ? $"没有把监测报告“{untold.Name}”的结果告知当事人。未告知属于案卷重大缺陷，请先告知并登记告知日期。"
+            : null
     )
     {
         Lasts = true,
@@ -143,7 +127,6 @@ internal static class CaseRules
 
     public static readonly Rule<CaseWork> HasBasis = new Rule<Violation>(
         "no-basis",
-        Lawful,
         "每项违法行为都选定了法律依据",
         "生态环境行政处罚办法第七条、第三十八条",
         one => one.Law is null,
@@ -161,7 +144,6 @@ internal static class CaseRules
         ResultTold,
         new Rule<Violation>(
             "deviation-unapproved",
-            Lawful,
             "偏离裁量表的罚款已经负责人批准",
             "",
             one => one.Assessment is { AwaitsApproval: true },
@@ -171,27 +153,21 @@ internal static class CaseRules
     ];
 
     /// <summary>A case that was investigated before this program has its evidence, basis and weighing entered, for the next papers are made of them.</summary>
-    public static readonly Rule<CaseWork> PaperFileEntered = new Rule<CaseWork>(
-        "past-file",
-        Lawful,
-        "历史导入的案件已经登记原案卷的证据、依据和裁量",
-        "",
-        async it =>
-            (
-                await it.Check(Investigated)
-                ?? (it.Case is { Report.Proposed.Fine: not null, Assessment: null } ? Refusal.Of("past-file", "还没有登记裁量的理由，请承办人“裁量”。") : null)
-            )
-                is { } why
-                ? why with
-                {
-                    Message = $"本案是历史导入的，文书要用到原案卷的证据、依据和裁量。{why.Message}",
-                }
-                : null
+    public static readonly Rule<CaseWork> PaperFileEntered = new Rule<CaseWork>("past-file", "历史导入的案件已经登记原案卷的证据、依据和裁量", "", async it =>
+        (
+            await it.Check(Investigated)
+            ?? (it.Case is { Report.Proposed.Fine: not null, Assessment: null } ? Refusal.Of("past-file", "还没有登记裁量的理由，请承办人“裁量”。") : null)
+        )
+            is { } why
+            ? why with
+            {
+                Message = $"本案是历史导入的，文书要用到原案卷的证据、依据和裁量。{why.Message}",
+            }
+            : null
     ).When(it => it.Case.TakesPaperFile());
 
     public static readonly Rule<CaseWork> PastBasisEntered = new(
         "past-file",
-        Lawful,
         "历史导入的决定已经登记法律依据",
         "",
         it => it.Case.DecidedElsewhere() && it.Case.Law is null,
@@ -201,7 +177,6 @@ internal static class CaseRules
     /// <summary>An order to limit or stop production carries out the decision, so it is not received on a Beijing day before that.</summary>
     public static readonly Rule<(Case Case, Paper Paper, DateOnly On)> AfterDecision = new(
         "decision-not-served",
-        Lawful,
         "限产、停产的决定书不先于处罚决定书送达",
         "行政处罚法第六十一条",
         it =>
@@ -214,7 +189,6 @@ internal static class CaseRules
     public static Rule<IEnumerable<ArgumentFinding>> Reasoned(string field) =>
         new(
             "required",
-            Lawful,
             "当事人的每条意见都写明采纳与否的理由",
             "生态环境行政处罚办法第四十五条",
             all => all.Any(each => string.IsNullOrWhiteSpace(each?.Argument) || string.IsNullOrWhiteSpace(each.Reason)),

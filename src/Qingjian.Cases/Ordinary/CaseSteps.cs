@@ -102,7 +102,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     /// <param name="Article">Empty for a rule of this program.</param>
     /// <param name="Rechecked">The check of the file tests it again.</param>
     /// <param name="Defect">The item of 评查细则 that a decided case breaks with it.</param>
-    internal sealed record Condition(string Code, string Text, string Article, RuleClass Class, bool Rechecked, int? Defect);
+    internal sealed record Condition(string Code, string Text, string Article, bool Rechecked, int? Defect);
 
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.All()))
@@ -131,7 +131,12 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken stop)
     {
         var work = new CaseWork(office, file, desk.BeginChange(file, "check", "案卷核查", stop));
-        var taken = history.Where(step => step.ObjectId == file.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind);
+        var taken = history.Where(step => step.ObjectId == file.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
+        var ids = taken.ConvertAll(step => step.Id);
+        var skipped = (await work.Db.Set<SkippedRule>().Where(each => ids.Contains(each.StepId)).ToListAsync(stop)).ToLookup(
+            each => each.StepId,
+            each => each.Code
+        );
         var acts = life
             .Declared.Select(act => (act.Kind, act.Word, act.Class))
             .Concat(openings.Select(each => (each.Kind, each.Word, each.Class)))
@@ -143,7 +148,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             let step = services.GetRequiredService(act.Class) as ICaseStep
             where step?.Stands(file) == true
             from rule in step.Conditions
-            select (act.Word, Rule: rule, Skipped: rule.Class == AddedLater && line.Title.Contains(rule.SkippedNote, StringComparison.Ordinal))
+            select (act.Word, Rule: rule, Skipped: skipped[line.Id].Contains(rule.Code))
         ).ToLookup(each => each.Rule.Condition);
         var broken = new List<BrokenRule>();
         // A condition that can be tested again is judged as the file stands now, whichever step skipped it.
@@ -165,7 +170,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             [
                 .. from rule in (services.GetRequiredService(act.Class) as ICaseStep)?.Conditions.DistinctBy(rule => rule.Condition) ?? []
                 let rechecked = rule is Rule<CaseWork> { Lasts: true }
-                select new Condition(rule.Code, rule.Condition, rule.Article, rule.Class, rechecked, rechecked ? rule.Defect : null),
+                select new Condition(rule.Code, rule.Condition, rule.Article, rechecked, rechecked ? rule.Defect : null),
             ]
         );
 }

@@ -57,5 +57,6 @@ internal static class CaseTables
         model.Entity<CaseLabel>().Property(l => l.Rule).AsJson();
         model.Entity<CaseLabelled>();
         model.Entity<MissedSearch>();
+        model.Entity<SkippedRule>().HasKey(each => new { each.StepId, each.Code });
     }
 }

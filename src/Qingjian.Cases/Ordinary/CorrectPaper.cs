@@ -7,7 +7,6 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
 {
     /// <param name="Wrong">原文: the words as they stand in the paper.</param>
     /// <param name="Reason">Why.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("有误的原文", Most = AsksAttribute.Paragraphs, Hint = "照文书原文填写；系统会核对文书中确有这段文字。")] string Wrong,
         [Asks("补正为", Most = AsksAttribute.Paragraphs)] string Right,
@@ -18,17 +17,17 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
     protected override Rule<CaseWork>[] PaperRules =>
         [
             .. Correctable,
-            new("decision-corrected-by-head", WhoActs, "不是决定书", "", it => it.Sheet.IsDecision(), "决定书的补正由作出决定的负责人办理。"),
+            new("decision-corrected-by-head", "不是决定书", "", it => it.Sheet.IsDecision(), "决定书的补正由作出决定的负责人办理。"),
             CaseRules.Handler,
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("nothing-corrected", Lawful, "补正后的文字与原文不同", "", it => it.Ask.Wrong.Trim() == it.Ask.Right.Trim(), "补正后的文字与原文相同。")
+            new("nothing-corrected", "补正后的文字与原文不同", "", it => it.Ask.Wrong.Trim() == it.Ask.Right.Trim(), "补正后的文字与原文相同。")
             {
                 Field = "right",
             },
-            new("not-in-paper", Lawful, "文书中确有要补正的文字", "", it =>
+            new("not-in-paper", "文书中确有要补正的文字", "", it =>
                 it.Work.Sheet is var paper && !Says(paper, it.Ask.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
             )
             {
@@ -38,8 +37,8 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
 
     protected static readonly Rule<CaseWork>[] Correctable =
     [
-        new("paper-cancelled", Lawful, "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不需要补正。"),
-        new("correction-of-correction", Lawful, "不是补正书本身", "", it => it.Sheet.Code is "COR" or "COR-IN", "补正书有误的，请再次补正原文书。"),
+        new("paper-cancelled", "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不需要补正。"),
+        new("correction-of-correction", "不是补正书本身", "", it => it.Sheet.Code is "COR" or "COR-IN", "补正书有误的，请再次补正原文书。"),
     ];
 
     protected sealed override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)

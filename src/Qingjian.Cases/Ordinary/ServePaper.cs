@@ -14,7 +14,6 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
     /// <param name="ReceivedOn">Day of receipt; for a public notice the day it was published.</param>
     /// <param name="ProofFileId">Signed proof, picture of the leaving, postal receipt, record of the electronic arrival, or the notice as it appeared.</param>
     /// <param name="Through">Number of the letter, or the body that was entrusted or passed it on; empty for other ways. Null asks no proof of the way.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("送达方式")] ServiceMethod Method,
         [Asks("收件人")] string Receiver,
@@ -44,18 +43,17 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
-            new("not-for-service", Lawful, "是应当送达当事人的文书", "", it =>
+            new("not-for-service", "是应当送达当事人的文书", "", it =>
                 it.Sheet is { ForParty: false } paper ? $"《{paper.Title}》是内部文书，不需要送达。" : null
             ),
-            new("already-served", Lawful, "文书尚未送达", "", it =>
+            new("already-served", "文书尚未送达", "", it =>
                 it.Sheet is { Service: { } service } paper
                     ? $"《{paper.Title}》{paper.Number} 已于{BeijingTime.InChinese(service.ReceivedOn)}送达，送达后的文书不得更改。"
                     : null
             ),
-            new("paper-cancelled", Lawful, "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不能送达。"),
+            new("paper-cancelled", "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废，不能送达。"),
             new(
                 "notice-superseded",
-                Lawful,
                 "听证通知书所定的听证没有改期或者取消",
                 "",
                 it => it.Sheet.Code == "DOC20" && it.Case.Hearing?.NoticePaperId != it.Sheet.Id,
@@ -67,7 +65,7 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             .. EnteredRules.Select(rule => rule.When(it => !it.Ask.ByPortal)),
-            new("hearing-too-soon", Lawful, "听证通知书在法定的通知期以前送达", "行政处罚法第六十四条", it =>
+            new("hearing-too-soon", "听证通知书在法定的通知期以前送达", "行政处罚法第六十四条", it =>
                 it.Case.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == it.Work.Sheet.Id
                     ? NoticeHearing.TooSoon(hearing.At, Received(it.Ask), book, "请作废这份通知书，另定听证日期后重新通知。")
                     : null
@@ -78,7 +76,7 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
     private Rule<Sent<Request>>[] EnteredRules =>
         [
             .. WaysOfService.Rules.Select(rule => rule.For<Sent<Request>>(it => (it.Work, it.Work.Sheet, it.Ask))),
-            new("received-day", Lawful, "收到日期在文书日期之后，不晚于今天", "", it =>
+            new("received-day", "收到日期在文书日期之后，不晚于今天", "", it =>
                 it.Work.Sheet is var paper && (it.Ask.ReceivedOn < paper.PrintedOn || it.Ask.ReceivedOn > it.Today)
                     ? $"收到日期应在文书日期（{BeijingTime.InChinese(paper.PrintedOn)}）之后、今天之前。"
                     : null
@@ -88,13 +86,12 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
             },
             new(
                 "public-notice",
-                Lawful,
                 "公告期能够计算",
                 "",
                 it => it.Ask.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Ask) is null,
                 "公告送达的期限无法计算，请系统管理员核对工作日历。"
             ),
-            new("public-notice-open", Lawful, "公告送达的，公告期已经届满", "", it =>
+            new("public-notice-open", "公告送达的，公告期已经届满", "", it =>
                 it.Ask.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Ask) is { } notice && notice.OpensOn > it.Today
                     ? $"公告期{notice.Rule.LimitInChinese}尚未届满，{BeijingTime.InChinese(notice.OpensOn)}起视为送达。"
                     : null

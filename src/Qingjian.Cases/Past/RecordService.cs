@@ -9,16 +9,11 @@ internal sealed class RecordService(CaseOffice office, Debts debts) : ActOnCase<
         : IAsk;
 
     protected override Rule<CaseWork>[] Rules =>
-        [
-            new("paper-here", Lawful, "决定是导入以前作出的", "", it => !it.Case.DecidedElsewhere(), "决定书是本系统制作的，请在文书上登记送达。")
-            {
-                Hides = true,
-            },
-        ];
+        [new("paper-here", "决定是导入以前作出的", "", it => !it.Case.DecidedElsewhere(), "决定书是本系统制作的，请在文书上登记送达。") { Hides = true }];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("received-day", Lawful, "送达日期不早于决定日期", "", it =>
+            new("received-day", "送达日期不早于决定日期", "", it =>
                 it.Case.Decision!.On is var decided && it.Ask.ReceivedOn < decided ? $"送达日期不能早于决定日期（{BeijingTime.InChinese(decided)}）。" : null
             )
             {

@@ -36,18 +36,15 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("not-served", Lawful, "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议、诉讼。")
-            {
-                Hides = true,
-            },
-            new("remedy-open", Lawful, "没有正在进行的复议、诉讼", "行政复议法第三十条、行政诉讼法第四十五条", it =>
+            new("not-served", "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议、诉讼。") { Hides = true },
+            new("remedy-open", "没有正在进行的复议、诉讼", "行政复议法第三十条、行政诉讼法第四十五条", it =>
                 CourtWindow.Running(it.Case) is { } open ? $"{open.Word}尚未结束，不能同时进行另一项复议或者诉讼。请先登记它的结果。" : null
             ),
         ];
 
     protected override Rule<Sent<TAsk>>[] RequestRules =>
         [
-            new("remedy-day", Lawful, "申请日期在决定和前一次复议、诉讼以后，不晚于今天", "", it =>
+            new("remedy-day", "申请日期在决定和前一次复议、诉讼以后，不晚于今天", "", it =>
                 (it.Case.Execution?.Contests.Max(each => each.Until) ?? it.Case.Decision!.On) is var earliest
                 && (it.Ask.AppliedOn < earliest || it.Ask.AppliedOn > it.Today)
                     ? $"申请日期应在{BeijingTime.InChinese(earliest)}以后、今天之前。"
@@ -58,7 +55,6 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
             },
             new(
                 "remedy-day",
-                Lawful,
                 "收到副本的日期在申请之后，不晚于今天",
                 "",
                 it => it.Ask.CopyReceivedOn < it.Ask.AppliedOn || it.Ask.CopyReceivedOn > it.Today,
@@ -67,7 +63,7 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
             {
                 Field = "copyReceivedOn",
             },
-            new("remedy-late", Lawful, "逾期申请而被受理的，写明理由", "", async it =>
+            new("remedy-late", "逾期申请而被受理的，写明理由", "", async it =>
                 LastDay(it.Case, await debts.ClocksOf(it.Case, it.Work.Stop)) is var (last, article)
                 && it.Ask.AppliedOn > last
                 && string.IsNullOrWhiteSpace(it.Ask.LateReason)

@@ -28,7 +28,7 @@ internal sealed class BeginReview(CaseOffice office, Debts debts, FileStore file
     protected override Rule<CaseWork>[] Rules =>
         [
             .. base.Rules,
-            new("remedy-twice", Lawful, "本决定还没有经过复议、诉讼", "行政复议法第三十条", it =>
+            new("remedy-twice", "本决定还没有经过复议、诉讼", "行政复议法第三十条", it =>
                 it.Case.Execution?.Contests.FirstOrDefault(each => each.FinalOn is not null) is { } heard ? $"本决定已经过{heard.Word}，不能再申请复议。" : null
             ),
         ];

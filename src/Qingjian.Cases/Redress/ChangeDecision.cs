@@ -28,7 +28,6 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
             CaseRules.PastBasisEntered,
             new(
                 "no-fine",
-                Lawful,
                 "决定有罚款或者没收款",
                 "",
                 it => it.Case.Decision?.Penalty is not ({ Fine: not null } or { Confiscated: not null }),
@@ -41,8 +40,8 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("not-lighter", Lawful, "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Ask.Fine, it.Ask.Confiscated).Fault()),
-            new("fine-under", Lawful, "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
+            new("not-lighter", "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Ask.Fine, it.Ask.Confiscated).Fault()),
+            new("fine-under", "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
                 Undercut(it.Case, it.Ask) is { } least && string.IsNullOrWhiteSpace(it.Ask.Mitigation)
                     ? $"罚款低于法定最低额 {least} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
                     : null

@@ -18,13 +18,9 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("not-served", Lawful, "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议申请。")
-            {
-                Hides = true,
-            },
+            new("not-served", "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议申请。") { Hides = true },
             new(
                 "remedy-open",
-                Lawful,
                 "前一份复议申请已经处理",
                 "",
                 async it => (await it.Tracks()).Any(track => track is ReviewApplication { State: ReviewApplicationState.Received }),
@@ -34,7 +30,7 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("remedy-day", Lawful, "收到申请的日期不早于作出决定", "", it =>
+            new("remedy-day", "收到申请的日期不早于作出决定", "", it =>
                 it.Case.Decision is { } decision && it.Ask.On < decision.On ? $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。" : null
             )
             {

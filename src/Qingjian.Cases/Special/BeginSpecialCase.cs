@@ -18,7 +18,6 @@ internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpeci
         [
             new(
                 "special-open",
-                Lawful,
                 "还没有专案组",
                 "",
                 async it => (await it.Tracks()).Any(track => track is SpecialCase { State: SpecialState.Working }),
@@ -28,7 +27,7 @@ internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpeci
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("seal-barred", WhoActs, "保密的，案件可以保密，组长与当事人没有利害关系", "", async it =>
+            new("seal-barred", "保密的，案件可以保密，组长与当事人没有利害关系", "", async it =>
                 it.Ask.Sealed ? Sealing.Forbids(it.Case) ?? await it.Work.NoStake() : null
             ),
         ];

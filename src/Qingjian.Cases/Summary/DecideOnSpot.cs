@@ -100,16 +100,16 @@ internal sealed class DecideOnSpot(
 
     private Rule<SpotDraft>[] Rules =>
         [
-            new("spot-late", Lawful, "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => VisitOver(it.Draft, it.Stop)),
+            new("spot-late", "在检查的当天作出", "行政处罚法第五十一条、第五十二条", it => VisitOver(it.Draft, it.Stop)),
             .. SpotRules.OfRequest,
-            new("party-incomplete", AddedLater, PaperHeading.PartyNamed, PaperHeading.Article, it => Nameless(it.Party, it.SourceId, it.Stop)),
-            new("agency-incomplete", AddedLater, PaperHeading.AgencyNamed, PaperHeading.Article, it => office.Unfit(it.Draft.Agency!, it.Stop)),
-            new("limitation", Lawful, "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.Lapsed(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
+            new("party-incomplete", PaperHeading.PartyNamed, PaperHeading.Article, it => Nameless(it.Party, it.SourceId, it.Stop)),
+            new("agency-incomplete", PaperHeading.AgencyNamed, PaperHeading.Article, it => office.Unfit(it.Draft.Agency!, it.Stop)),
+            new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it => law.Lapsed(it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
                     is not { } lapsed
                     ? null
                 : it.Ask.ActTo is null ? lapsed
                 : Refusal.OfField(lapsed.Code, "actTo", $"{lapsed.Message}危害后果须回到线索，在“提出立案”时注明。")),
-            new("days-differ", AddedLater, PenaltyRules.DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
+            new("days-differ", PenaltyRules.DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
                 law.Misdated(it.Ask.BasisKey?.Split('/')[0] ?? TypedBasis.Code, it.Ask.Facts, it.Draft.ActTo, it.Draft.FoundOn, HarmDone.None)
             )
             {
@@ -117,7 +117,6 @@ internal sealed class DecideOnSpot(
             },
             new(
                 "exceedance-unproven",
-                AddedLater,
                 "不当场认定超标",
                 "行政处罚法第五十一条",
                 it => ElementLaw.Exceeds.IsMatch($"{it.Ask.Facts}。{Bases(it.Draft).FirstOrDefault(each => each.Key == it.Ask.BasisKey)?.Title}"),

@@ -21,7 +21,6 @@ internal static class SpotRules
     [
         new(
             "required",
-            Lawful,
             "当事人是公民的，有姓名、身份证件号码和住址",
             "",
             it => it.Ask.Person is { } one && new[] { one.Name, one.IdNumber, one.Address }.Any(text => string.IsNullOrWhiteSpace(text) || text.Length > 200),
@@ -32,7 +31,6 @@ internal static class SpotRules
         },
         new(
             "spot-penalty",
-            Lawful,
             "处罚是警告，或者大于零的罚款",
             "",
             it => it.Ask.Fine is { } fine ? fine <= Money.Zero || !fine.IsWholeFen : !it.Ask.Warning,
@@ -41,7 +39,7 @@ internal static class SpotRules
         {
             Field = "fine",
         },
-        new("spot-limit", Lawful, "罚款不超过当场处罚的限额", "行政处罚法第五十一条", it =>
+        new("spot-limit", "罚款不超过当场处罚的限额", "行政处罚法第五十一条", it =>
             (it.Party.CountsAs() == PartyKind.Person ? (it.Limits.Person, "公民") : (it.Limits.Organisation, "法人或者其他组织")) is var (most, whom)
             && it.Ask.Fine?.Yuan > most
                 ? $"对{whom}当场罚款不得超过 {new Money(most)} 元。请提请立案，按普通程序办理。"
@@ -50,13 +48,12 @@ internal static class SpotRules
         {
             Field = "fine",
         },
-        new("spot-step", Lawful, "已经出示执法证件", "生态环境行政处罚办法第六十八条第一项", it => !it.Ask.CertificatesShown, "须先向当事人出示执法证件。")
+        new("spot-step", "已经出示执法证件", "生态环境行政处罚办法第六十八条第一项", it => !it.Ask.CertificatesShown, "须先向当事人出示执法证件。")
         {
             Field = "certificatesShown",
         },
         new(
             "spot-step",
-            Lawful,
             "已经说明违法事实、处罚和依据，告知陈述、申辩权利",
             "生态环境行政处罚办法第六十八条第三项",
             it => !it.Ask.RightsTold,
@@ -67,7 +64,6 @@ internal static class SpotRules
         },
         new(
             "spot-step",
-            Lawful,
             "已经听取并记录陈述、申辩",
             "生态环境行政处罚办法第六十八条第四项",
             it => it.Ask.Statement.Trim().Length is 0 or > 2000,
@@ -78,7 +74,6 @@ internal static class SpotRules
         },
         new(
             "spot-step",
-            Lawful,
             "写明对陈述、申辩是否采纳",
             "生态环境行政处罚办法第六十八条第四项",
             it => it.Ask.Finding.Trim().Length is 0 or > 2000,
@@ -87,8 +82,8 @@ internal static class SpotRules
         {
             Field = "finding",
         },
-        new("cash-barred", Lawful, "有罚款才当场收缴", "", it => it.Ask is { Cash: not null, Fine: null }, "没有罚款，不能当场收缴。") { Field = "cash" },
-        new("cash-barred", Lawful, "以小额为由当场收缴的，不超过法定数额", "行政处罚法第六十七条、第六十八条", it =>
+        new("cash-barred", "有罚款才当场收缴", "", it => it.Ask is { Cash: not null, Fine: null }, "没有罚款，不能当场收缴。") { Field = "cash" },
+        new("cash-barred", "以小额为由当场收缴的，不超过法定数额", "行政处罚法第六十七条、第六十八条", it =>
             it.Ask.Cash?.Ground == CashGround.Small && it.Ask.Fine?.Yuan > it.Limits.Cash
                 ? $"罚款超过 {new Money(it.Limits.Cash)} 元，不能以小额为由当场收缴，请当事人到银行缴纳。"
                 : null
@@ -98,7 +93,6 @@ internal static class SpotRules
         },
         new(
             "cash-barred",
-            Lawful,
             "以其他理由当场收缴的，写明具体情形",
             "行政处罚法第六十八条、第六十九条",
             it => it.Ask.Cash is { Ground: not CashGround.Small } cash && string.IsNullOrWhiteSpace(cash.Note),
@@ -109,7 +103,6 @@ internal static class SpotRules
         },
         new(
             "cash-receipt",
-            Lawful,
             "当场收缴出具专用票据",
             "行政处罚法第七十条",
             it => it.Ask.Cash is { } cash && string.IsNullOrWhiteSpace(cash.ReceiptNo),
@@ -120,7 +113,6 @@ internal static class SpotRules
         },
         new(
             "cash-barred",
-            Lawful,
             "在水上收缴的才有抵岸日期",
             "行政处罚法第七十一条",
             it => it.Ask.Cash is { LandsOn: { } landing } cash && (cash.Ground != CashGround.Remote || landing < it.Today || landing > it.Today.AddMonths(1)),
@@ -139,7 +131,7 @@ internal static class SpotRules
         OnSpot(BasisRules.FitsParty),
         BasisRules.NotOverLighter.For<(AppliedBasis Basis, bool Warns)>(it => it.Basis),
         OnSpot(BasisRules.NotNewerHeavier),
-        new("spot-lighter", Lawful, "没有较轻的新法", OldOrLighter.Rule, it =>
+        new("spot-lighter", "没有较轻的新法", OldOrLighter.Rule, it =>
             it.Basis.Compared is ({ NeedsReason: true } or { OtherIsLighter: true }) and { } compared
                 ? $"{compared.Said}请提请立案，比较新旧法后选定依据（{OldOrLighter.Rule}）。"
                 : null
@@ -147,7 +139,7 @@ internal static class SpotRules
         {
             Field = "basisKey",
         },
-        new("old-law-narrower", Lawful, "旧法处罚的行为不比新法少", OldOrLighter.Rule, it =>
+        new("old-law-narrower", "旧法处罚的行为不比新法少", OldOrLighter.Rule, it =>
             it.Basis.Compared?.Only is { } only ? $"行为时的条款只处罚“{only}”的情形，须先查明。请提请立案。" : null
         )
         {
@@ -155,7 +147,6 @@ internal static class SpotRules
         },
         new(
             "ordered-by-law",
-            Lawful,
             "条文没有规定应当没收非法财物",
             "行政处罚法第五十一条",
             it => it.Basis.Chosen.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Goods)),
@@ -164,7 +155,7 @@ internal static class SpotRules
         {
             Field = "basisKey",
         },
-        new("ordered-by-law", Lawful, "条文规定应当警告的，一并警告", "", it =>
+        new("ordered-by-law", "条文规定应当警告的，一并警告", "", it =>
             !it.Warns && Warning(it.Basis.Chosen) is { Order: Ordered.Shall, If: null }
                 ? $"{CaseText.Article(it.Basis.Chosen.PenaltyLaw)}规定应当给予警告，请一并勾选。"
                 : null
@@ -172,13 +163,12 @@ internal static class SpotRules
         {
             Field = "warning",
         },
-        new("spot-range", Lawful, "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis.Chosen, it.Basis.Fine, it.Warns))
+        new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis.Chosen, it.Basis.Fine, it.Warns))
         {
             Field = "fine",
         },
         new(
             "duty-later",
-            Lawful,
             BasisRules.DutyOfActDay.Condition,
             "",
             it => BasisRules.DutyOfActDay.WhyNow(it.Basis) is not null,

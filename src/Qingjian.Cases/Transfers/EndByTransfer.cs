@@ -17,7 +17,6 @@ internal sealed class EndByTransfer(CaseOffice office) : ActOnCase<Ticked>(offic
         [
             new(
                 "not-taken-over",
-                Lawful,
                 "公安机关已经立案，或者受移送的机关已经接收",
                 $"{TransferLaw.Penalties}第七十七条第五项",
                 async it => !(await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),

@@ -13,7 +13,6 @@ internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<Reasone
         [
             new(
                 "still-taken-over",
-                Lawful,
                 "案件已经退回",
                 $"{TransferLaw.Link}第十六条",
                 async it => (await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),

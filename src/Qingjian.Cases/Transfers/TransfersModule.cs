@@ -71,9 +71,7 @@ internal static class TransfersModule
                     .Later(x => x.Days)
                     .While(x => x.Replies is [.., { FromPaper: true }])
                     .Meets([
-                        new("correction-value", Lawful, "拘留日数在法定范围内", "", x =>
-                            x.Days is < 1 or > 15 ? "拘留日数应为1至15的整数，请按决定书填写。" : null
-                        ),
+                        new("correction-value", "拘留日数在法定范围内", "", x => x.Days is < 1 or > 15 ? "拘留日数应为1至15的整数，请按决定书填写。" : null),
                     ])
                     .ReliedOn(x => x.State == DetentionState.Detained, "公安机关已经决定拘留")
                     .Parts(CorrectReplies.Parts)

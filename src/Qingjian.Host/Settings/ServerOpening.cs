@@ -19,7 +19,6 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsDesk desk, Backu
         [
             await Backup(good, stop),
             site.Address(),
-            await site.Guards(stop),
             await site.Fonts(stop),
             maps.Value.Base.Count > 0 || (map.IsDecided() && !map.Unreadable)
                 ? null

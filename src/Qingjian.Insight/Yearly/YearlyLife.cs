@@ -132,13 +132,13 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, Plain>
 {
     private static readonly Rule<(YearlyReport Report, DateOnly Today)>[] Rules =
     [
-        new("yearly-early", Lawful, "年度已经结束", "", it => it.Today.Year <= it.Report.Year, "这一年还没有结束。草稿可以先看，1月1日以后重新统计再提交。"),
-        new("yearly-blank", Lawful, "数字都已填写", "", it =>
+        new("yearly-early", "年度已经结束", "", it => it.Today.Year <= it.Report.Year, "这一年还没有结束。草稿可以先看，1月1日以后重新统计再提交。"),
+        new("yearly-blank", "数字都已填写", "", it =>
             it.Report.Figures().Count(figure => figure.IsBlank()) is > 0 and var blank
                 ? $"还有{blank}个数字本系统没有记录。请点“填写数字”，没有发生的填0。"
                 : null
         ),
-        new("yearly-sum", Lawful, "两种程序之和等于合计", "", it =>
+        new("yearly-sum", "两种程序之和等于合计", "", it =>
             (it.Report.ValueOf("summary") + it.Report.ValueOf("ordinary"), it.Report.ValueOf("penalties")) is var (both, all) && both != all
                 ? $"简易程序和普通程序共{both:0}宗，各种处罚的合计却是{all:0}宗。请点“填写数字”，两处一起增减。"
                 : null
@@ -163,7 +163,7 @@ internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, Plain>
 {
     private static readonly Rule<(YearlyReport Report, Caller Caller)>[] Rules =
     [
-        new("yearly-own", WhoActs, "批准的不是提交的人", "", it => it.Caller.Is(it.Report.SubmittedBy), "这份年报是您提交的，请由局领导或者另一位负责人批准。")
+        new("yearly-own", "批准的不是提交的人", "", it => it.Caller.Is(it.Report.SubmittedBy), "这份年报是您提交的，请由局领导或者另一位负责人批准。")
         {
             OfCaller = true,
         },

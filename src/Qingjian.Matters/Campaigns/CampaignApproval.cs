@@ -18,7 +18,6 @@ internal sealed class StartCampaign : ActOn<Campaign, Plain>
     [
         new(
             "campaign-unapproved",
-            AddedLater,
             "专项检查已经登记批准",
             "国办发〔2024〕54号",
             it => it.Approval is null && Campaign.Inspecting.Contains(it.Kind),

@@ -25,7 +25,7 @@ internal static class CampaignsModule
                     .Field(c => c.Presence)
                     .Later(c => c.Summary)
                     .CorrectedBy("approve", "file", "publish")
-                    .Meets([new("correction-value", Lawful, "结束不早于开始", "", c => c.Until < c.From ? "结束日期不能早于开始日期。" : null)])
+                    .Meets([new("correction-value", "结束不早于开始", "", c => c.Until < c.From ? "结束日期不能早于开始日期。" : null)])
                     .Then(CorrectCampaign.FollowCampaign)
                     .Withdraws(CorrectCampaign.WithdrawCampaign)
             )

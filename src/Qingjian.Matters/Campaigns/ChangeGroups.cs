@@ -11,7 +11,7 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         [Asks("参加的外部门", Most = 500, Optional = true, Picks = Picker.Units)] string? Partners = null
     ) : IAsk;
 
-    private static readonly Rule<string?> Members = new("campaign-member", AddedLater, "成员都在人员名录里", "", stranger =>
+    private static readonly Rule<string?> Members = new("campaign-member", "成员都在人员名录里", "", stranger =>
         stranger is null ? null : $"人员名录里没有“{stranger}”，请从列表中选择；外单位的，选在“参加的外部门”里。"
     )
     {

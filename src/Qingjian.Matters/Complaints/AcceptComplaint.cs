@@ -18,7 +18,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
 
     private static readonly Rule<(Complaint Other, Clue Clue, DateTimeOffset Received)>[] JoinRules =
     [
-        new("complaint-join-ended", Lawful, "并入的线索没有在收到举报之前结束", "", it =>
+        new("complaint-join-ended", "并入的线索没有在收到举报之前结束", "", it =>
             EndedBefore(it.Clue, it.Received)
                 ? $"{it.Other.Number}的线索在收到这件举报之前就已结束（{it.Clue.State.InChinese()}），并入后没有人去查。请清空这一项，另行登记线索。"
                 : null

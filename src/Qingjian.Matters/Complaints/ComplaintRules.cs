@@ -10,13 +10,13 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
     /// <summary>The clock of an office computer may be ahead. An order may be overdue when it comes, but not by half a year.</summary>
     public static readonly Rule<Entry>[] Days =
     [
-        new("complaint-received", Lawful, "收到时间不晚于现在和受理时间", "", it =>
+        new("complaint-received", "收到时间不晚于现在和受理时间", "", it =>
             it.ReceivedAt > it.Latest.AddMinutes(10) || it.ReceivedAt?.Year < 1979 ? "收到时间不能晚于现在和受理时间，请核对年份和日期。" : null
         )
         {
             Field = "receivedAt",
         },
-        new("complaint-outer-due", Lawful, "来源平台的期限不比收到时间早半年以上", "", it =>
+        new("complaint-outer-due", "来源平台的期限不比收到时间早半年以上", "", it =>
             it.ReceivedAt is { Year: >= 1979 } at && it.OuterDueAt < at.AddMonths(-6) ? "来源平台的期限比收到时间早了半年以上，请核对年份。" : null
         )
         {
@@ -26,7 +26,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
 
     public Rule<Entry>[] All =>
         [
-            new("complaint-elsewhere", WhoActs, "所在区县在管辖范围内", "", it =>
+            new("complaint-elsewhere", "所在区县在管辖范围内", "", it =>
                 divisions.Find(it.Division) is null || !it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
                     ? "请填写管辖范围内的县（市、区）。"
                     : null
@@ -39,7 +39,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
 
     /// <summary>An import looks all its numbers up at once, and leaves a known row out instead of refusing it.</summary>
     public Rule<(Channel Channel, string? Number, string? Id)> Once =>
-        new("complaint-known", Lawful, "同一个工单只登记一次", "", async it =>
+        new("complaint-known", "同一个工单只登记一次", "", async it =>
             it.Number is not null && await Same(it.Channel, it.Number, it.Id) is { } known ? $"这个工单已经登记为{known}。" : null
         )
         {

@@ -14,14 +14,12 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
 
     private static readonly Rule<Complaint>[] Rules =
     [
-        new("complaint-appeal-none", Lawful, "有等待意见的复查、复核请求", "", it => it.OpenAppeal is null, "没有等待意见的复查、复核请求，请先登记请求。"),
+        new("complaint-appeal-none", "有等待意见的复查、复核请求", "", it => it.OpenAppeal is null, "没有等待意见的复查、复核请求，请先登记请求。"),
     ];
 
     private static readonly Rule<(DateOnly Asked, DateOnly Told)>[] RequestRules =
     [
-        new("complaint-appeal-day", Lawful, "收到意见不早于请求", "", it =>
-            it.Told < it.Asked ? $"请填写{BeijingTime.InChinese(it.Asked)}至今天之间的日期。" : null
-        )
+        new("complaint-appeal-day", "收到意见不早于请求", "", it => it.Told < it.Asked ? $"请填写{BeijingTime.InChinese(it.Asked)}至今天之间的日期。" : null)
         {
             Field = "toldOn",
         },

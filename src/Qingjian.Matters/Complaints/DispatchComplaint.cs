@@ -32,14 +32,14 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
-            new("complaint-dispatched", Lawful, "还没有派人", "", async it =>
+            new("complaint-dispatched", "还没有派人", "", async it =>
                 await Useful(it.Complaint, it.Work) ? null : "已经派人或者已经查过。要换人的，请在任务上改派。"
             ),
         ];
 
     private Rule<Sent>[] RequestRules =>
         [
-            new("field-unfit", Lawful, "写明核查事项", "", it =>
+            new("field-unfit", "写明核查事项", "", it =>
                 it.Complaint.State == ComplaintState.Received
                     ? AskedFields.Why(AsksAttribute.Of(typeof(Clue), nameof(Clue.Content)), it.Ask.Matter, null)
                     : null
@@ -47,10 +47,10 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             {
                 Field = "matter",
             },
-            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Place), Lawful, it => it.Ask.Place),
-            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Instruction), Lawful, it => it.Ask.Instruction),
+            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Place), it => it.Ask.Place),
+            AskedFields.Limit<FieldTask, Sent>(nameof(FieldTask.Instruction), it => it.Ask.Instruction),
             rules.KnownMatters.For<Sent>(it => it.Ask.Matters),
-            new("complaint-feedback-by", Lawful, "反馈期限晚于现在，不早于到场日期", "", it =>
+            new("complaint-feedback-by", "反馈期限晚于现在，不早于到场日期", "", it =>
                 it.Ask.FeedbackBy is { } by && (by <= db.Now || BeijingTime.DayOf(by) < it.Ask.VisitOn) ? "反馈期限应晚于现在，并且不早于到场日期。" : null
             )
             {
@@ -61,7 +61,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         ];
 
     private Rule<Sent> InTime(string field, Func<Request, DateTimeOffset, bool> later) =>
-        new("complaint-beyond-outer", Lawful, "不晚于来源平台的期限", "", it =>
+        new("complaint-beyond-outer", "不晚于来源平台的期限", "", it =>
             it.Complaint.OuterDueAt is { } last && last > db.Now && later(it.Ask, last)
                 ? $"不能晚于{it.Complaint.Channel.InChinese()}的期限（{OuterLimit.Moment(last)}）。来不及的，请先申请延期。"
                 : null

@@ -5,19 +5,12 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
 {
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
-            new("complaint-extended", Lawful, "办理期限只延长一次", "信访工作条例第三十四条", it => it.Complaint.Extended, "办理期限只能延长一次。"),
-            new(
-                "extension-late",
-                Lawful,
-                "办理期限还没有届满",
-                "",
-                it => Extended(it.Complaint, it.Work) is null,
-                "办理期限已经届满，不能再延长，请尽快答复。"
-            ),
-            new("calendar-missing", Lawful, "能够算出期限是否届满", "", it =>
+            new("complaint-extended", "办理期限只延长一次", "信访工作条例第三十四条", it => it.Complaint.Extended, "办理期限只能延长一次。"),
+            new("extension-late", "办理期限还没有届满", "", it => Extended(it.Complaint, it.Work) is null, "办理期限已经届满，不能再延长，请尽快答复。"),
+            new("calendar-missing", "能够算出期限是否届满", "", it =>
                 it.Work.Now > it.Complaint.CloseBy ? "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。" : null
             ),
-            new("own-approval", WhoActs, "有另一位局领导的，不由经办人自己批准", "", async it =>
+            new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
                 await IsHis(it.Complaint, it.Work) ? await holders.LeaveToAnother(Duty.ApproveFiling, it.Complaint.Division, it.Work) : null
             ),
         ];

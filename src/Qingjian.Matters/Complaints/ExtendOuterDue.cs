@@ -15,12 +15,12 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
 
     private static readonly Rule<Complaint>[] Rules =
     [
-        new("complaint-outer-none", Lawful, "有来源平台的期限", "", it => it.OuterDueAt is null, "这件举报没有来源平台的期限，需要延期的请用“延长办理期限”。"),
+        new("complaint-outer-none", "有来源平台的期限", "", it => it.OuterDueAt is null, "这件举报没有来源平台的期限，需要延期的请用“延长办理期限”。"),
     ];
 
     private static readonly Rule<(DateTimeOffset Was, DateTimeOffset Until, DateTimeOffset Now)>[] RequestRules =
     [
-        new("extension-backwards", Lawful, "延期后的期限晚于原期限，并在一年以内", "", it =>
+        new("extension-backwards", "延期后的期限晚于原期限，并在一年以内", "", it =>
             it.Until <= it.Was || it.Until > it.Now.AddYears(1) ? $"延期后的期限应晚于原期限（{OuterLimit.Moment(it.Was)}），并在一年以内，请核对。" : null
         )
         {

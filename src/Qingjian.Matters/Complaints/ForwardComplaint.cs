@@ -13,7 +13,7 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
 
     private static readonly Rule<Clue>[] Rules =
     [
-        new("complaint-inspecting", Lawful, "线索还没有派人检查", "", it =>
+        new("complaint-inspecting", "线索还没有派人检查", "", it =>
             it.State is ClueState.Registered or ClueState.Verified ? null : "线索已经派人检查，查清后直接答复举报人。"
         ),
     ];

@@ -33,7 +33,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
-            new("informant-none", Lawful, "登记了举报人", "", async it =>
+            new("informant-none", "登记了举报人", "", async it =>
                 it.Complaint.Named || await db.HasSealed(it.Complaint.Id, it.Work.Stop) ? null : "本系统没有登记举报人的姓名和电话。"
             ),
             LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Stop)),

@@ -5,10 +5,7 @@ internal sealed class RateReply : ActOn<Complaint, RateReply.Request>
 {
     internal sealed record Request(Satisfaction Satisfaction, [Asks("说明", Most = 500, Optional = true)] string? Remark = null);
 
-    private static readonly Rule<Complaint>[] Rules =
-    [
-        new("complaint-rated", Lawful, "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。"),
-    ];
+    private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。")];
 
     public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
 

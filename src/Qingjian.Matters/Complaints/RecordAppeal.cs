@@ -14,23 +14,23 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 
     private static readonly Rule<Complaint>[] Rules =
     [
-        new("complaint-appeal-open", Lawful, "没有等待意见的请求", "", it =>
+        new("complaint-appeal-open", "没有等待意见的请求", "", it =>
             it.OpenAppeal is { } open ? $"{open.Body}的{open.Stage.InChinese()}意见还没有登记，请先登记。" : null
         ),
-        new("complaint-appeal-final", Lawful, "还没有复核", "信访工作条例第三十六条", it =>
+        new("complaint-appeal-final", "还没有复核", "信访工作条例第三十六条", it =>
             it.NextAppeal is null ? "已经复核。仍以同一事实和理由提出的，不再受理（《信访工作条例》第三十六条）。" : null
         ),
     ];
 
     private static readonly Rule<(AppealStage Stage, DateOnly From, DateOnly? Last, DateOnly On)>[] RequestRules =
     [
-        new("complaint-appeal-day", Lawful, "请求不早于答复或者复查意见", "", it =>
+        new("complaint-appeal-day", "请求不早于答复或者复查意见", "", it =>
             it.On < it.From ? $"请填写{BeijingTime.InChinese(it.From)}至今天之间的日期。" : null
         )
         {
             Field = "on",
         },
-        new("complaint-appeal-late", Lawful, "在期限内请求", "信访工作条例第三十五条、第三十六条", it =>
+        new("complaint-appeal-late", "在期限内请求", "信访工作条例第三十五条、第三十六条", it =>
             it.On > it.Last
                 ? $"请求{it.Stage.InChinese()}的期限到{BeijingTime.InChinese(it.Last.Value)}为止（《信访工作条例》{Article(it.Stage)}）。有新的事实的，请另行登记举报。"
                 : null

@@ -7,7 +7,7 @@ internal sealed class ReopenComplaint : ActOn<Complaint, Reasoned>
 
     private static readonly Rule<Complaint>[] Rules =
     [
-        new("complaint-imported", Lawful, "不是导入的历史记录", "", it => it.ImportedOn is not null, "这是导入的历史记录。需要再办的，请另行登记举报。"),
+        new("complaint-imported", "不是导入的历史记录", "", it => it.ImportedOn is not null, "这是导入的历史记录。需要再办的，请另行登记举报。"),
     ];
 
     public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);

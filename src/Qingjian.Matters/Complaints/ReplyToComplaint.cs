@@ -20,7 +20,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
-            new("complaint-open", Lawful, "线索已经查清", "", async it =>
+            new("complaint-open", "线索已经查清", "", async it =>
                 await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Stop)
                     ? "线索还没有查清，查清后再答复。"
                     : null

@@ -13,10 +13,10 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
-            new("complaint-own", Lawful, "是其他机关转来的举报", "", it =>
+            new("complaint-own", "是其他机关转来的举报", "", it =>
                 HandedOver(it.Complaint) ? null : "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。"
             ),
-            new("complaint-return-late", Lawful, "在期限内提出异议", "信访工作条例第二十三条", it =>
+            new("complaint-return-late", "在期限内提出异议", "信访工作条例第二十三条", it =>
                 receive.Last("petition_return", BeijingTime.DayOf(it.Complaint.ReceivedAt)) is { } last && it.Work.Now > last
                     ? $"提出异议的期限到{BeijingTime.InChinese(BeijingTime.DayOf(last))}为止（《信访工作条例》第二十三条），请受理。"
                     : null

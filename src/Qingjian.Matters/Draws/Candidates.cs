@@ -16,16 +16,6 @@ internal sealed class Candidates(
     IPostHolders holders
 )
 {
-    private static readonly Rule<bool> CertifiedThroughout = new(
-        "draw-officers",
-        AddedLater,
-        "参加抽取的人员，执法证件到查完的期限都有效",
-        "",
-        tooFew => tooFew,
-        "证件到期限都有效的人员不足。"
-    );
-    private static readonly Rule<bool> AllWrite = new("draw-officers", AddedLater, "参加抽取的人员能够制作笔录", "", some => some, "有人不能制作笔录。");
-
     /// <summary>Class of the bodies that monitor and maintain for others. No ratio binds it.</summary>
     public const string Bodies = "body";
 
@@ -108,8 +98,6 @@ internal sealed class Candidates(
         if (!scope.IsTargeted)
             objects.AddRange((await bodies.NamesById(stop)).Select(body => new DrawObject(Bodies, body.Key, db.Caller.DivisionCode, body.Value)));
         var areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], lastVisit, leftOut, stop);
-        if (areas.Count < ratios.Team && lastVisit > today && !db.MustMeet(CertifiedThroughout, true))
-            areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], today, [], stop);
         var quotas = new List<Quota>();
         foreach (var ratio in ratios.Classes)
         {
@@ -164,7 +152,7 @@ internal sealed class Candidates(
         var unable = await holders.UnableToWriteRecords(stop);
         var writers = fit.Where(each => !unable.Contains(each.Officer.PersonId)).ToLookup(each => each.Area);
         var spared = fit.FindAll(each => unable.Contains(each.Officer.PersonId) && writers[each.Area].Count() > 1);
-        foreach (var each in db.MustMeet(AllWrite, spared.Count > 0) ? spared : [])
+        foreach (var each in spared)
         {
             fit.Remove(each);
             ending[each.Officer.PersonId] = new(each.Officer.Name, RecordWriters.Lacking);

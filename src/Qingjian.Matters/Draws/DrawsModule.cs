@@ -23,7 +23,7 @@ internal static class DrawsModule
                     .Field(draw => draw.PublishBy)
                     .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "这次抽查已经结束，不再更正。")
                     .Meets([
-                        new("correction-value", Lawful, "查完的期限在抽取和公开之间", "", draw =>
+                        new("correction-value", "查完的期限在抽取和公开之间", "", draw =>
                             draw.LastVisitDay() < draw.ValueOn || draw.LastVisitDay() > draw.PublishBy ? "查完的期限应在抽取的日期和公开的期限之间。" : null
                         ),
                     ])

@@ -70,7 +70,6 @@ internal static class PrepareDraw
 
     private static readonly Rule<(DateOnly? By, DateOnly Today)> NotFarOff = new(
         "draw-publish-by",
-        AddedLater,
         "公开的期限不过远",
         "",
         it => it.By > it.Today.AddYears(Years),

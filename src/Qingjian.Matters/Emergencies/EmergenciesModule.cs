@@ -21,7 +21,7 @@ internal static class EmergenciesModule
                     .Field(x => x.Drill)
                     .Field(x => x.HappenedAt)
                     .Later(x => x.Lessons)
-                    .Meets([new("correction-value", Lawful, "发生不晚于接报", "", x => x.HappenedAt > x.ReportedAt ? "发生时间不能晚于接报时间。" : null)])
+                    .Meets([new("correction-value", "发生不晚于接报", "", x => x.HappenedAt > x.ReportedAt ? "发生时间不能晚于接报时间。" : null)])
                     .ReliedOn(x => x.Reports > 0, "已经编发快报")
                     .CorrectedBy("level")
                     .Withdraws()

@@ -64,7 +64,6 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
 {
     private static readonly Rule<string> Readable = new(
         "watch-line",
-        AddedLater,
         "监测结果是数值或者未检出",
         "",
         value => !Typed.Reading(value).Try(out _, out _),

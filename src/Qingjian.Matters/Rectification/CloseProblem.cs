@@ -7,7 +7,7 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
-        new("problem-own", WhoActs, "不由提交整改的人验收", "", it => it.Work.Caller.Is(it.Problem.MendedBy), "提交整改的人不能自己验收，请由另一人销号。"),
+        new("problem-own", "不由提交整改的人验收", "", it => it.Work.Caller.Is(it.Problem.MendedBy), "提交整改的人不能自己验收，请由另一人销号。"),
     ];
 
     public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));

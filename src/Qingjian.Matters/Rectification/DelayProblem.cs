@@ -13,14 +13,12 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
 
     private static readonly Rule<Problem>[] Rules =
     [
-        new("problem-delay-open", Lawful, "没有等待审批的延期申请", "", it => it.DelayUntil is not null, "已经有一份延期申请在等待审批。"),
+        new("problem-delay-open", "没有等待审批的延期申请", "", it => it.DelayUntil is not null, "已经有一份延期申请在等待审批。"),
     ];
 
     private static readonly Rule<(DateOnly? Now, DateOnly Until)>[] RequestRules =
     [
-        new("problem-due", Lawful, "延期后的期限晚于现在的期限", "", it =>
-            it.Until <= it.Now ? $"请选择现在的期限（{PaperWords.Of(it.Now.Value)}）以后的日期。" : null
-        )
+        new("problem-due", "延期后的期限晚于现在的期限", "", it => it.Until <= it.Now ? $"请选择现在的期限（{PaperWords.Of(it.Now.Value)}）以后的日期。" : null)
         {
             Field = "until",
         },
@@ -48,8 +46,8 @@ internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
-        new("problem-no-delay", Lawful, "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "这个问题没有等待审批的延期申请。"),
-        new("problem-own", WhoActs, "不由申请延期的人审批", "", it =>
+        new("problem-no-delay", "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "这个问题没有等待审批的延期申请。"),
+        new("problem-own", "不由申请延期的人审批", "", it =>
             it.Work.Caller.Is(it.Problem.DelayAskedBy) ? "申请延期的人不能自己审批，请由另一位负责人审批。" : null
         ),
         ProblemRules.ByAssigner,

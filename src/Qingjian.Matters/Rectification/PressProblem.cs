@@ -37,7 +37,7 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
 
     private static readonly Rule<(DateTimeOffset At, DateTimeOffset Now)>[] RequestRules =
     [
-        new("problem-talk", Lawful, "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
+        new("problem-talk", "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
     ];
 
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
@@ -135,7 +135,7 @@ internal sealed class DeclineStep : ActOn<Problem, Reasoned>
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
-        new("problem-no-proposal", Lawful, "有等待签发的建议", "", it => it.Problem.Proposal() is null, "这个问题没有等待签发的建议。"),
+        new("problem-no-proposal", "有等待签发的建议", "", it => it.Problem.Proposal() is null, "这个问题没有等待签发的建议。"),
         ProblemRules.ByAssigner,
     ];
 

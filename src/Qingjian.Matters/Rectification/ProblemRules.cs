@@ -10,7 +10,7 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
         public (string? Owner, string? Demand, DateOnly? MendBy) Order { get; init; }
     }
 
-    public static readonly Rule<(DateOnly? FoundOn, DateOnly? MendBy)> DueAfterFinding = new("problem-due", Lawful, "整改期限不早于发现日期", "", it =>
+    public static readonly Rule<(DateOnly? FoundOn, DateOnly? MendBy)> DueAfterFinding = new("problem-due", "整改期限不早于发现日期", "", it =>
         it.MendBy < it.FoundOn ? "整改期限早于发现日期，请核对年份和月份。" : null
     )
     {
@@ -18,7 +18,7 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
     };
 
     /// <summary>A county does not decide on what the city handed to it.</summary>
-    public static readonly Rule<(Problem Problem, Work Work)> ByAssigner = new("problem-above", WhoActs, "由交办的单位决定", "", it =>
+    public static readonly Rule<(Problem Problem, Work Work)> ByAssigner = new("problem-above", "由交办的单位决定", "", it =>
         it.Problem.AssignedIn?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false ? "这个问题是上级交办的，由交办的单位决定。" : null
     )
     {
@@ -27,37 +27,29 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
 
     public static readonly Rule<(Problem Problem, Work Work)>[] Pressing =
     [
-        new("problem-not-late", Lawful, "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "还没有超过整改期限。"),
+        new("problem-not-late", "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "还没有超过整改期限。"),
         ByAssigner,
     ];
 
-    /// <summary>The released import had no limits but that of the matter.</summary>
     public Rule<Entry>[] All =>
         [
-            new("field-unfit", Lawful, "写明问题", "", it => it.Matter.Length == 0, "请填写问题。") { Field = "matter" },
-            new("problem-target", Lawful, "有企业或者对象", "", it => it.Target is "", "请填写企业，或者写明对象。") { Field = "target" },
-            new("problem-division", WhoActs, "所在区县在管辖范围内", "", it => it.Target is not null && !IsOwn(it.Division), "请填写管辖范围内的县（市、区）。")
+            new("field-unfit", "写明问题", "", it => it.Matter.Length == 0, "请填写问题。") { Field = "matter" },
+            new("problem-target", "有企业或者对象", "", it => it.Target is "", "请填写企业，或者写明对象。") { Field = "target" },
+            new("problem-division", "所在区县在管辖范围内", "", it => it.Target is not null && !IsOwn(it.Division), "请填写管辖范围内的县（市、区）。")
             {
                 Field = "division",
             },
-            new("problem-found", Lawful, "发现日期不晚于今天", "", it => it.FoundOn > db.Today, "发现日期不能晚于今天，请改正。") { Field = "foundOn" },
-            new(
-                "problem-found",
-                Lawful,
-                "发现日期的年份有四位",
-                "",
-                it => it.FoundOn is { Year: > 1 and < AskedFields.FirstYear },
-                AskedFields.WrongYear("发现日期")
-            )
+            new("problem-found", "发现日期不晚于今天", "", it => it.FoundOn > db.Today, "发现日期不能晚于今天，请改正。") { Field = "foundOn" },
+            new("problem-found", "发现日期的年份有四位", "", it => it.FoundOn is { Year: > 1 and < AskedFields.FirstYear }, AskedFields.WrongYear("发现日期"))
             {
                 Field = "foundOn",
             },
             DueAfterFinding.For<Entry>(it => (it.FoundOn, it.Order.MendBy)),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Matter), Lawful, it => it.Matter),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Target), AddedLater, it => it.Target),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Place), AddedLater, it => it.Place),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Owner), AddedLater, it => it.Order.Owner),
-            AskedFields.Limit<Problem, Entry>(nameof(Problem.Demand), AddedLater, it => it.Order.Demand),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Matter), it => it.Matter),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Target), it => it.Target),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Place), it => it.Place),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Owner), it => it.Order.Owner),
+            AskedFields.Limit<Problem, Entry>(nameof(Problem.Demand), it => it.Order.Demand),
         ];
 
     public IEnumerable<Rule<Problem>> Stored => All.Select(rule => rule.For<Problem>(EntryOf));

@@ -12,26 +12,17 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
         [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
     ) : IAsk;
 
-    // The clock used to summon by itself, so a released program records its talk without having sent a notice.
-    private static readonly Rule<(Problem Thing, DateOnly Today)>[] Rules =
-    [
-        new("act-not-allowed", Lawful, "已经通知约谈，或者整改已经逾期", "", it => !Summoned(it.Thing) && !(it.Thing.MendBy < it.Today), NoNotice),
-        new("act-not-allowed", AddedLater, "已经通知约谈", "", it => !Summoned(it.Thing), NoNotice),
-    ];
-
-    private const string NoNotice = "还没有通知约谈，不能记录约谈。";
+    private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !Summoned(it), "还没有通知约谈，不能记录约谈。")];
 
     private static bool Summoned(Problem thing) => thing.State is ProblemState.Summoned or ProblemState.HandedOver;
 
     public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(Summoned(thing));
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work.Today));
+    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, thing);
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
         thing.MendBy = ask.MendBy ?? thing.MendBy;
-        if (thing.State != ProblemState.HandedOver)
-            thing.State = ProblemState.Summoned;
         return await work.Issue(
             "PROBMINUTE",
             ProblemPapers.Facts(

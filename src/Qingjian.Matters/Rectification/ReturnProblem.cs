@@ -16,7 +16,7 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
         ProblemRules
             .ByAssigner.For<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>(it => (it.Problem, it.Work))
             .When(it => it.Demand != it.Problem.Demand || it.Last != it.Problem.MendBy),
-        new("problem-own", WhoActs, "不由提交整改的人延长期限", "", it =>
+        new("problem-own", "不由提交整改的人延长期限", "", it =>
             it.Last > it.Problem.MendBy && it.Work.Caller.Is(it.Problem.MendedBy) ? "提交整改的人不能自己延长期限，请由另一位负责人退回。" : null
         )
         {

@@ -32,7 +32,7 @@ public static class DevicesModule
                     .Later(x => x.ReportNo)
                     .Later(x => x.ResultValue)
                     .Later(x => x.ResultUnit)
-                    .Meets([new("correction-value", Lawful, "检测结果不是负数", "", x => x.ResultValue < 0 ? "检测结果不能是负数。" : null)])
+                    .Meets([new("correction-value", "检测结果不是负数", "", x => x.ResultValue < 0 ? "检测结果不能是负数。" : null)])
                     .ReliedOn(_ => true, "留样和检测结果是证据")
                     .WithdrawnBy("discard")
             )

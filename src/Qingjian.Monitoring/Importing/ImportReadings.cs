@@ -26,16 +26,6 @@ internal sealed class ImportReadings(
 {
     private static readonly Dictionary<string, string> Titles = [];
 
-    // The released formats took them for hours. A batch of many files always asks.
-    private static readonly Rule<bool> MidnightsAsked = new(
-        "import-midnights",
-        AddedLater,
-        "每天只有0点的值写明是日值还是小时值",
-        "",
-        only => only,
-        "请选定数据类型。"
-    );
-
     // A batch of many files asks for the same again and again.
     private readonly Dictionary<string, OutletDuties> duties = [];
     private Owners? owners;
@@ -75,7 +65,7 @@ internal sealed class ImportReadings(
         if (hints.HeadingOf(Value) is null)
             facts.Remove(Factor);
         SeriesFacts.Add(facts, hints);
-        SeriesTimes.AddFacts(facts, hints, () => ImportId.Length > 0 || db.MustMeet(MidnightsAsked, true));
+        SeriesTimes.AddFacts(facts, hints);
     }
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)

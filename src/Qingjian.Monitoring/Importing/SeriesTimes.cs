@@ -26,8 +26,7 @@ internal static partial class SeriesTimes
     ];
 
     /// <summary>Adds what only the whole column of times, or the text around the table, can tell.</summary>
-    /// <param name="asks">Whether a column of midnights is asked about.</param>
-    public static void AddFacts(Dictionary<string, string> facts, SheetHints hints, Func<bool> asks)
+    public static void AddFacts(Dictionary<string, string> facts, SheetHints hints)
     {
         var column = hints.HeadingOf(Beside) is null ? At : Beside;
         var all = hints.CellsOf(column).Select(Typed.Narrow).Where(text => char.IsAsciiDigit(text.FirstOrDefault())).ToList();
@@ -61,13 +60,11 @@ internal static partial class SeriesTimes
             && times.Count > 0
             && hours.Count == times.Count
             && hours.TrueForAll(hour => hour == 0)
-            && asks()
         )
             facts[Kind] = OnlyMidnights;
         else if (
             hints.Texts.SelectMany(text => Period().Matches(text)).Select(found => found.Groups["period"].Value).Distinct().ToList() is [var period]
             && (period == "日" ? clocks.Count > 0 : period != "小时")
-            && asks()
         )
             facts[Kind] = $"{TitleSays}{period}均值";
     }

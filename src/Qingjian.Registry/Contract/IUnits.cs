@@ -90,7 +90,6 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
         ArgumentNullException.ThrowIfNull(work);
         Rule<string?> known = new(
             "unit-unknown",
-            AddedLater,
             "部门在部门名录里",
             "",
             name => Find(name, division) is null,

@@ -10,9 +10,6 @@ internal static class ImportColumns
     private const int Samples = 3,
         FirstRows = 10;
 
-    // Programs of the released formats get a likeness as a proposal like any other.
-    private static readonly Rule<bool> LikenessAsked = new("import-alike", AddedLater, "名称只是相近的列由人选定", "", alike => alike, "请选定这一列的读法。");
-
     /// <param name="KindName">Chinese name of the kind.</param>
     /// <param name="Head">Row of the headings, from 1.</param>
     /// <param name="FirstRows">The first rows of the file, for choosing another row of headings.</param>
@@ -131,9 +128,7 @@ internal static class ImportColumns
         {
             List<string> samples = [.. below.Select(r => r.Cell(h.At)).Where(c => c.Length > 0).Distinct().Take(Samples)];
             var view = new HeadingView(h.At, Heading.Letters(h.At), h.Title, samples, h.Column, h.How, HasUnit(h));
-            return h.How != "alike" ? view
-                : db.MustMeet(LikenessAsked, true) ? view with { Column = null, How = null, Likely = h.Column }
-                : view with { How = "similar" };
+            return h.How == "alike" ? view with { Column = null, How = null, Likely = h.Column } : view;
         }
     }
 

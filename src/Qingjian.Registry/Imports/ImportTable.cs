@@ -33,13 +33,11 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     /// <param name="kind">What is imported.</param>
     /// <param name="columns">Columns of the template.</param>
     /// <param name="given">Values for all rows, by column: what the list itself lacks. A cell that is filled in keeps its own.</param>
-    /// <param name="holds">A row waits while it has something in an unread column that may change its meaning.</param>
     public static Outcome<ImportTable> Read(
         ReadSheets sheets,
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
-        IReadOnlyDictionary<string, string> given,
-        bool holds
+        IReadOnlyDictionary<string, string> given
     )
     {
         if (given.Keys.FirstOrDefault(title => columns.All(c => c.Title != title)) is { } strange)
@@ -61,7 +59,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
                 continue;
             }
             hidden += sheet.Below.Count(row => row.Hidden);
-            Add(rows, left, sheet, name, columns, common, holds ? UnreadColumns.Of(sheet, kind, columns) : []);
+            Add(rows, left, sheet, name, columns, common, UnreadColumns.Of(sheet, kind, columns));
         }
         if (hidden > 0)
             left.Insert(sheets.Unread.Count, $"文件中隐藏的{hidden}行");

@@ -8,16 +8,6 @@ internal static class UnreadColumns
 {
     private const string NotNeeded = "不影响，不读这一列";
 
-    /// <summary>The released formats left such a column out without a question.</summary>
-    public static readonly Rule<bool> Answered = new(
-        "import-unread",
-        AddedLater,
-        "可能改变各行意思的列已经读取，或者确认不必读",
-        "",
-        unread => unread,
-        "有的列没有读，请选定它的读法。"
-    );
-
     /// <summary>The columns of a sheet that hold the rows which fill them. Of measurements, that is any column that is not known.</summary>
     public static List<Heading> Of(SheetLayout sheet, IImportKind kind, IReadOnlyList<TemplateColumn> columns) =>
         [

@@ -50,7 +50,7 @@ internal static class UploadImport
         if (
             !(await ImportColumns.Tables(sent, columns, stop)).Try(out var tables, out why)
             || !(await reader.Choose(tables, file.FileName, new(sheet, head, choices))).Try(out var sheets, out why)
-            || !ImportTable.Read(sheets, found, columns, common, Holds(sheets)).Try(out var table, out why)
+            || !ImportTable.Read(sheets, found, columns, common).Try(out var table, out why)
         )
             return why.ToProblem();
         if (found is IAccountImport && table.Rows.Count > ImportPart.Most)
@@ -73,8 +73,6 @@ internal static class UploadImport
         var checks = await SettleImport.AsRemembered(batch, found, db, check, stop);
         List<string> strange = [.. sheets.Read.SelectMany(each => each.Headings).Where(h => h.Column is null).Select(h => h.Place).Distinct()];
         return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, checks, strange, table.Left));
-
-        bool Holds(ReadSheets read) => db.MustMeet(UnreadColumns.Answered, read.Read.Any(each => UnreadColumns.Of(each, found, columns).Count > 0));
     }
 
     /// <summary>Adds a batch with its rows to the pending changes.</summary>

@@ -19,13 +19,8 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
     public async Task<string?> Barring(SourceList list, string enterprise, CancellationToken stop)
     {
         var grounds = await Against(list, [enterprise], db.Today, stop);
-        return grounds.GetValueOrDefault(enterprise) ?? Unsettled(await Conflict(list, enterprise, stop));
+        return grounds.GetValueOrDefault(enterprise) ?? await Conflict(list, enterprise, stop);
     }
-
-    /// <summary>The conflict, where it binds the caller.</summary>
-    public string? Unsettled(string? conflict) => db.CheckNow([NoConflict], conflict)?.Message;
-
-    private static readonly Rule<string?> NoConflict = new("listing-barred", AddedLater, "不在相反的名单中，查出的问题已经处理完", "", conflict => conflict);
 
     private async Task<string?> Conflict(SourceList list, string enterprise, CancellationToken stop)
     {

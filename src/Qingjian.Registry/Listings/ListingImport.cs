@@ -125,13 +125,8 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 cells.Fault(List, $"{list.Name}请由{others}导入。{(list.Yearly ? "" : "要提请他审核的，请不填列入日期和截止日期。")}");
             else if (term.Until >= db.Today && await grounds.Barring(list, owner.Id, stop) is { } ground)
                 cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
-            else if (
-                term.Until >= db.Today
-                && Grounds.Opposite(list) is not null
-                && !placed.Add(owner.Id)
-                && grounds.Unsettled($"“{owner.Name}”不能同时列入正面清单和特殊监管名单，请删去一行。") is { } twice
-            )
-                cells.Fault(Firm, twice);
+            else if (term.Until >= db.Today && Grounds.Opposite(list) is not null && !placed.Add(owner.Id))
+                cells.Fault(Firm, $"“{owner.Name}”不能同时列入正面清单和特殊监管名单，请删去一行。");
             return cells.Close(Same, () => Take(owner, list, fresh, term, document));
         }
 

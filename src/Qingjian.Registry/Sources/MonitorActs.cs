@@ -8,16 +8,6 @@ namespace Qingjian.Registry.Sources;
 /// <summary>登记、修改数采仪，绑定排放口.</summary>
 internal static class MonitorActs
 {
-    // A program written for the release binds the successor with its next call, which would overlap a binding made here.
-    private static readonly Rule<bool> HandsOver = new(
-        "binding-days",
-        AddedLater,
-        "前后设备的绑定相互衔接",
-        "",
-        touchesOthers => touchesOthers,
-        "前后设备的绑定须一并调整。"
-    );
-
     /// <summary>A new logger, with the outlet it speaks for from a day on.</summary>
     internal sealed record NewMonitor(MonitorForm Monitor, string? OutletId, DateOnly? From);
 
@@ -185,11 +175,7 @@ internal static class MonitorActs
         if (request.Until < binding.From)
             return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。").ToProblem();
         var check = new FormCheck();
-        var touchesOthers = monitor.SuccessorId is not null || request.Until > binding.Until;
-        if (!touchesOthers || db.MustMeet(HandsOver, true))
-            await EndOn(request.Until, binding, monitor, "until", db, check, stop);
-        else
-            binding.Until = request.Until;
+        await EndOn(request.Until, binding, monitor, "until", db, check, stop);
         if (!check.IsGood)
             return check.ToRefusal().ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;

@@ -13,7 +13,6 @@ internal sealed class Desk : IDisposable
     {
         http = new HttpClient { BaseAddress = address };
         http.DefaultRequestHeaders.Add("X-Requested-With", "qingjian");
-        http.DefaultRequestHeaders.Add("X-Strict", "1");
     }
 
     /// <summary>Signs in with a demo account.</summary>

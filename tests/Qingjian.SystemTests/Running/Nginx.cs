@@ -54,12 +54,7 @@ internal sealed class Nginx : IAsyncDisposable
         {
             BaseAddress = new Uri($"https://{Name}:{Port}"),
             DefaultRequestVersion = HttpVersion.Version20,
-            DefaultRequestHeaders =
-            {
-                { "X-Requested-With", "qingjian" },
-                { "X-Strict", "1" },
-                { "Origin", $"https://{Name}:{Port}" },
-            },
+            DefaultRequestHeaders = { { "X-Requested-With", "qingjian" }, { "Origin", $"https://{Name}:{Port}" } },
         };
     }
 

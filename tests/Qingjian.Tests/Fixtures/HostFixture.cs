@@ -198,7 +198,6 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
         // The limit only ends a call that hangs: beside the other suites a call may wait long for a core.
         var client = new HttpClient { BaseAddress = Address, Timeout = TimeSpan.FromMinutes(15) };
         client.DefaultRequestHeaders.Add("X-Requested-With", "qingjian");
-        client.DefaultRequestHeaders.Add(Strictness.Header, "1");
         return client;
     }
 

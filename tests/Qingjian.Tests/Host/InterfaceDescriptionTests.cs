@@ -61,10 +61,11 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     [Trait("run", "quick")]
     public async Task A_program_written_against_the_released_interface_misses_nothing()
     {
-        // The released program sent null for these too, although its description did not say so.
-        string[] nullable = ["PartyChange", "Report", "RecusalRequest", "CrimeCharge", "DetentionOpinion"];
-        string[] corrected = [.. nullable.Select(name => $"{name} was object, is null or object"), "CriminalResult was string, is null or string"];
-        new ReleasedInterface(ReleasedFormat.All[^1], await Document()).Broken().Except(corrected).ShouldBeEmpty();
+        var changed = (await File.ReadAllLinesAsync(Path.Combine(ReleasedFormat.Folder, "changed.txt"))).Where(line => line is [not '#', ..]);
+        new ReleasedInterface(ReleasedFormat.All[^1], await Document())
+            .Broken()
+            .Except(changed)
+            .ShouldBeEmpty("What is changed on purpose stands in tests/released/changed.txt, and its upgrade step in the changelog.");
     }
 
     [Fact]

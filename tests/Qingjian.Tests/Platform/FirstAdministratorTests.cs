@@ -24,7 +24,6 @@ public sealed class FirstAdministratorTests(SqliteHost host) : IClassFixture<Sql
                 name = "周某",
                 userName = user,
                 password,
-                strict = true,
             };
         (await browser.PostAsJsonAsync("/api/setup", Body("0" + code[1..] + "x", "zhoumou"))).StatusCode.ShouldBe(HttpStatusCode.UnprocessableEntity);
         (await browser.PostAsJsonAsync("/api/setup", Body(code, "zhoumou", "Ten-Ch-202"))).StatusCode.ShouldBe(HttpStatusCode.UnprocessableEntity);

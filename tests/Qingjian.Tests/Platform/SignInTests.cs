@@ -119,15 +119,13 @@ public abstract class SignInTests(HostFixture host)
     [Fact]
     public async Task A_person_is_told_how_much_waits_in_his_other_post()
     {
-        var name = await Account(Role.EnforcementOfficer, Role.LegalReviewer);
-        // For the pages these two posts are joined.
-        using var browser = host.Anonymous().AsReleasedProgram();
+        var name = await Account(Role.SuperiorReader, Role.LegalReviewer);
+        using var browser = host.Anonymous();
         var opened = await browser.PostAsJsonAsync("/api/session", new { name, password = "Right-Pass-2026" });
         browser.DefaultRequestHeaders.Add("Cookie", opened.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
         var posts = (await browser.Read("/api/session")).GetProperty("posts").EnumerateArray().ToDictionary(post => post.Text("role"), post => post.Id());
 
-        await browser.PostAsJsonAsync("/api/session/post", new { postId = posts["enforcementOfficer"] }).Done();
-        (await browser.Box("todo")).ShouldBeEmpty();
+        await browser.PostAsJsonAsync("/api/session/post", new { postId = posts["superiorReader"] }).Done();
         var waiting = (await browser.Read("/api/session/waiting")).EnumerateArray().ShouldHaveSingleItem();
         waiting.Text("postId").ShouldBe(posts["legalReviewer"]);
 

@@ -65,7 +65,7 @@ public abstract class ReleasedDataTests(ReleasedHost host)
         var lost = new List<string>();
         foreach (var person in Chosen(all).GroupBy(each => each.Person))
         {
-            using var client = host.Anonymous().AsReleasedProgram();
+            using var client = host.Anonymous();
             (await client.PostAsJsonAsync("/api/session", new { name = person.Key, password = "Qingjian-Demo-2026" })).EnsureSuccessStatusCode();
             foreach (var (_, question, answer) in person)
                 lost.AddRange((await answer.LostIn(await client.GetAsync(question))).Take(5).Select(fault => $"{person.Key} {question}: {fault}"));

@@ -17,7 +17,6 @@ internal sealed class Person : IDisposable
     private Person(Uri pages)
     {
         http = new HttpClient(new SocketsHttpHandler { CookieContainer = new CookieContainer() }) { BaseAddress = pages, Timeout = TimeSpan.FromMinutes(10) };
-        http.DefaultRequestHeaders.Add("X-Strict", "1");
     }
 
     /// <summary>Signs in with the first request, and again whenever the session has ended.</summary>

@@ -24,7 +24,6 @@ export function upload(file: Blob, name: string, progress: (part: number) => voi
     request.open('POST', '/api/files')
     request.responseType = 'json'
     request.setRequestHeader('X-Requested-With', 'qingjian')
-    request.setRequestHeader('X-Strict', '1')
     request.upload.onprogress = event => { if (event.lengthComputable) progress(event.loaded / event.total) }
     request.onload = () => {
       if (request.status >= 200 && request.status < 300) resolve(request.response as StoredFile)

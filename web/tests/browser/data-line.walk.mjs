@@ -22,7 +22,7 @@ const at = hour => (day * 24 + hour) * hours - 8 * hours
 /** Asks as the person of the page, with the page's own right; a refusal is thrown in its words. */
 const tell = (page, method, path, body) => page.evaluate(async ([verb, address, content]) => {
   const answer = await fetch(address, {
-    method: verb, headers: { 'content-type': 'application/json', 'X-Requested-With': 'qingjian', 'X-Strict': '1' }, body: JSON.stringify(content),
+    method: verb, headers: { 'content-type': 'application/json', 'X-Requested-With': 'qingjian' }, body: JSON.stringify(content),
   })
   if (!answer.ok) throw new Error(`${address}: ${await answer.text()}`)
   return answer.json()

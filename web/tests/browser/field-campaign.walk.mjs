@@ -50,7 +50,7 @@ function ownDisk(folder) {
 const powerCuts = (rounds, prepare) => onVisit(async ({ folder, phone, evidence, shoot, arrived, compare }) => {
   const saved = new Map()
   // Without a sign-in nothing is sent: the phone alone has to keep it.
-  await phone.page.evaluate(() => fetch('/api/session', { method: 'DELETE', headers: { 'X-Requested-With': 'qingjian', 'X-Strict': '1' } }))
+  await phone.page.evaluate(() => fetch('/api/session', { method: 'DELETE', headers: { 'X-Requested-With': 'qingjian' } }))
   await phone.page.goto(new URL(evidence, phone.page.url()).href)
   await phone.unlock()
   run('sync', '--file-system', join(folder, 'disk'))

@@ -7,7 +7,7 @@ import { ask, expectText, inOrder, openLine } from './stations.mjs'
 const { desk, walks } = openLine()
 
 const send = (page, path, body) => page.evaluate(async ([address, json]) => {
-  const headers = { 'Content-Type': 'application/json', 'X-Requested-With': 'qingjian', 'X-Strict': '1' }
+  const headers = { 'Content-Type': 'application/json', 'X-Requested-With': 'qingjian' }
   const answer = await fetch(address, { method: 'POST', headers, body: json })
   if (!answer.ok) throw new Error(await answer.text())
   return answer.status === 204 ? null : answer.json()

@@ -7,7 +7,7 @@ export const password = process.env.QINGJIAN_DEMO_PASSWORD ?? 'Qingjian-Demo-202
 export const sizes = { office: { width: 1440, height: 900 }, small: { width: 1366, height: 768 }, zoomed: { width: 683, height: 384 } }
 
 /** The headers of a call that goes past the pages: it is bound by the same rules as theirs. */
-export const asPages = { 'X-Requested-With': 'qingjian', 'X-Strict': '1' }
+export const asPages = { 'X-Requested-With': 'qingjian' }
 
 /** How long a page may take, ms: a machine that runs other tests beside is many times slower than a desk. */
 export const patience = 60_000

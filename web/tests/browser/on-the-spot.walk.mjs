@@ -31,7 +31,7 @@ async function bringExport(browser) {
   await download.saveAs(join(folder, 'export.qjx'))
   await phone.page.getByLabel('返回').click()
   const page = await browser.newPage()
-  await page.request.post(`${house.base}/api/session`, { data: { name: 'zhidui', password }, headers: { 'x-requested-with': 'qingjian', 'x-strict': '1' } })
+  await page.request.post(`${house.base}/api/session`, { data: { name: 'zhidui', password }, headers: { 'x-requested-with': 'qingjian' } })
   await page.goto(`${house.base}/notebooks`)
   await page.getByRole('button', { name: '收入手机导出的文件' }).click()
   await page.getByRole('dialog').locator('input[type=file]').setInputFiles(join(folder, 'export.qjx'))

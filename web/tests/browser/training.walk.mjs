@@ -7,7 +7,7 @@ const { desk, walks, expected } = openLine()
 const title = '流量计现场比对'
 const here = page => new URL(page.url()).pathname
 const send = (page, path, body) => page.evaluate(async ([address, form]) => (await fetch(address, {
-  method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Requested-With': 'qingjian', 'X-Strict': '1' }, body: JSON.stringify(form),
+  method: 'POST', headers: { 'Content-Type': 'application/json', 'X-Requested-With': 'qingjian' }, body: JSON.stringify(form),
 })).json(), [path, body])
 
 async function orderToCertificate() {

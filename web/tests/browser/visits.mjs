@@ -3,7 +3,7 @@ import { ask } from './stations.mjs'
 
 /** Sends as the page would, and throws the refusal in the house's words. */
 export const send = (page, method, path, body) => page.evaluate(async ([verb, address, fields]) => {
-  const headers = { 'content-type': 'application/json', 'X-Requested-With': 'qingjian', 'X-Strict': '1' }
+  const headers = { 'content-type': 'application/json', 'X-Requested-With': 'qingjian' }
   const answer = await fetch(address, { method: verb, headers, body: fields })
   const text = await answer.text()
   if (!answer.ok) throw new Error(`${address}: ${text}`)
@@ -39,7 +39,7 @@ export const drawn = page => page.evaluate(async () => {
   canvas.getContext('2d').fillText(String(Math.random()), 20, 50)
   const form = new FormData()
   form.append('file', await new Promise(done => canvas.toBlob(done)), '扫描件.png')
-  return (await (await fetch('/api/files/', { method: 'POST', headers: { 'X-Requested-With': 'qingjian', 'X-Strict': '1' }, body: form })).json()).id
+  return (await (await fetch('/api/files/', { method: 'POST', headers: { 'X-Requested-With': 'qingjian' }, body: form })).json()).id
 })
 
 /** From an accepted task to its sealed record, in the window of its leading officer. `violation` is what was found. */

@@ -27,15 +27,15 @@ internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing we
 
     private static readonly Rule<Claimed>[] ConditionRules =
     [
-        new("condition-unmet", Lawful, "案卷的记载不与清单事项的条件相反", "", it =>
+        new("condition-unmet", "案卷的记载不与清单事项的条件相反", "", it =>
             it.Condition.Met == false ? $"不符合{it.Article}的条件“{it.Condition.Text}”：{it.Condition.By!.Said}。记载有误的，请先更正。" : null
         ),
-        new("condition-unproven", Lawful, "清单事项的每个条件都有本案证据证明", "", it =>
+        new("condition-unproven", "清单事项的每个条件都有本案证据证明", "", it =>
             !it.OnFile || (it.Condition.Met is null && it.Pieces == 0)
                 ? $"{it.Article}的条件“{it.Condition.Text}”须有本案证据证明（如{it.Condition.Proof}），请登记并选定证据。"
                 : null
         ),
-        new("too-long", Lawful, $"每个条件的说明不超过{LongestNote}字", "", it => it.Note.Length > LongestNote, $"说明不能超过{LongestNote}字，请缩短。"),
+        new("too-long", $"每个条件的说明不超过{LongestNote}字", "", it => it.Note.Length > LongestNote, $"说明不能超过{LongestNote}字，请缩短。"),
     ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

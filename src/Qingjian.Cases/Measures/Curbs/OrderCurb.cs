@@ -28,14 +28,13 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law) : ActOnCase<O
     protected override Rule<CaseWork>[] Rules =>
         [
             CaseRules.AgainstFirm,
-            new("curb-not-decided", Lawful, "已经作出处罚决定", Articles, it => it.Case.Decision is null ? $"限制生产、停产整治{Undecided}" : null),
+            new("curb-not-decided", "已经作出处罚决定", Articles, it => it.Case.Decision is null ? $"限制生产、停产整治{Undecided}" : null),
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             new(
                 "no-ground",
-                Lawful,
                 "有法定情形",
                 "限制生产停产整治办法第五条、第六条",
                 it => Ground(it.Work, it.Ask) is null,
@@ -44,12 +43,12 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law) : ActOnCase<O
             {
                 Field = "groundId",
             },
-            new("curb-not-decided", Lawful, "处罚决定中有这一种处罚", Articles, it =>
+            new("curb-not-decided", "处罚决定中有这一种处罚", Articles, it =>
                 Kind(it.Work, it.Ask) is var kind && !it.Case.Decision!.Penalty.Has(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
                     ? kind.InChinese() + Undecided
                     : null
             ),
-            new("curb-ordered", Lawful, "还没有责令过", "", async it =>
+            new("curb-ordered", "还没有责令过", "", async it =>
                 Kind(it.Work, it.Ask) is var kind && (await it.Work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
                     : null

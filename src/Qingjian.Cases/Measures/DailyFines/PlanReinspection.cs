@@ -12,7 +12,6 @@ internal sealed class PlanReinspection(CaseOffice office) : ActOnCase<PlanReinsp
             .. CaseRules.Officers,
             new(
                 "order-not-served",
-                Lawful,
                 "责令改正决定书已经送达，还没有复查",
                 "按日连续处罚办法第十条",
                 it => it.Case.Rectification is not { ServedOn: not null, ReinspectedOn: null },
@@ -25,7 +24,7 @@ internal sealed class PlanReinspection(CaseOffice office) : ActOnCase<PlanReinsp
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("reinspection-late", Lawful, "暗查安排在今天至复查期限之间", "按日连续处罚办法第十条", async it =>
+            new("reinspection-late", "暗查安排在今天至复查期限之间", "按日连续处罚办法第十条", async it =>
                 await it.Work.Clocks.Running(it.Case.Id, "daily_reinspection", it.Work.Stop) is var clock
                 && (it.Ask.On < it.Today || it.Ask.On > (clock?.DueOn ?? clock?.NotBefore))
                     ? $"暗查应安排在今天至复查期限（{clock?.Shown}）之间，逾期复查的不能按日计罚。"

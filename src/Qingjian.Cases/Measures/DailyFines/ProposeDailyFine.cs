@@ -20,14 +20,13 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
             CaseRules.AgainstFirm,
             new(
                 "past-daily-fine",
-                Lawful,
                 "原处罚决定是在本系统作出的",
                 "",
                 it => it.Case.DecidedElsewhere(),
                 "原处罚决定书不在本系统，不能在这里据以按日连续处罚。请在原渠道办理，再导入它的决定。"
             ),
             .. CaseRules.Officers,
-            new("daily-unfounded", Lawful, "违法排污已经受到罚款处罚，责令改正后按期复查，发现拒不改正", "按日连续处罚办法第五条、第十条", async it =>
+            new("daily-unfounded", "违法排污已经受到罚款处罚，责令改正后按期复查，发现拒不改正", "按日连续处罚办法第五条、第十条", async it =>
                 (await reckoning.Fine(it.Case, null, null, null, it.Stop)).Fault()
             ),
         ];
@@ -36,7 +35,6 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
         [
             new(
                 "no-violation",
-                Lawful,
                 "有多项违法排污行为的，选定拒不改正的一项",
                 "",
                 it => it.Ask.Violation is null && reckoning.Liable(it.Case).Count() > 1,

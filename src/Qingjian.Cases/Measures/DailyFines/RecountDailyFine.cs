@@ -13,10 +13,7 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("not-daily", Lawful, "是按日连续处罚案件", "", it => it.Case.Daily is null, "本案不是按日连续处罚案件，罚款数额请在“裁量”中确定。")
-            {
-                Hides = true,
-            },
+            new("not-daily", "是按日连续处罚案件", "", it => it.Case.Daily is null, "本案不是按日连续处罚案件，罚款数额请在“裁量”中确定。") { Hides = true },
             .. CaseRules.Officers,
         ];
 
@@ -24,7 +21,6 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
         [
             new(
                 "measure-time",
-                Lawful,
                 "停止排污的日期在责令改正决定书送达之后",
                 "",
                 it => it.Ask.StoppedOn < it.Case.Daily!.Stretches[0].ServedOn,

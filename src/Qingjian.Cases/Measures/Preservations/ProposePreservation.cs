@@ -13,7 +13,7 @@ internal sealed class ProposePreservation(CaseOffice office) : ActOnCase<Propose
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
-        [new("no-things", Lawful, "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => Listed(it.Ask).Fault())];
+        [new("no-things", "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => Listed(it.Ask).Fault())];
 
     private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "生态环境行政处罚办法第三十二条");
 

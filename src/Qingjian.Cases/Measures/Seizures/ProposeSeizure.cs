@@ -29,7 +29,6 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
         [
             new(
                 "no-ground",
-                Lawful,
                 "有法定情形",
                 "查封扣押办法第四条",
                 it => law.On(it.Today).Find(GroundFor.Seizure, it.Ask.GroundId) is null,
@@ -38,8 +37,8 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
             {
                 Field = "groundId",
             },
-            new("no-things", Lawful, "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => Listed(it.Ask).Fault()),
-            new("not-seizable", Lawful, "属于依法可以查封、扣押的类别", "", it =>
+            new("no-things", "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => Listed(it.Ask).Fault()),
+            new("not-seizable", "属于依法可以查封、扣押的类别", "", it =>
                 law.On(it.Today) is var rules
                 && Listed(it.Ask).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } beyond
                     ? $"依据{CaseText.Article(rules.SeizureBasis)}，只能查封、扣押{string.Join("、", rules.SeizableSorts)}，请核对“{beyond.Name}”的类别。"
@@ -50,7 +49,6 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
             },
             new(
                 "unrelated",
-                Lawful,
                 "与违法行为有关",
                 "行政强制法第二十三条",
                 it => !it.Ask.Related,
@@ -61,7 +59,6 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
             },
             new(
                 "seized-already",
-                Lawful,
                 "没有被其他国家机关查封",
                 "行政强制法第二十三条",
                 it => !it.Ask.NotSeizedElsewhere,
@@ -70,9 +67,7 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
             {
                 Field = "notSeizedElsewhere",
             },
-            new("seized-already", Lawful, "没有被本机关查封、扣押", "行政强制法第二十三条", it =>
-                SecondSeizure.OfHeldOrApproved(it.Work, Listed(it.Ask).Result())
-            ),
+            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.OfHeldOrApproved(it.Work, Listed(it.Ask).Result())),
         ];
 
     private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "行政强制法第二十四条");

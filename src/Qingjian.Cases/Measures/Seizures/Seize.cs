@@ -20,7 +20,6 @@ internal sealed class Seize(CaseOffice office, MeasureLaw law) : ActOnTrack<Seiz
     /// <param name="Witness">见证人.</param>
     /// <param name="Statement">What the party said.</param>
     /// <param name="Urgency">Why it could not wait for the approval.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("开始时间")] DateTimeOffset At,
         [Asks("结束时间")] DateTimeOffset Until,

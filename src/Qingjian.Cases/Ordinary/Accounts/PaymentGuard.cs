@@ -18,7 +18,6 @@ internal static class PaymentGuard
     [
         new(
             "payment-day",
-            Lawful,
             "缴款日期在收到决定书之后，不晚于今天",
             "",
             it => it.Payment.On < it.Account.From || it.Payment.On > it.Today,
@@ -29,7 +28,6 @@ internal static class PaymentGuard
         },
         new(
             "payment-amount",
-            Lawful,
             "缴款数额大于零",
             "",
             it => Amounts(it.Payment).Any(amount => amount < Money.Zero) || Amounts(it.Payment).All(amount => amount == Money.Zero),
@@ -38,12 +36,12 @@ internal static class PaymentGuard
         {
             Field = "principal",
         },
-        new("payment-amount", Lawful, "缴款数额精确到分", "", it => Amounts(it.Payment).Any(amount => !amount.IsWholeFen), "缴款数额以元为单位，最多两位小数。")
+        new("payment-amount", "缴款数额精确到分", "", it => Amounts(it.Payment).Any(amount => !amount.IsWholeFen), "缴款数额以元为单位，最多两位小数。")
         {
             Field = "principal",
         },
-        new("required", Lawful, "有票据号", "", it => string.IsNullOrWhiteSpace(it.Payment.ReceiptNo), "请填写票据号。") { Field = "receiptNo" },
-        new("payment-twice", Lawful, "同一张票据只登记一次", "", it =>
+        new("required", "有票据号", "", it => string.IsNullOrWhiteSpace(it.Payment.ReceiptNo), "请填写票据号。") { Field = "receiptNo" },
+        new("payment-twice", "同一张票据只登记一次", "", it =>
             it.Account.Payments.FirstOrDefault(each => Typed.NameKey(each.ReceiptNo) == Typed.NameKey(it.Payment.ReceiptNo)) is { } same
                 ? $"这张票据已经登记（{BeijingTime.InChinese(same.On)}，{same.Sum()} 元），请核对票据号。"
                 : null
@@ -51,7 +49,7 @@ internal static class PaymentGuard
         {
             Field = "receiptNo",
         },
-        new("payment-over", Lawful, "不超过尚欠的罚款、没收款和加处罚款", "", it => Over(it.Payment, Room(it.Account, it.Payment.On))),
+        new("payment-over", "不超过尚欠的罚款、没收款和加处罚款", "", it => Over(it.Payment, Room(it.Account, it.Payment.On))),
     ];
 
     /// <summary>Why the account cannot take it, or null.</summary>

@@ -12,7 +12,6 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     [
         new(
             "review-unknown",
-            AddedLater,
             "审核事项是现行的，没有重复",
             "",
             it => it.Step.Items.Count(item => it.Given.Any(each => each?.Name == item.Name)) < it.Given.Count,
@@ -20,15 +19,14 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         )
         {
             Field = "items",
-            BoundByField = true,
         },
-        new("review-item", Lawful, "同意的，每个审核事项都已核对", "", it =>
+        new("review-item", "同意的，每个审核事项都已核对", "", it =>
             it.Approves && it.Lines.FirstOrDefault(each => each.Tick is null) is { } line ? $"{line.Named}还没有核对{line.Under}。请对照材料逐项勾选。" : null
         )
         {
             Field = "items",
         },
-        new("review-failed", Lawful, "同意的，每个审核事项都符合要求", "", it =>
+        new("review-failed", "同意的，每个审核事项都符合要求", "", it =>
             it.Approves && it.Lines.FirstOrDefault(each => each.Tick is { Passed: false }) is { } line
                 ? $"{line.Named}不符合要求{line.Under}，不能同意。{it.Step.Otherwise}。"
                 : null
@@ -36,7 +34,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         {
             Field = "items",
         },
-        new("review-note", Lawful, "不符合要求的事项写明了原因", "", it =>
+        new("review-note", "不符合要求的事项写明了原因", "", it =>
             it.Lines.FirstOrDefault(each => each is { Tick.Passed: false, Note: "" }) is { } line
                 ? $"{line.Named}不符合要求{line.Under}，请写明哪里不符合。"
                 : null
@@ -44,12 +42,11 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         {
             Field = "items",
         },
-        new("review-note", AddedLater, $"每项说明不超过{MostWords}个字", "", it =>
+        new("review-note-long", $"每项说明不超过{MostWords}个字", "", it =>
             it.Lines.FirstOrDefault(each => each.Note.Length > MostWords) is { } line ? $"{line.Named}的说明不超过{MostWords}个字，请写得简短些。" : null
         )
         {
             Field = "items",
-            BoundByField = true,
         },
     ];
 

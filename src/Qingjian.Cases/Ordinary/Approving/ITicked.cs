@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>The request of an act whose items stand in <c>law/approval-items</c>. The act need not check, keep or print them.</summary>
-internal interface ITicked : IAsk, IStrictAsk
+internal interface ITicked : IAsk
 {
     /// <summary>Label of the items in forms and papers.</summary>
     const string Label = "审核事项";
@@ -11,9 +11,6 @@ internal interface ITicked : IAsk, IStrictAsk
 
     /// <summary>The request says no, where one act takes either answer.</summary>
     bool Refuses() => false;
-
-    /// <summary>Only two released routes took items of the sender's own, one item twice, and notes of any length.</summary>
-    bool IStrictAsk.Strict => true;
 }
 
 /// <summary>An act that takes the ticks and an opinion.</summary>

@@ -8,7 +8,6 @@ namespace Qingjian.Cases.Ordinary;
 [Issues("DOC40")]
 internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book) : ActOnCase<ApplyToCourt.Request>(office)
 {
-    [AsksSinceRelease]
     internal sealed record Request([Asks("受理法院", Picks = Picker.Court)] string Court, long Version) : IAsk;
 
     protected override Rule<CaseWork>[] Rules =>
@@ -16,30 +15,24 @@ internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book
             CaseRules.PastBasisEntered,
             new(
                 "demand-not-served",
-                Lawful,
                 "催告书已经送达",
                 "行政强制法第五十四条",
                 it => it.Case.Execution?.DemandedOn is null,
                 "催告书尚未送达，不能申请强制执行。"
             ),
-            new("nothing-owed", Lawful, "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。")
-            {
-                Hides = true,
-            },
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。") { Hides = true },
             new(
                 "review-body-enforces",
-                Lawful,
                 "处罚没有被复议机关变更",
                 "行政复议法第七十八条",
                 it => CourtWindow.OfReviewBody(it.Case),
                 "变更处罚的复议决定由复议机关申请强制执行。请报告复议机关，法院受理后在这里登记。"
             ),
-            new("suit-open", Lawful, "没有正在进行的复议、诉讼", "行政强制法第五十三条", it =>
+            new("suit-open", "没有正在进行的复议、诉讼", "行政强制法第五十三条", it =>
                 CourtWindow.Running(it.Case) is { } contest ? $"{contest.Word}尚未结束，不能申请强制执行。" : null
             ),
             new(
                 "objection-open",
-                Lawful,
                 "催告后的陈述申辩已经复核",
                 "行政强制法第三十六条",
                 it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
@@ -47,7 +40,6 @@ internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book
             ),
             new(
                 "demand-open",
-                Lawful,
                 "催告期已经届满",
                 "行政强制法第五十四条",
                 async it => (await Clocks(it)).LastOrDefault(clock => clock.Key == "demand") is not { DueOn: { } end } || it.Today <= end,
@@ -55,7 +47,6 @@ internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book
             ),
             new(
                 "suit-open",
-                Lawful,
                 "申请复议、提起诉讼的期限已经届满",
                 "行政强制法第五十三条",
                 async it =>
@@ -67,7 +58,7 @@ internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book
                     ),
                 "当事人申请复议、提起诉讼的期限尚未届满，不能申请强制执行。"
             ),
-            new("court-late", Lawful, "在申请强制执行的期限以内", "行政强制法第五十三条", Late),
+            new("court-late", "在申请强制执行的期限以内", "行政强制法第五十三条", Late),
         ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

@@ -12,13 +12,12 @@ internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plai
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("closing-not-proposed", Lawful, "承办人已经提请结案", "生态环境行政处罚办法第七十七条", it => it.Case.Closing is null, "承办人尚未提请结案。")
+            new("closing-not-proposed", "承办人已经提请结案", "生态环境行政处罚办法第七十七条", it => it.Case.Closing is null, "承办人尚未提请结案。")
             {
                 Hides = true,
             },
             new(
                 "same-person",
-                WhoActs,
                 "审批人不是提请结案的人",
                 "",
                 it => it.Caller.Is(it.Case.Closing!.ProposedBy),

@@ -27,16 +27,15 @@ internal static class ClosingGrounds
     /// <summary>Before a case may be closed: paid, written off or with the court, and the rectification checked.</summary>
     public static Rule<CaseWork>[] Rules(Debts debts) =>
         [
-            new("track-open", Lawful, "查封扣押、移送等事项都已办完", "", async it =>
+            new("track-open", "查封扣押、移送等事项都已办完", "", async it =>
                 (await it.Tracks()).Select(track => track.BeforeClosing()).OfType<string>().FirstOrDefault() is { } open ? $"结案以前须先{open}。" : null
             ),
             .. Executed(debts).Select(rule => rule.When(it => it.Case.State is not (CaseState.Terminated or CaseState.Transferred or CaseState.Revoked))),
-            new("refund-open", Lawful, "应当退还的款项已经退还", "行政处罚法第七十四条", async it =>
+            new("refund-open", "应当退还的款项已经退还", "行政处罚法第七十四条", async it =>
                 (await Balance(it, debts)).ToRefund is { Yuan: > 0 } owed ? $"尚有 {owed} 元应当退还当事人，请退还并登记后再结案。" : null
             ),
             new(
                 "revocation-not-served",
-                Lawful,
                 "撤销决定书已经送达",
                 $"{Article}第六项",
                 async it =>
@@ -47,7 +46,7 @@ internal static class ClosingGrounds
         ];
 
     /// <summary>The file bears out the ground.</summary>
-    public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", Lawful, "结案理由与案卷相符", Article, async it =>
+    public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", "结案理由与案卷相符", Article, async it =>
         {
             var standing = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.Tracks());
             return !All.Contains(it.Ground) ? "请从列表中选择结案理由。"
@@ -58,15 +57,14 @@ internal static class ClosingGrounds
 
     private static Rule<CaseWork>[] Executed(Debts debts) =>
         [
-            new("no-decision", Lawful, "已经作出决定", Article, it => it.Case.Decision is null, "案件尚未作出决定，不能结案。"),
-            new("unpaid", Lawful, "款项已经缴清，或者法院已经受理强制执行申请", Article, async it =>
+            new("no-decision", "已经作出决定", Article, it => it.Case.Decision is null, "案件尚未作出决定，不能结案。"),
+            new("unpaid", "款项已经缴清，或者法院已经受理强制执行申请", Article, async it =>
                 (await Balance(it, debts)).Outstanding is { Yuan: > 0 } owed && it.Case.Execution?.CourtAcceptedOn is null
                     ? $"罚款（含加处罚款）尚有 {owed} 元未缴清，法院也没有受理强制执行申请，不能结案。"
                     : null
             ),
             new(
                 "curb-not-ordered",
-                Lawful,
                 "决定限产、停产的，已经制作责令决定书",
                 "限制生产停产整治办法第十三条",
                 it => PenaltyKinds.CurbDue(it.Case),
@@ -74,7 +72,6 @@ internal static class ClosingGrounds
             ),
             new(
                 "not-reinspected",
-                Lawful,
                 "责令改正已经复查",
                 $"{Article}第一项",
                 it => it.Case.Rectification is { ReinspectedOn: null },
@@ -82,7 +79,6 @@ internal static class ClosingGrounds
             ),
             new(
                 "not-corrected",
-                Lawful,
                 "违法行为已经改正",
                 $"{Article}第一项",
                 it => it.Case.Rectification is { Finding: ReinspectionFinding.Continuing or ReinspectionFinding.Refused },
@@ -90,7 +86,6 @@ internal static class ClosingGrounds
             ),
             new(
                 "not-published",
-                Lawful,
                 "处罚决定已经公开，或者经批准不予公开",
                 "生态环境行政处罚办法第六十一条、第六十三条、第六十五条",
                 it => it.Case.AwaitsPublication(),

@@ -10,23 +10,22 @@ internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<
 {
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("case-state", Lawful, "还没有催告", "生态环境行政处罚办法第七十二条", Demanded, "本案已经催告。催告书尚未送达而需要重作的，请先作废。")
+            new("case-state", "还没有催告", "生态环境行政处罚办法第七十二条", Demanded, "本案已经催告。催告书尚未送达而需要重作的，请先作废。")
             {
                 Hides = true,
             },
-            new("nothing-owed", Lawful, "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
-            new("execution-stayed", Lawful, "没有停止执行", "行政复议法第四十二条、行政诉讼法第五十六条", it =>
+            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
+            new("execution-stayed", "没有停止执行", "行政复议法第四十二条、行政诉讼法第五十六条", it =>
                 CourtWindow.Running(it.Case) is { Stayed: true } contest ? $"{contest.Word}期间已经停止执行，不能催告。" : null
             ),
             new(
                 "deferral-open",
-                Lawful,
                 "延期（分期）缴纳的申请已经答复",
                 "生态环境行政处罚办法第七十四条",
                 it => it.Case.Execution?.Deferral is { AnsweredOn: null },
                 "当事人申请了延期（分期）缴纳，请先答复再催告。"
             ),
-            new("not-due", Lawful, "缴款期限已经届满", "行政处罚法第七十二条", async it =>
+            new("not-due", "缴款期限已经届满", "行政处罚法第七十二条", async it =>
                 (CourtWindow.DeferredUntil(it.Case, await debts.ClocksOf(it.Case, it.Stop)) ?? (await debts.Of(it.Case, it.Today, it.Stop))!.DueOn) is var due
                 && !(it.Today > due)
                     ? $"缴款期限{(due is { } day ? $"至{BeijingTime.InChinese(day)}" : "尚未确定")}，期满未缴的才能催告。"

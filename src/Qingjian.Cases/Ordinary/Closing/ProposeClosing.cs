@@ -4,14 +4,11 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates mandates) : ActOnCase<ProposeClosing.Request>(office)
 {
     /// <param name="Ground">One of <see cref="Grounds"/>.</param>
-    /// <param name="Strict">Refuses while a step that the law orders is neither taken nor forgone. Without it the file shows that as missing.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("结案理由", Code = "closing-ground")] string Ground,
         [Asks("处理结果和说明", Most = AsksAttribute.Paragraphs)] string Result,
-        long Version,
-        bool Strict = false
-    ) : IAsk, IStrictAsk;
+        long Version
+    ) : IAsk;
 
     /// <summary>Grounds of 办法30 art 77.</summary>
     public static IReadOnlyList<string> Grounds => ClosingGrounds.All;
@@ -25,14 +22,8 @@ internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates ma
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             ClosingGrounds.Fits(debts).For<Sent<Request>>(it => (it.Work, it.Ask.Ground)),
-            new("ordered-by-law", AddedLater, "依法应当限产停产、移送拘留的，已经办理或者写明理由", "", async it =>
-                (await Open(it.Work)).FirstOrDefault(each => each.BoundByField)?.Why
-            )
-            {
-                BoundByField = true,
-            },
-            new("ordered-by-law", AddedLater, "条文规定应当办理的其他处罚和移送，已经办理或者写明理由", "", async it =>
-                (await Open(it.Work)).FirstOrDefault(each => !each.BoundByField)?.Why
+            new("ordered-by-law", "条文规定应当办理的限产停产、其他处罚和移送，已经办理或者写明理由", "", async it =>
+                await Open(it.Work) is [var first, ..] ? first.Why : null
             ),
         ];
 

@@ -9,7 +9,6 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts) : ActOnCase<
     /// <param name="Principal">Of the fine, in yuan.</param>
     /// <param name="LateFee">Of the late fee, in yuan.</param>
     /// <param name="Confiscated">Of the confiscated gains, in yuan.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("缴款日期")] DateOnly On,
         [Asks("罚款（元）")] Money Principal,
@@ -24,15 +23,8 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts) : ActOnCase<
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("not-served", Lawful, "决定书已经送达", "行政处罚法第六十七条", it => it.Case.Decision?.ReceivedOn is null, "决定书尚未送达，不能登记缴款。"),
-            new(
-                "no-fine",
-                Lawful,
-                "决定有罚款或者没收款",
-                "",
-                it => it.Case.Decision!.Penalty is { Fine: null, Confiscated: null },
-                "本案没有罚款，无须缴款。"
-            ),
+            new("not-served", "决定书已经送达", "行政处罚法第六十七条", it => it.Case.Decision?.ReceivedOn is null, "决定书尚未送达，不能登记缴款。"),
+            new("no-fine", "决定有罚款或者没收款", "", it => it.Case.Decision!.Penalty is { Fine: null, Confiscated: null }, "本案没有罚款，无须缴款。"),
         ];
 
     protected override IEnumerable<RuleHeading> ResultRules => PaymentGuard.Rules;

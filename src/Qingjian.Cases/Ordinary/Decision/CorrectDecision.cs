@@ -8,6 +8,6 @@ internal sealed class CorrectDecision(CaseOffice office) : CorrectPaper(office)
     protected override Rule<CaseWork>[] PaperRules =>
         [
             .. Correctable,
-            new("not-a-decision", Lawful, "是决定书", "", it => it.Sheet is var paper && !paper.IsDecision() ? $"《{paper.Title}》由本案承办人补正。" : null),
+            new("not-a-decision", "是决定书", "", it => it.Sheet is var paper && !paper.IsDecision() ? $"《{paper.Title}》由本案承办人补正。" : null),
         ];
 }

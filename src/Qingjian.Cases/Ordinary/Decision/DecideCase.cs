@@ -10,13 +10,10 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
 {
     /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
     /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>
-    /// <param name="Strict">Has no effect any more: what it asked for binds every caller.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("罚款数额（元）", Optional = true)] Money? Fine,
         [Asks("改变数额的理由（写入决定书）", Most = AsksAttribute.Paragraphs, Optional = true)] string? Reason,
-        long Version,
-        bool Strict = false
+        long Version
     ) : IAsk
     {
         /// <summary>Each argument of the party at the hearing, with the answer. Without them the decision quotes the record.</summary>
@@ -37,17 +34,9 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
             CaseRules.ProposesPenalty,
             .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case)),
             HearingRules.LegallyReviewed.For<CaseWork>(it => it.Case),
-            .. HearingRules.Discussed.Select(rule => rule.For<CaseWork>(it => (it.Case, Discussion(it))).When(it => !Discussion(it).OnlyReferred)),
-            .. HearingRules.Discussed.Select(rule =>
-                rule.For<CaseWork>(it => (it.Case, Discussion(it))).When(it => Discussion(it).OnlyReferred) with
-                {
-                    Class = AddedLater,
-                    Condition = $"报其他机关决定的处罚较重的，{rule.Condition}",
-                }
-            ),
+            .. HearingRules.Discussed.Select(rule => rule.For<CaseWork>(it => (it.Case, Discussion(it)))),
             new(
                 "hearing-not-offered",
-                Lawful,
                 "处罚达到听证标准的，已经告知听证权利",
                 "行政处罚法第六十三条",
                 it =>
@@ -60,8 +49,8 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
                 Lasts = true,
                 Defect = 14,
             },
-            new("law-changed", Lawful, "选定依据以后没有较轻的新法施行", "行政处罚法第三十七条", it => law.Overtaken(it.Case, it.Today)),
-            new("track-open", Lawful, "没有移送等事项要求先等待", "", it => it.HeldBack(it.Case.Notice!.Penalty)),
+            new("law-changed", "选定依据以后没有较轻的新法施行", "行政处罚法第三十七条", it => law.Overtaken(it.Case, it.Today)),
+            new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(it.Case.Notice!.Penalty)),
             .. trust.Rules().Select(rule => rule.For<CaseWork>(it => it.Case)),
             CaseRules.BasisCurrent,
             .. AskedAgain,
@@ -72,7 +61,6 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
         [
             new(
                 "no-hearing",
-                Lawful,
                 "举行了听证的，才答复听证意见",
                 "",
                 it => it.Ask.HearingFindings is [_, ..] && it.Case.Hearing is not { RecordedAt: not null, PartyAbsent: false },
@@ -88,7 +76,7 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
 
     public override bool Stands(Case file) => file.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
-    // What the filing and the report were to have. A released program may have left it out.
+    // What the filing and the report were to have. A stored case may lack it.
     private Rule<CaseWork>[] AskedAgain =>
         [
             heads.Endorsed,
@@ -101,14 +89,13 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
                 .Append(penalties.ElementsProven)
                 .Select(rule => rule.For<CaseWork>(Proposal.Latest))
                 .Prepend(PenaltyRules.MonitorReviewed)
-                .Select(rule => rule with { Field = null, BoundByField = false, Advice = "须先“退回补充调查”。" }),
+                .Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
         ];
 
     private Rule<Proposal>[] Decided(string reason) =>
         [
             new(
                 "required",
-                Lawful,
                 "数额与告知不一致的，写明理由",
                 "",
                 it => it.Penalty.Fine != it.Case.Notice!.Penalty.Fine && reason.Length == 0,
@@ -119,7 +106,6 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
             },
             new(
                 "heavier-than-notice",
-                Lawful,
                 "不重于事先告知的处罚",
                 "行政处罚法第四十五条",
                 it => it.Case.Notice is { } told && CaseGuards.Heavier(it.Penalty, told.Penalty),
@@ -131,7 +117,6 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
             },
             new(
                 "no-original-fine",
-                Lawful,
                 "按日连续处罚的，原罚款决定没有被撤销或者变更",
                 "按日连续处罚办法第七条、第十九条",
                 async it => it.Case.Daily is { } daily && !await daily.IsFounded(it.Work),
@@ -139,13 +124,12 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
             ),
             new(
                 "daily-fixed",
-                Lawful,
                 "按日连续处罚的，数额按日数算出",
                 "按日连续处罚办法第十七条、第十九条",
                 it => it.Case.Daily is { } daily && it.Penalty.Fine != daily.Total,
                 DailyFine.NotByHand
             ),
-            new("fine-under", Lawful, "降低后的罚款不低于法定最低额", "行政处罚法第三十二条", it =>
+            new("fine-under", "降低后的罚款不低于法定最低额", "行政处罚法第三十二条", it =>
                 it
                     .Case.Violations()
                     .FirstOrDefault(one =>
@@ -161,15 +145,9 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
                 Field = "fine",
             },
             .. penalties.Content,
-            .. penalties.NothingOmitted,
+            penalties.NothingOmitted,
             .. penalties.FinedOnce.Select(rule => rule with { Field = null, Advice = "须先“退回补充调查”。" }),
-            new(
-                "same-decision",
-                Lawful,
-                "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定",
-                "行政复议法第六十四条、行政诉讼法第七十一条",
-                Repeated
-            ),
+            new("same-decision", "被复议机关、法院撤销的，不以同一事实和理由作出基本相同的决定", "行政复议法第六十四条、行政诉讼法第七十一条", Repeated),
         ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

@@ -8,7 +8,6 @@ internal sealed class DecideNoPenalty(CaseOffice office) : ActOnCase<DecideNoPen
 {
     /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("不予处罚的依据和理由", Most = AsksAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
             string Basis,
@@ -24,7 +23,6 @@ internal sealed class DecideNoPenalty(CaseOffice office) : ActOnCase<DecideNoPen
             CaseRules.PaperFileEntered,
             new(
                 "not-reviewed",
-                Lawful,
                 "案件审查已经通过",
                 "生态环境行政处罚办法第三十八条",
                 it => it.Case.Review is null && !it.Case.NotifiedElsewhere(),
@@ -32,14 +30,13 @@ internal sealed class DecideNoPenalty(CaseOffice office) : ActOnCase<DecideNoPen
             ),
             .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of).When(it => it.Case.Notice?.ReceivedOn is not null)),
             .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case) with { Lasts = false }),
-            new("track-open", Lawful, "没有移送等事项要求先等待", "", it => it.HeldBack(null)),
+            new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(null)),
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             new(
                 "required",
-                Lawful,
                 "写明不予处罚的依据和理由，或者适用了清单事项",
                 "生态环境行政处罚办法第四十二条",
                 async it => string.IsNullOrWhiteSpace(CaseGround.Pardoning(it.Case, await CaseGround.Of(it.Work)) + it.Ask.Basis),

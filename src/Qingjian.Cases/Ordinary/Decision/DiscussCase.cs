@@ -8,7 +8,6 @@ internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : Act
 {
     /// <param name="On">Day of the meeting.</param>
     /// <param name="Votes">Those who voted, by person id.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("讨论日期")] DateOnly On,
         [Asks("地点")] string Place,
@@ -18,9 +17,6 @@ internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : Act
         long Version
     ) : IAsk
     {
-        /// <summary>Has no effect any more: what it asked for binds every caller.</summary>
-        public bool Strict { get; init; }
-
         /// <summary>Who attends without a vote beside the investigators, as the record names them.</summary>
         [Asks("其他列席人员", Optional = true, Hint = "如大队长、法制审核人员；写姓名，用顿号隔开。调查人员不用填。")]
         public string? Attending { get; init; }

@@ -7,7 +7,6 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
 {
     /// <param name="On">Day of the collective discussion; it and the following only for the second extension.</param>
     /// <param name="Votes">Those who voted.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("延长的理由", Most = AsksAttribute.Paragraphs)] string Reason,
         long Version,
@@ -18,9 +17,6 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
         [Asks("结论", Most = AsksAttribute.Paragraphs, Optional = true)] string? Conclusion
     ) : IAsk, IReasoned
     {
-        /// <summary>As in <see cref="DiscussCase.Request.Strict"/>.</summary>
-        public bool Strict { get; init; }
-
         /// <inheritdoc cref="DiscussCase.Request.Attending"/>
         [Asks("其他列席人员", Optional = true)]
         public string? Attending { get; init; }
@@ -34,7 +30,6 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
         [
             new(
                 "discussion-needed",
-                Lawful,
                 "第二次延长须经负责人集体讨论",
                 "生态环境行政处罚办法第五十七条",
                 async it => await Clock(it.Work) is { Extensions.Count: 1 } && it.Ask is not { On: not null, Votes.Count: > 0 },
@@ -49,7 +44,6 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
 
     private static readonly Rule<Discussion> Agreed = new(
         "extension-voted-down",
-        Lawful,
         "集体讨论过半数同意",
         "",
         it => !it.Agreed,
@@ -105,8 +99,8 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
     /// <summary>The time to decide runs, and the law grants a further extension.</summary>
     public static readonly Rule<CaseWork>[] Extendable =
     [
-        new("no-clock", Lawful, "办案期限正在计算", "", async it => await Clock(it) is null, "没有正在计算的办案期限，无须延长。"),
-        new("extension-not-listed", Lawful, "没有超过法定的延长次数", "生态环境行政处罚办法第五十七条", async it =>
+        new("no-clock", "办案期限正在计算", "", async it => await Clock(it) is null, "没有正在计算的办案期限，无须延长。"),
+        new("extension-not-listed", "没有超过法定的延长次数", "生态环境行政处罚办法第五十七条", async it =>
             await Clock(it) is { } clock && Next(it, clock) is null && it.Clocks.LimitOf(clock) is var limit
                 ? $"办案期限已经延长{clock.Extensions.Count}次，依法不能再延长（{limit.Source}：最长{limit.LongestInChinese}）。"
                 : null

@@ -10,7 +10,6 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
     /// <summary>The Beijing day of a discussion, with the steps that it has to follow.</summary>
     public static readonly Rule<(DateOnly Day, IEnumerable<(string Step, DateOnly On)> Steps)> Follows = new(
         "discussion-early",
-        Lawful,
         "讨论日期不早于讨论所依据的审查、申辩、听证和审核",
         "生态环境行政处罚办法第五十二条",
         it =>
@@ -29,23 +28,16 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
 
     public Rule<Meeting>[] Rules =>
         [
-            new("future-day", Lawful, "讨论日期不晚于今天", "", it => it.On > it.Work.Today, "讨论日期不能晚于今天。") { Field = "on" },
-            new(
-                "votes",
-                WhoActs,
-                "有两名以上负责人参加并表决",
-                "生态环境行政处罚办法第五十二条",
-                it => it.Voters.Count < 2,
-                "集体讨论须有两名以上负责人参加并表决。"
-            )
+            new("future-day", "讨论日期不晚于今天", "", it => it.On > it.Work.Today, "讨论日期不能晚于今天。") { Field = "on" },
+            new("votes", "有两名以上负责人参加并表决", "生态环境行政处罚办法第五十二条", it => it.Voters.Count < 2, "集体讨论须有两名以上负责人参加并表决。")
             {
                 Field = "votes",
             },
-            new("same-person", WhoActs, "调查人员不参与表决", "生态环境行政处罚办法第五十二条", it =>
+            new("same-person", "调查人员不参与表决", "生态环境行政处罚办法第五十二条", it =>
                 it.Voters.Select(each => CaseSeparation.Check(it.Work.Case.Roles, each.Person.PersonId, CaseRoleKind.Voter))
                     .FirstOrDefault(why => why is not null)
             ),
-            new("not-a-head", WhoActs, "表决的都是生态环境部门的负责人", "生态环境行政处罚办法第五十二条", it =>
+            new("not-a-head", "表决的都是生态环境部门的负责人", "生态环境行政处罚办法第五十二条", it =>
                 it.Voters.FirstOrDefault(each => each.Post is null && !heads.Include(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
                     is { } person
                     ? $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决，请填在“其他列席人员”里。"
@@ -55,7 +47,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
             {
                 Field = "votes",
             },
-            new("head-elsewhere", WhoActs, "本案在表决人的辖区以内", "生态环境行政处罚办法第五十二条", it =>
+            new("head-elsewhere", "本案在表决人的辖区以内", "生态环境行政处罚办法第五十二条", it =>
                 it.Voters.FirstOrDefault(each => !Covers(each.Person, it.Work.Case))?.Person is { } person
                     ? $"{person.Name}是{person.Organisation.ShortName}的负责人，本案不在其辖区，只能列席，不参与表决。"
                     : null

@@ -9,13 +9,10 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : ActOnCase<PassLegalReview.Request>(office)
 {
     /// <param name="Items">The seven items, each passed or not, with a note.</param>
-    /// <param name="Strict">As <see cref="PassReview.Request.Strict"/>.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
         [Asks("审核结论", Most = AsksAttribute.Paragraphs)] string Opinion,
-        long Version,
-        bool Strict = false
+        long Version
     ) : ITicked
     {
         /// <summary>He has held each typed basis against the law: it is in force, and articles and range are right. A case with one needs it.</summary>
@@ -33,7 +30,6 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
             CaseRules.PaperFileEntered,
             new(
                 "legal-unqualified",
-                WhoActs,
                 "审核人没有被登记为未取得法律职业资格",
                 "行政处罚法第五十八条第二款",
                 async it => await people.Person(it.Caller.PersonId, it.Stop) is { LegalStanding: LegalStanding.Unqualified },
@@ -41,7 +37,6 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
             ),
             new(
                 "legal-unregistered",
-                WhoActs,
                 "审核人的法制审核资格已经登记",
                 "行政处罚法第五十八条第二款",
                 async it => await people.Person(it.Caller.PersonId, it.Stop) is not { LegalStanding: not null },
@@ -52,7 +47,7 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("typed-basis-unconfirmed", Lawful, "自填的依据已经对照原文核对", "", it =>
+            new("typed-basis-unconfirmed", "自填的依据已经对照原文核对", "", it =>
                 it.Case.HasTypedBasis() && !it.Ask.ConfirmsTypedBasis ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。" : null
             )
             {

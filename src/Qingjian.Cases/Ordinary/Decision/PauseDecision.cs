@@ -40,8 +40,8 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("no-clock", Lawful, "办案期限正在计算", "", async it => await ExtendDecision.Clock(it.Work) is null, "没有正在计算的办案期限，无须扣除。"),
-            new("pause-day", Lawful, "第一天不早于立案", "", async it =>
+            new("no-clock", "办案期限正在计算", "", async it => await ExtendDecision.Clock(it.Work) is null, "没有正在计算的办案期限，无须扣除。"),
+            new("pause-day", "第一天不早于立案", "", async it =>
                 await ExtendDecision.Clock(it.Work) is { } clock && it.Ask.From < clock.StartOn
                     ? $"第一天应在立案（{BeijingTime.InChinese(clock.StartOn)}）之后、今天之前。"
                     : null
@@ -49,11 +49,8 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
             {
                 Field = "from",
             },
-            new("pause-day", Lawful, "最后一天不早于第一天", "", it => it.Ask.Until < it.Ask.From, "最后一天不能早于第一天，也不能晚于今天。")
-            {
-                Field = "until",
-            },
-            new("pause-late", Lawful, "事由在办案期限届满以前开始", "生态环境行政处罚办法第五十七条", async it =>
+            new("pause-day", "最后一天不早于第一天", "", it => it.Ask.Until < it.Ask.From, "最后一天不能早于第一天，也不能晚于今天。") { Field = "until" },
+            new("pause-late", "事由在办案期限届满以前开始", "生态环境行政处罚办法第五十七条", async it =>
                 await ExtendDecision.Clock(it.Work) is { UnshiftedOn: { } end } clock && it.Ask.From > end
                     ? $"办案期限已于{BeijingTime.InChinese(end)}届满，此后才开始的{it.Ask.Ground.InChinese()}不能扣除（{it.Work.Clocks.LimitOf(clock).Source}）。"
                     : null
@@ -61,7 +58,7 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
             {
                 Field = "from",
             },
-            new("pause-open", Lawful, "同一事由的上一次扣除已经结束", "", async it =>
+            new("pause-open", "同一事由的上一次扣除已经结束", "", async it =>
                 (await ExtendDecision.Clock(it.Work))!.Pauses.Exists(pause => pause.Until is null && pause.ReasonCode == CodeOf(it.Ask.Ground))
                     ? $"上一次{it.Ask.Ground.InChinese()}还没有结束，请先登记它的结束。"
                     : null

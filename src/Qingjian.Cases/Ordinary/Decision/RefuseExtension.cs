@@ -9,7 +9,6 @@ internal sealed class RefuseExtension(CaseOffice office) : ActOnCase<Reasoned>(o
         [
             new(
                 "extension-not-asked",
-                Lawful,
                 "有等待审批的延期申请",
                 "生态环境行政处罚办法第五十七条",
                 it => it.Case.Extension is not { Open: true },

@@ -6,12 +6,9 @@ internal sealed class RequestExtension(CaseOffice office) : ActOnCase<Reasoned>(
     protected override Rule<CaseWork>[] Rules =>
         [
             CaseRules.Handler,
-            new("extension-asked", Lawful, "没有等待审批的延期申请", "", it => it.Case.Extension is { Open: true }, "延期申请正在等待负责人审批。")
-            {
-                Hides = true,
-            },
+            new("extension-asked", "没有等待审批的延期申请", "", it => it.Case.Extension is { Open: true }, "延期申请正在等待负责人审批。") { Hides = true },
             .. ExtendDecision.Extendable,
-            new("extension-late", Lawful, "办案期限尚未届满", "生态环境行政处罚办法第五十七条", async it =>
+            new("extension-late", "办案期限尚未届满", "生态环境行政处罚办法第五十七条", async it =>
                 await ExtendDecision.Clock(it) is { DueOn: { } due } && it.Today > due
                     ? $"办案期限已于{BeijingTime.InChinese(due)}届满，不能再申请延长。"
                     : null

@@ -17,13 +17,11 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("no-pause", Lawful, "这一事由正在扣除", "", async it =>
-                await Pause(it) is null ? $"没有正在扣除的{it.Ask.Ground.InChinese()}，请核对事由。" : null
-            )
+            new("no-pause", "这一事由正在扣除", "", async it => await Pause(it) is null ? $"没有正在扣除的{it.Ask.Ground.InChinese()}，请核对事由。" : null)
             {
                 Field = "ground",
             },
-            new("pause-day", Lawful, "最后一天不早于第一天", "", async it =>
+            new("pause-day", "最后一天不早于第一天", "", async it =>
                 await Pause(it) is { } pause && it.Ask.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
             )
             {

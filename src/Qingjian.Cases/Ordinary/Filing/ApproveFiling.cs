@@ -10,7 +10,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class ApproveFiling(CaseOffice office, UnitHeads heads) : ActOnCase<ApproveFiling.Request>(office)
 {
     /// <param name="Linked">The filings against the responsible persons are approved too.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("审批意见", Most = AsksAttribute.Paragraphs)] string Opinion,
         long Version,

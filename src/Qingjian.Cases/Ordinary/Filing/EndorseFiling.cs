@@ -15,7 +15,7 @@ internal sealed class EndorseFiling(CaseOffice office) : ActOnCase<EndorseFiling
     public static bool Open(Case file) =>
         file.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(file);
 
-    public static readonly Rule<CaseWork> Awaited = new("unit-opinion", Lawful, "立案在等待机构意见", "", it => Open(it.Case) ? null
+    public static readonly Rule<CaseWork> Awaited = new("unit-opinion", "立案在等待机构意见", "", it => Open(it.Case) ? null
         : it.Case.Filing.Unit!.Lacking() ? "本案已经退回承办人，请等他重新提请。"
         : "本案已有机构意见。") { Hides = true };
 

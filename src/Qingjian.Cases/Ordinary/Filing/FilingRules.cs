@@ -7,7 +7,6 @@ internal static class FilingRules
 {
     public static readonly Rule<FilingConditions> Conditions = new(
         "filing-conditions",
-        Lawful,
         "有初步证据，依法应当或者可以处罚，属于本机关管辖，未超过追责期限",
         "生态环境行政处罚办法第十九条",
         it => Missing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。不具备的应当不予立案。" : null
@@ -18,7 +17,6 @@ internal static class FilingRules
 
     public static readonly Rule<(DateOnly From, DateOnly To, DateOnly Today)> ActDays = new(
         "act-days",
-        Lawful,
         "违法行为的终止日不早于起始日，也不晚于今天",
         "",
         it => it.To < it.From || it.To > it.Today,
@@ -28,14 +26,13 @@ internal static class FilingRules
         Field = "actTo",
     };
 
-    public static readonly Rule<(CaseLaw Law, Violation One)> InTime = new("limitation", Lawful, "违法行为在追责期限内被发现", "行政处罚法第三十六条", it =>
+    public static readonly Rule<(CaseLaw Law, Violation One)> InTime = new("limitation", "违法行为在追责期限内被发现", "行政处罚法第三十六条", it =>
         it.Law.Lapsed(it.One)
     );
 
     /// <summary>The case is null for one that is not stored yet.</summary>
     public static readonly Rule<(MattersDb Db, string ThreadId, Violation One, string? CaseId, CancellationToken Stop)> FinedOnce = new(
         "act-twice",
-        Lawful,
         "同一违法行为没有在其他案件中处理",
         "行政处罚法第二十九条",
         it => OneFine.Twice(it.Db, it.ThreadId, it.One, it.CaseId, it.Stop)
@@ -69,7 +66,6 @@ internal sealed record NamedOfficers(
     [
         new(
             "two-officers",
-            WhoActs,
             "有两名不同的执法人员",
             "行政处罚法第四十二条",
             it => it.Ids.Any(string.IsNullOrEmpty) || it.Ids.Distinct().Count() < 2,
@@ -78,10 +74,10 @@ internal sealed record NamedOfficers(
         {
             Field = "secondOfficerId",
         },
-        new("certificate", WhoActs, "两人都在岗，执法证件当日有效", "行政处罚法第四十二条", async it =>
+        new("certificate", "两人都在岗，执法证件当日有效", "行政处罚法第四十二条", async it =>
             (await it.Look()).Select(each => each.Fault()).FirstOrDefault(why => why is not null)
         ),
-        new("withdrawal", WhoActs, "两人都没有申报对当事人回避", "行政处罚法第四十三条", async it =>
+        new("withdrawal", "两人都没有申报对当事人回避", "行政处罚法第四十三条", async it =>
             await it.Db.Recused(it.EnterpriseId, it.Stop) is var recused
             && (await it.Found()).Find(each => recused.ContainsKey(each.PersonId)) is { } interested
                 ? $"{interested.Name}已申报对当事人回避，不能承办本案。请另选承办人。"

@@ -27,7 +27,6 @@ internal sealed class ProposeFiling(
     /// <param name="Facts">Facts as worded for the case; null takes the record's.</param>
     /// <param name="ActFrom">First day of the act; null takes the clue's.</param>
     /// <param name="ActTo">Last day of the act; null takes the clue's.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         string CauseCode,
         [Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason,
@@ -67,13 +66,9 @@ internal sealed class ProposeFiling(
     [
         FilingRules.Conditions.For<Proposed>(it => it.Ask.Conditions),
         FilingRules.ActDays.For<Proposed>(it => (it.Ask.ActFrom ?? it.Draft.ActFrom, it.Ask.ActTo ?? it.Draft.ActTo, it.Today)),
-        new("required", AddedLater, "写明案情", "", it => it.Draft.Facts.Length == 0 && string.IsNullOrWhiteSpace(it.Ask.Facts), "请填写案情。")
-        {
-            Field = "facts",
-        },
+        new("facts-missing", "写明案情", "", it => it.Draft.Facts.Length == 0 && string.IsNullOrWhiteSpace(it.Ask.Facts), "请填写案情。") { Field = "facts" },
         new(
             "no-own-name",
-            WhoActs,
             "以派出机构自己的名义立案的，它依法具有处罚权",
             "生态环境法典第五十三条",
             it => it.Ask.OwnName && it.Draft.Branch is null,

@@ -6,7 +6,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(office)
 {
     /// <summary>What is left out stays as it is.</summary>
-    [AsksSinceRelease]
     internal sealed record Request([Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned, IPicksCause
     {
         [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。", Optional = true)]
@@ -32,21 +31,14 @@ internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLa
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "unit-opinion",
-                Lawful,
-                "本案被承办机构负责人退回",
-                "",
-                it => it.Case.Filing.Unit?.Standing != UnitStanding.SentBack,
-                "本案没有被退回，不必重新提请。"
-            )
+            new("unit-opinion", "本案被承办机构负责人退回", "", it => it.Case.Filing.Unit?.Standing != UnitStanding.SentBack, "本案没有被退回，不必重新提请。")
             {
                 Hides = true,
             },
             .. CaseRules.Officers,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules => [new("required", Lawful, "违法事实和违法地点不能清空", "", it => it.Ask.Facts?.Trim() is ""
+    protected override Rule<Sent<Request>>[] RequestRules => [new("required", "违法事实和违法地点不能清空", "", it => it.Ask.Facts?.Trim() is ""
                     ? Refusal.OfField("required", "facts", "请填写违法事实。")
                 : it.Ask.Place?.Trim() is "" ? Refusal.OfField("required", "place", "请填写违法地点。")
                 : null)];

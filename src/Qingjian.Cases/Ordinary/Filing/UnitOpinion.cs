@@ -15,7 +15,7 @@ internal sealed record UnitOpinion(UnitStanding Standing)
     /// <summary>It is due and not given.</summary>
     public bool Lacking() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
 
-    /// <summary>A released program had the filing approved without it, and the case is not decided yet.</summary>
+    /// <summary>An earlier version let the filing be approved without it, and the case is not decided yet.</summary>
     public static bool IsOwedAfterFiling(Case file) => file.Filing.Unit?.Lacking() == true && CaseLife.Undecided.Contains(file.State);
 }
 
@@ -36,17 +36,8 @@ internal enum UnitStanding
 }
 
 /// <summary>Knows whether a filing has a head of the unit to wait for. Whoever dispatches the tasks of a place is one.</summary>
-internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
+internal sealed class UnitHeads(IPostHolders holders)
 {
-    private static readonly Rule<bool> UnitFirst = new(
-        "unit-opinion",
-        AddedLater,
-        "先送承办机构负责人，再送审批人",
-        "",
-        samePerson => !samePerson,
-        "须先送承办机构负责人。"
-    );
-
     /// <summary>With a proposal, and with one that is made again.</summary>
     public async Task Ask(Case file, Caller proposer, CancellationToken stop)
     {
@@ -60,10 +51,7 @@ internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
                     ByName = proposer.Name,
                     At = file.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked)
-            {
-                Holds = db.MustMeet(UnitFirst, heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop))),
-            };
+            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop)) };
         file.Filing = file.Filing with { Unit = unit };
     }
 
@@ -95,7 +83,6 @@ internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
     public Rule<CaseWork> NotSentBack =>
         new(
             "unit-opinion",
-            WhoActs,
             "承办机构负责人没有退回本案",
             "",
             async it => await AtDecision(it) is { Standing: UnitStanding.SentBack },
@@ -106,7 +93,6 @@ internal sealed class UnitHeads(IPostHolders holders, MattersDb db)
     public Rule<CaseWork> Endorsed =>
         new(
             "unit-opinion",
-            AddedLater,
             "承办机构负责人已经对立案签署意见",
             "",
             async it => it.Case.Decision is null ? (await Asked(it))?.Lacking() == true : it.Case.Filing.Unit?.Lacking() == true,

@@ -8,7 +8,6 @@ internal sealed class AddEvidence(CaseOffice office) : ActOnCase<AddEvidence.Req
     /// <param name="MonitoringReport">Whether it is a monitoring report, whose result the party must be told.</param>
     /// <param name="ResultToldOn">Day the party was told.</param>
     /// <param name="Point">What of the case it proves; null leaves that to its kind.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("证据种类")] EvidenceKind Kind,
         [Asks("名称")] string Name,
@@ -26,10 +25,9 @@ internal sealed class AddEvidence(CaseOffice office) : ActOnCase<AddEvidence.Req
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("future-day", Lawful, "提取日期不晚于今天", "", it => it.Ask.TakenOn > it.Today, "提取日期不能晚于今天。") { Field = "takenOn" },
+            new("future-day", "提取日期不晚于今天", "", it => it.Ask.TakenOn > it.Today, "提取日期不能晚于今天。") { Field = "takenOn" },
             new(
                 "told-day",
-                Lawful,
                 "告知监测结果的日期在提取日期和今天之间",
                 "",
                 it => it.Ask.ResultToldOn > it.Today || it.Ask.ResultToldOn < it.Ask.TakenOn,

@@ -11,7 +11,6 @@ internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks pi
     /// <param name="ActFrom">First Beijing day of the act.</param>
     /// <param name="ActTo">Its last; the law is chosen by it.</param>
     /// <param name="FoundOn">Beijing day on which it was discovered.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("案由（违法行为）")] string CauseCode,
         [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
@@ -36,7 +35,6 @@ internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks pi
             .. CaseRules.Officers,
             new(
                 "too-many",
-                Lawful,
                 $"一个案件最多列{Most}项违法行为",
                 "",
                 it => it.Case.Violations().Count >= Most,
@@ -48,7 +46,6 @@ internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks pi
         [
             new(
                 "found-day",
-                Lawful,
                 "发现日期在违法行为的起始日和今天之间",
                 "",
                 it => it.Ask.FoundOn < it.Ask.ActFrom || it.Ask.FoundOn > it.Today,

@@ -41,17 +41,16 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
     // What the law itself demands, whatever a table says.
     private static readonly Rule<Weighed>[] WeighingRules =
     [
-        new("no-basis", Lawful, "这一项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
-        new("no-fine", Lawful, "所选档次规定了罚款", "", it =>
+        new("no-basis", "这一项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
+        new("no-fine", "所选档次规定了罚款", "", it =>
             it.One.Unfined() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
         ),
-        new("fine-amount", Lawful, "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
+        new("fine-amount", "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
         {
             Field = "confirmed",
         },
         new(
             "mitigated-without-table",
-            Lawful,
             "不按裁量表而减轻处罚的，已经认定减轻的情形",
             "行政处罚法第32条，评查细则第12项",
             it => it.MitigatedByHand && !it.Grounds.Exists(each => each.Kind == LeniencyKind.Mitigated),
@@ -60,13 +59,13 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
         {
             Field = "adjustment",
         },
-        new("base-missing", Lawful, "罚款基数已经查明", "", it =>
+        new("base-missing", "罚款基数已经查明", "", it =>
             it.One.Law is { } basis && basis.Range() is null
                 ? $"{basis.Chosen.PenaltyLaw}的罚款按{basis.Chosen.Counts()}计算，请重新选定法律依据并填写该金额。"
                 : null
         ),
         .. BasisRules.Range.Select(OfBasis),
-        new("not-mitigated", Lawful, "减轻处罚的，罚款低于法定最低额", "", it =>
+        new("not-mitigated", "减轻处罚的，罚款低于法定最低额", "", it =>
             it.MitigatedByHand && it.One.Law!.Range() is { Min: > 0 } range && it.Ask.Confirmed.Yuan >= range.Min
                 ? $"减轻处罚应当低于法定最低额 {range.Min:#,0.##} 元；在法定幅度以内的是从轻。"
                 : null
@@ -74,8 +73,8 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
         {
             Field = "confirmed",
         },
-        new("ground-pardons", Lawful, "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it => Pardoned(it.Grounds)),
-        new("ground-ignored", Lawful, "认定了从轻、减轻情形的，作相应调整", "行政处罚法第三十二条", it =>
+        new("ground-pardons", "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it => Pardoned(it.Grounds)),
+        new("ground-ignored", "认定了从轻、减轻情形的，作相应调整", "行政处罚法第三十二条", it =>
             it.Grounds.Find(each =>
                 each.Lowers()
                 && it.Ask.Adjustment != AdjustmentKind.Mitigated
@@ -110,7 +109,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
     protected override Rule<CaseWork>[] Rules =>
         [
             CaseRules.NotDaily,
-            new("no-basis", Lawful, "已经选定法律依据", "", it => it.Case.Violations().All(one => one.Law is null), "请先选定法律依据，再作裁量。"),
+            new("no-basis", "已经选定法律依据", "", it => it.Case.Violations().All(one => one.Law is null), "请先选定法律依据，再作裁量。"),
             CaseRules.Handler,
         ];
 

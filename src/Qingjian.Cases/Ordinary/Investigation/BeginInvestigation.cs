@@ -4,7 +4,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class BeginInvestigation(CaseOffice office) : ActOnCase<BeginInvestigation.Request>(office)
 {
     /// <param name="NoConflict">Neither officer has a reason to withdraw.</param>
-    [AsksSinceRelease]
     internal sealed record Request([Asks("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IAsk;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
@@ -13,7 +12,6 @@ internal sealed class BeginInvestigation(CaseOffice office) : ActOnCase<BeginInv
         [
             new(
                 "withdrawal",
-                WhoActs,
                 "两名承办人确认没有应当回避的情形",
                 "生态环境行政处罚办法第六条",
                 it => !it.Ask.NoConflict,

@@ -6,7 +6,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation.Request>(office)
 {
     /// <param name="Violation">Its number, from 2.</param>
-    [AsksSinceRelease]
     internal sealed record Request(int Violation, [Asks("撤回的理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
@@ -17,7 +16,6 @@ internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation
         [
             new(
                 "first-violation",
-                Lawful,
                 "不是立案时的那一项违法行为",
                 "",
                 it => it.Ask.Violation == 1,

@@ -22,7 +22,6 @@ internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvid
     /// <param name="EvidenceId">The piece.</param>
     /// <param name="Ground">The ground of the law.</param>
     /// <param name="Reason">What is the matter with it.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         long Version,
         [Asks("证据", Code = "no-evidence")] string EvidenceId,
@@ -36,7 +35,6 @@ internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvid
         [
             new(
                 "no-site-data",
-                Lawful,
                 "以现场数据为准的，排除的是自动监测数据，且案卷中有现场监测报告",
                 "生态环境行政处罚办法第三十条",
                 async it =>

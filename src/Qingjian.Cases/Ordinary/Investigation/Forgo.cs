@@ -6,7 +6,7 @@ internal abstract class Forgo(CaseOffice office, Mandates mandates, string step)
     protected override Rule<CaseWork>[] Rules =>
         [
             .. CaseRules.Officers,
-            new("not-ordered", Lawful, $"本案应当{step}而尚未办理", "", async it =>
+            new("not-ordered", $"本案应当{step}而尚未办理", "", async it =>
                 await Open(it) is null ? $"本案没有应当{step}而尚未办理的情形，无须说明理由。" : null
             )
             {

@@ -7,7 +7,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(office)
 {
     /// <param name="Due">改正期限, a Beijing day.</param>
-    [AsksSinceRelease]
     internal sealed record Request([Asks("改正内容", Most = AsksAttribute.Paragraphs)] string Content, [Asks("改正期限")] DateOnly Due, long Version) : IAsk
     {
         /// <summary>Beijing day on which the monitoring report that shows the discharge came in; the order is due from it (按日办法 art 8).</summary>
@@ -31,7 +30,6 @@ internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotati
             .. CaseRules.Officers,
             new(
                 "order-open",
-                Lawful,
                 "前一份责令改正已经复查",
                 "",
                 it => it.Case.Rectification is { ReinspectedOn: null },
@@ -41,10 +39,9 @@ internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotati
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("due-past", Lawful, "改正期限不早于今天", "", it => it.Ask.Due < it.Today, "改正期限不能早于今天。") { Field = "due" },
+            new("due-past", "改正期限不早于今天", "", it => it.Ask.Due < it.Today, "改正期限不能早于今天。") { Field = "due" },
             new(
                 "report-day",
-                Lawful,
                 "取得监测报告的日期在违法行为发生之后，不晚于今天",
                 "",
                 it => it.Ask.ReportOn > it.Today || it.Ask.ReportOn < it.Case.Violations().Min(one => one.ActFrom),
@@ -55,7 +52,6 @@ internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotati
             },
             new(
                 "no-duty",
-                Lawful,
                 "违反的条款已经确定",
                 "",
                 it => it.Case.Violations().Any(one => law.Violated(one) is null),

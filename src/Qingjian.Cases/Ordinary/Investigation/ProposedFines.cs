@@ -6,19 +6,18 @@ internal static class ProposedFines
     /// <summary>What must be weighed before these kinds are proposed.</summary>
     public static readonly Rule<(Penalty Kinds, bool WithFine, Case Case, IReadOnlyList<CaseGround> Grounds)>[] Rules =
     [
-        new("no-assessment", Lawful, "建议罚款的，每项违法行为都已裁量", "生态环境行政处罚办法第四十一条", it =>
+        new("no-assessment", "建议罚款的，每项违法行为都已裁量", "生态环境行政处罚办法第四十一条", it =>
             it.WithFine && it.Case.Violations().FirstOrDefault(one => Unweighed(it.Case, one, it.Grounds)) is { } one
                 ? it.Case.About(one.Number, NoAssessment)
                 : null
         ),
-        new("ground-pardons", Lawful, "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it =>
+        new("ground-pardons", "没有认定应当不予处罚的情形", "行政处罚法第三十三条", it =>
             (it.WithFine || !it.Kinds.IsNone()) && it.Case.Violations().All(one => Pardons(one, it.Grounds).Any(each => each.Kind == LeniencyKind.Shall))
                 ? AssessFine.Pardoned(it.Grounds)
                 : null
         ),
         new(
             "no-assessment",
-            Lawful,
             "建议罚款的，至少有一项违法行为作了裁量",
             "生态环境行政处罚办法第四十一条",
             it => it.WithFine && it.Case.Violations().All(one => one.Assessment is null),

@@ -8,7 +8,6 @@ internal sealed class RecordFacts(CaseOffice office, CausePicks picks) : ActOnCa
     /// <param name="ActFrom">First Beijing day of the act.</param>
     /// <param name="ActTo">Last Beijing day of the act; the law is chosen by it.</param>
     /// <param name="CauseCode">V-code of the catalogue.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。")] string Facts,
         [Asks("违法地点")] string Place,

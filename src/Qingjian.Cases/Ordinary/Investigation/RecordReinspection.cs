@@ -7,7 +7,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class RecordReinspection(CaseOffice office, FileStore files) : ActOnCase<RecordReinspection.Request>(office)
 {
     /// <param name="On">Beijing day of the re-inspection.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("复查日期")] DateOnly On,
         [Asks("复查结果", Hint = "登记为已改正的，不再按日连续处罚。")] ReinspectionFinding Finding,
@@ -25,7 +24,6 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
             .. CaseRules.Officers,
             new(
                 "no-order",
-                Lawful,
                 "有待复查的责令改正决定",
                 "生态环境行政处罚办法第九条",
                 it => it.Case.Rectification is not { ReinspectedOn: null },
@@ -36,7 +34,6 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
             },
             new(
                 "order-not-served",
-                Lawful,
                 "责令改正决定书已经送达",
                 "按日连续处罚办法第十条",
                 it => it.Case.Rectification?.ServedOn is null,
@@ -51,7 +48,6 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
         [
             new(
                 "reinspection-day",
-                Lawful,
                 "复查日期在送达之后，不晚于今天",
                 "",
                 it => it.Ask.On < it.Case.Rectification!.ServedOn || it.Ask.On > it.Today,

@@ -10,7 +10,7 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
     protected override Rule<CaseWork>[] Rules =>
         [
             CaseRules.Handler,
-            new("visit-out", Lawful, "上一次申请的检查已经反馈", "", async it =>
+            new("visit-out", "上一次申请的检查已经反馈", "", async it =>
                 await Out(it) is [var visit, ..] ? $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。" : null
             ),
         ];
@@ -19,7 +19,6 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
         [
             new(
                 "visit-after-report",
-                Lawful,
                 "补充调查在调查终结以前进行",
                 "生态环境行政处罚办法第四十条",
                 it => it.Ask.Purpose == VisitPurpose.Supplement && it.Case.State is not (CaseState.Filed or CaseState.Investigating),
@@ -30,7 +29,6 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
             },
             new(
                 "order-not-served",
-                Lawful,
                 "复查在责令改正决定书送达以后进行",
                 "生态环境行政处罚办法第九条",
                 it => it.Ask.Purpose == VisitPurpose.Reinspection && it.Case.Rectification?.ServedOn is null,

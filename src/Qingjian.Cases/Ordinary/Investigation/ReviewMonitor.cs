@@ -24,14 +24,7 @@ internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor
     protected override Rule<CaseWork>[] Rules =>
         [
             .. CaseRules.Officers,
-            new(
-                "no-evidence",
-                Lawful,
-                "本案以自动监测数据作为证据",
-                "",
-                async it => !await Data(it).AnyAsync(it.Stop),
-                "本案没有以自动监测数据作为证据，无须审核。"
-            ),
+            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await Data(it).AnyAsync(it.Stop), "本案没有以自动监测数据作为证据，无须审核。"),
         ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

@@ -12,7 +12,6 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
     /// <param name="WithFine">Whether what was weighed is proposed as a fine; of several violations, the sum.</param>
     /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
     /// <param name="OtherBasis">Article for the kinds which the chosen basis does not provide for, e.g. 固体废物污染环境防治法第102条.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("调查经过", Most = AsksAttribute.Paragraphs)] string Course,
         [Asks("调查结论", Most = AsksAttribute.Paragraphs)] string Conclusion,
@@ -23,7 +22,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         [Asks("涉及重大公共利益（须法制审核）", Optional = true)] bool PublicInterest,
         long Version,
         [Asks("警告或者其他种类的依据", Optional = true, Hint = "所选档次没有规定该种类，须另有依据，例如“某法第10条第1款”。")] string? OtherBasis = null
-    ) : IAsk, IStrictAsk
+    ) : IAsk
     {
         /// <summary>Unlawful gains that are to be confiscated, yuan.</summary>
         [Asks("没收违法所得（元）", Optional = true)]
@@ -40,9 +39,6 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         /// <inheritdoc cref="Penalty.Licence"/>
         [Asks("暂扣或者吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。")]
         public string? Licence { get; init; }
-
-        /// <summary>Refuses monitoring data that nobody has reviewed, as the header does.</summary>
-        public bool Strict { get; init; }
 
         /// <summary>Why a penalty that the article orders is not proposed, by its step, e.g. 没收违法所得.</summary>
         public IReadOnlyList<Excuse>? Forgone { get; init; }
@@ -71,7 +67,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         [
             CaseRules.PartySettled,
             .. CaseRules.Officers,
-            new("visit-out", Lawful, "补充调查的任务已经反馈", "生态环境行政处罚办法第三十七条", async it =>
+            new("visit-out", "补充调查的任务已经反馈", "生态环境行政处罚办法第三十七条", async it =>
                 (await RequestVisit.Out(it)).FirstOrDefault(each => each.Purpose == VisitPurpose.Supplement) is { } visit
                     ? $"补充调查的任务{visit.TaskNumber}还没有反馈，调查尚未终结；不再需要的，请先排除该任务。"
                     : null
@@ -79,14 +75,13 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             .. CaseRules.Investigated,
             new(
                 "daily-unproven",
-                Lawful,
                 "按日连续处罚有拒不改正的证据",
                 "按日连续处罚办法第十六条",
                 async it => it.Case.Daily is not null && (await it.Evidence()).All(one => one.Origin == "paper"),
                 "按日连续处罚须有拒不改正的证据，请登记复查笔录、监测报告等证据。"
             ),
             CaseRules.BasisCurrent,
-            new("basis-stale", Lawful, "案由、行为日期和依据目录在选定依据以后没有变更", "", it =>
+            new("basis-stale", "案由、行为日期和依据目录在选定依据以后没有变更", "", it =>
                 it.Case.Violations().FirstOrDefault(one => !law.Stands(one, it.Today)) is { } stale
                     ? it.Case.About(stale.Number, "案由、行为日期或者依据目录已经变更，请重新选定法律依据。")
                     : null
@@ -96,16 +91,14 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("fine-barred", Lawful, "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it =>
-                it.Ask.WithFine ? await it.Work.FineBarred() : null
-            )
+            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Ask.WithFine ? await it.Work.FineBarred() : null)
             {
                 Field = "withFine",
             },
             .. ProposedFines.Rules.Select(rule =>
                 rule.For<Sent<Request>>(async it => (new(it.Ask.Warning, null, it.Ask.Other), it.Ask.WithFine, it.Case, await CaseGround.Of(it.Work)))
             ),
-            new("penalty-kind", Lawful, "处罚种类是法定的", "行政处罚法第九条", it =>
+            new("penalty-kind", "处罚种类是法定的", "行政处罚法第九条", it =>
                 PenaltyKinds.Unknown(it.Ask.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
             )
             {
@@ -113,7 +106,6 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             },
             new(
                 "confiscation",
-                Lawful,
                 "没收的数额大于零，精确到分",
                 "",
                 it => it.Ask.Confiscated is { } gains && (gains <= Money.Zero || !gains.IsWholeFen || !it.Ask.Other.Contains(PenaltyKinds.Confiscation)),
@@ -132,7 +124,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         [
             .. penalties.Content.Select(rule => rule.Field == "fine" ? rule with { Field = "withFine" } : rule),
             .. PenaltyRules.Particulars,
-            new("penalty-condition", Lawful, "另有条件或者须由其他机关决定的处罚种类，写明了依据", "", it =>
+            new("penalty-condition", "另有条件或者须由其他机关决定的处罚种类，写明了依据", "", it =>
                 Uncited(it) is [_, ..] beyond && Unprovided(it).Count == 0
                     ? $"{CaseText.Basis(it.Case.Punished(it.Penalty))}规定的{string.Join("、", beyond)}另有条件，或者不由本机关自行决定。条件成立的，请在“选定法律依据”中认定；"
                         + "须报政府批准或者由其他机关决定的，请在作出决定后“移送其他机关”；已经批准或者本机关就是有权机关的，请写明所依据的条款。"
@@ -141,7 +133,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             {
                 Field = "other",
             },
-            new("penalty-basis", Lawful, "每一种处罚都有条款规定", "行政处罚法第四条", it =>
+            new("penalty-basis", "每一种处罚都有条款规定", "行政处罚法第四条", it =>
                 Uncited(it) is [_, ..]
                     ? $"所选依据{CaseText.Basis(it.Case.Punished(it.Penalty))}没有规定{string.Join("、", Unprovided(it))}。确有其他条款规定的，请写明法律名称和条款，例如“某法第10条第1款”；没有的，请取消勾选。"
                     : null
@@ -151,7 +143,6 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             },
             new(
                 "no-alternative",
-                Lawful,
                 "条文允许择一的，才改报其他机关",
                 "",
                 it => it.Penalty.Instead && (it.Penalty.IsNone() || OrderedPenalties.Replaced(law, it.Case, it.Penalty, it.Work.Today).Count == 0),
@@ -160,7 +151,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             {
                 Field = "instead",
             },
-            new("either-or", Lawful, "条文规定二者择一的，不同时建议", "", it =>
+            new("either-or", "条文规定二者择一的，不同时建议", "", it =>
                 it.Penalty.Instead && OrderedPenalties.Replaced(law, it.Case, it.Penalty, it.Work.Today).Find(it.Penalty.Has) is { } both
                     ? $"条文规定二者择一：改报其他机关的，不能同时建议{both}。请取消其中一项。"
                     : null
@@ -168,7 +159,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             {
                 Field = "instead",
             },
-            .. penalties.NothingOmitted,
+            penalties.NothingOmitted,
             penalties.PersonsFiled,
             penalties.SamplingEntered,
             penalties.ElementsProven,

@@ -7,7 +7,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Request>(office)
 {
     /// <param name="EvidenceId">The monitoring report among the evidence.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         string EvidenceId,
         [Asks("监测机构", Picks = Picker.Body)] string Body,
@@ -19,19 +18,12 @@ internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Reque
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "no-report",
-                Lawful,
-                "是本案的监测报告",
-                "",
-                it => it.Part is not CaseEvidence { MonitoringReport: true },
-                "没有找到这份监测报告，请刷新后再选。"
-            )
+            new("no-report", "是本案的监测报告", "", it => it.Part is not CaseEvidence { MonitoringReport: true }, "没有找到这份监测报告，请刷新后再选。")
             {
                 Field = "evidenceId",
                 Hides = true,
             },
-            new("result-told", Lawful, "结果还没有告知", "", it =>
+            new("result-told", "结果还没有告知", "", it =>
                 it.Part is CaseEvidence { ResultToldOn: { } told } evidence
                     ? $"监测报告“{evidence.Name}”的结果已于{BeijingTime.InChinese(told)}告知当事人。"
                     : null
@@ -41,7 +33,6 @@ internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Reque
             },
             new(
                 "notice-made",
-                Lawful,
                 "还没有制作告知书",
                 "",
                 async it =>

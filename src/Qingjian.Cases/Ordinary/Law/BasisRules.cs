@@ -33,24 +33,20 @@ internal static class BasisRules
 {
     private const decimal MostCounted = 1_000_000_000_000;
 
-    public static readonly Rule<AppliedBasis> OurPower = new("not-our-power", Lawful, "本机关有权依据该条款处罚", "行政处罚法第十七条", it => it.Foreign)
+    public static readonly Rule<AppliedBasis> OurPower = new("not-our-power", "本机关有权依据该条款处罚", "行政处罚法第十七条", it => it.Foreign)
     {
         Field = "key",
         Lasts = true,
     };
 
-    public static readonly Rule<AppliedBasis> Assigned = new(
-        "power-unrecorded",
-        Lawful,
-        "处罚权须经当地分工或者授权的，已经登记分工的文件",
-        "行政处罚法第十七条",
-        it => it.Unassigned
+    public static readonly Rule<AppliedBasis> Assigned = new("power-unrecorded", "处罚权须经当地分工或者授权的，已经登记分工的文件", "行政处罚法第十七条", it =>
+        it.Unassigned
     )
     {
         Field = "key",
     };
 
-    public static readonly Rule<AppliedBasis> FitsParty = new("tier-party", Lawful, "所选档次适用于这一类当事人", "", it =>
+    public static readonly Rule<AppliedBasis> FitsParty = new("tier-party", "所选档次适用于这一类当事人", "", it =>
         it.Chosen.Fits(it.Party)
             ? null
             : $"{it.Chosen.PenaltyLaw}的这一档不适用于这一类当事人。它只适用于{string.Join('、', it.Chosen.Terms().Parties.Select(each => each.InChinese()))}。"
@@ -62,7 +58,7 @@ internal static class BasisRules
         Defect = 10,
     };
 
-    public static readonly Rule<AppliedBasis> FitsAmount = new("tier-amount", Lawful, "违法所得、货值金额在所选档次的范围内", "", it =>
+    public static readonly Rule<AppliedBasis> FitsAmount = new("tier-amount", "违法所得、货值金额在所选档次的范围内", "", it =>
         TierAmounts.Outside(it.Choice, it.Confiscated)
     )
     {
@@ -70,7 +66,7 @@ internal static class BasisRules
         Lasts = true,
     };
 
-    public static readonly Rule<AppliedBasis> NotNewerHeavier = new("newer-heavier", Lawful, "行为以后施行的法律，只在处罚较轻时适用", OldOrLighter.Rule, it =>
+    public static readonly Rule<AppliedBasis> NotNewerHeavier = new("newer-heavier", "行为以后施行的法律，只在处罚较轻时适用", OldOrLighter.Rule, it =>
         it.Chosen.InForceOnActDay || it.Compared is not { OtherIsLighter: true } compared ? null
         : compared.Applies == LawApplied.Neither
             ? $"{compared.Said}不能适用行为以后施行的法律。行为时另有条款处罚的，请改用那个案由或者自填依据；没有的，请撤销立案。"
@@ -82,7 +78,7 @@ internal static class BasisRules
         Defect = 10,
     };
 
-    public static readonly Rule<AppliedBasis> NotOlderHeavier = new("older-heavier", Lawful, "新法处罚较轻或者不再处罚的，适用新法", OldOrLighter.Rule, it =>
+    public static readonly Rule<AppliedBasis> NotOlderHeavier = new("older-heavier", "新法处罚较轻或者不再处罚的，适用新法", OldOrLighter.Rule, it =>
         !it.Chosen.InForceOnActDay || it.Compared is not { OtherIsLighter: true } compared ? null
         : compared.Applies == LawApplied.Neither ? (it.Punishes ? $"{compared.Said}不能再按旧法处罚，请建议不予处罚。" : null)
         : $"适用了行为发生时的{it.Chosen.PenaltyLaw}，而{compared.Other!.PenaltyLaw}处罚较轻（{OldOrLighter.Rule}）。{compared.Said}请在调查阶段改选依据。"
@@ -95,7 +91,6 @@ internal static class BasisRules
 
     public static readonly Rule<AppliedBasis> WithinOldLaw = new(
         "old-law-narrower",
-        Lawful,
         "旧法只处罚其中一部分行为的，写明本案属于这一部分",
         OldOrLighter.Rule,
         it =>
@@ -107,11 +102,11 @@ internal static class BasisRules
         Field = "condition",
     };
 
-    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", Lawful, "违反的条款在行为发生时已经施行", "", it =>
-        it.Choice.Broken().InForceOnActDay || (it.DutyTyped && !it.Choice.NamesLaterLaw()) ? null
+    public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", "违反的条款在行为发生时已经施行", "", it => it.Choice.Broken().InForceOnActDay
+        || (it.DutyTyped && !it.Choice.NamesLaterLaw())
+            ? null
         : it.DutyTyped ? Refusal.OfField("duty-later", "violated", "所填法律在行为发生时尚未施行。请填写行为发生时有效的条款，处罚仍依据所选的新法。")
-        : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。")
-    );
+        : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。"));
 
     /// <summary>Whether a tier may be chosen, at the filing or later.</summary>
     public static readonly Rule<AppliedBasis>[] Choice =
@@ -121,7 +116,6 @@ internal static class BasisRules
         FitsParty,
         new(
             "base-missing",
-            Lawful,
             "罚款基数大于零，次数、辆数是整数",
             "",
             it =>
@@ -132,15 +126,11 @@ internal static class BasisRules
         {
             Field = "counted",
         },
-        new("base-missing", Lawful, "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : Uncounted(it))
-        {
-            Field = "counted",
-        },
-        new("base-missing", AddedLater, "罚款按次计算的，写明次数", "", Uncounted) { Field = "counted" },
+        new("base-missing", "罚款按基数计算的，写明基数", "", it => it.Chosen.FineBasis == "yuan_per_time" ? null : Uncounted(it)) { Field = "counted" },
+        new("count-missing", "罚款按次计算的，写明次数", "", Uncounted) { Field = "counted" },
         FitsAmount,
         new(
             "no-candidate",
-            Lawful,
             "对照的档次与本案对应",
             "",
             it => it.Choice.Compared is { } key && it.Compared?.Options.Any(each => each.Key == key) != true,
@@ -149,13 +139,13 @@ internal static class BasisRules
         {
             Field = "compared",
         },
-        new("base-missing", Lawful, "另一部法律按基数罚款的，写明该基数", "", it =>
+        new("base-missing", "另一部法律按基数罚款的，写明该基数", "", it =>
             it.Compared?.Other is { } other && FineRange.IsCounted(other.FineBasis) ? OtherUncounted(it) : null
         )
         {
             Field = "counted",
         },
-        new("base-missing", AddedLater, "另一部法律按数量罚款的，写明数量", "", OtherUncounted) { Field = "counted" },
+        new("other-count-missing", "另一部法律按数量罚款的，写明数量", "", OtherUncounted) { Field = "counted" },
         NotNewerHeavier,
         NotOlderHeavier,
     ];
@@ -163,7 +153,7 @@ internal static class BasisRules
     /// <summary>What a choice must say before a penalty rests on it.</summary>
     public static readonly Rule<AppliedBasis>[] Reasons =
     [
-        new("condition-unsaid", AddedLater, "适用有条件的档次的，写明认定该情形的事实", "", it =>
+        new("condition-unsaid", "适用有条件的档次的，写明认定该情形的事实", "", it =>
             it.Choice is { Condition: null } choice && (choice.Found.Count > 0 || (it.Chosen.Terms().If is not null && !it.ConditionWaits))
                 ? $"适用了“{choice.Conditions()}”的规定，没有写明认定这一情形的事实。请在“选定法律依据”中写明。"
                 : null
@@ -175,7 +165,6 @@ internal static class BasisRules
         },
         new(
             "compared-unsaid",
-            AddedLater,
             "新旧法的档次不一一对应的，选出对照的一档",
             "",
             it => it.Compared is { Undecided: true },
@@ -185,7 +174,7 @@ internal static class BasisRules
             Field = "compared",
             Lasts = true,
         },
-        new("old-law-unsaid", AddedLater, "新旧法分不出轻重的，写明适用所选法律的理由", OldOrLighter.Rule, it =>
+        new("old-law-unsaid", "新旧法分不出轻重的，写明适用所选法律的理由", OldOrLighter.Rule, it =>
             it is { Compared.NeedsReason: true, Choice.OldLawReason: null }
                 ? $"适用了{(it.Chosen.InForceOnActDay ? "旧法" : "新法")}，没有写明理由（{OldOrLighter.Rule}）。{it.Compared.Said}请在“选定法律依据”中写明，理由会写入决定书。"
                 : null
@@ -197,7 +186,7 @@ internal static class BasisRules
         },
     ];
 
-    public static readonly Rule<AppliedBasis> NotOverLighter = new("fine-over-lighter", Lawful, "新旧法不同的，罚款不重于较轻的一方", OldOrLighter.Rule, it =>
+    public static readonly Rule<AppliedBasis> NotOverLighter = new("fine-over-lighter", "新旧法不同的，罚款不重于较轻的一方", OldOrLighter.Rule, it =>
         it.Compared?.Exceeded(it.Fine)
     )
     {
@@ -209,7 +198,7 @@ internal static class BasisRules
     /// <summary>The range of the article.</summary>
     public static readonly Rule<AppliedBasis>[] Range =
     [
-        new("fine-over", Lawful, "罚款不高于法定最高额", "", it =>
+        new("fine-over", "罚款不高于法定最高额", "", it =>
             it.Fine?.Yuan > it.Choice.Most() ? $"罚款{it.Fine}元高于法定最高额。{it.Chosen.PenaltyLaw}规定的最高额是 {it.Choice.Most():#,0.##} 元。" : null
         )
         {
@@ -217,7 +206,7 @@ internal static class BasisRules
             Lasts = true,
             Defect = 12,
         },
-        new("fine-under", Lawful, "罚款低于法定最低额的，有减轻处罚的依据", "行政处罚法第三十二条", it =>
+        new("fine-under", "罚款低于法定最低额的，有减轻处罚的依据", "行政处罚法第三十二条", it =>
             it.Choice.Range() is { } range && it.Fine?.Yuan < range.Min && !it.Mitigated
                 ? $"罚款{it.Fine}元低于法定最低额，裁量中没有减轻处罚的依据。法定最低额是 {range.Min:#,0.##} 元。"
                 : null

@@ -15,7 +15,6 @@ internal static partial class Doubts
 
     public static readonly Rule<CaseWork> Reviewed = new(
         "doubt-unreviewed",
-        AddedLater,
         "有易被撤销的疑点（新旧法难分轻重、疑似重复处罚、顶格或者过罚失当、当事人存疑、超期）的，已经法制审核",
         "行政处罚法第五十八条",
         async it => await Unreviewed(it.Db, it.Case, it.Stop) is { } doubt ? $"本案有须经法制审核的疑点：{doubt}请先提请法制审核。" : null

@@ -22,7 +22,6 @@ internal static class HighestFine
     /// <summary>The reason is null where a table has weighed the circumstances one by one.</summary>
     public static readonly Rule<(LawChoice Law, Money Fine, string? Reason)> Reasoned = new(
         "highest-unreasoned",
-        Lawful,
         "罚款达到或者接近法定最高额的，裁量理由写明至少两种具体情节",
         "生态环境行政处罚办法第四十一条",
         it => Is(it.Law, it.Fine) && it.Reason is { } reason && Circumstances.Count(each => each.Words.Any(reason.Contains)) < LeastCircumstances,

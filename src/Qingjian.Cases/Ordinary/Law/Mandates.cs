@@ -20,10 +20,6 @@ internal sealed record Mandate(string Step, string Article, string? Act, string 
     [JsonIgnore]
     public bool Later { get; init; }
 
-    /// <summary>The released field <c>strict</c> of a request asks for it.</summary>
-    [JsonIgnore]
-    public bool BoundByField { get; init; }
-
     /// <summary>It has an act of its own, and is due before the penalty is proposed all the same.</summary>
     [JsonIgnore]
     public bool Early { get; init; }

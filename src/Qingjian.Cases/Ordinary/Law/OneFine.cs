@@ -31,11 +31,11 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
 
     private static readonly CaseState[] Dropped = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Terminated];
 
-    /// <summary>About the likely doubles that nobody has explained. A released program cannot explain one, and is stopped only by a sure one.</summary>
+    /// <summary>About the likely doubles that nobody has explained.</summary>
     public static readonly Rule<IReadOnlyList<SameAct>>[] Rules =
     [
-        new("act-twice", Lawful, "同一当事人的同一违法行为没有另案罚款", Article, all => Why(all.Where(each => each.Sure))) { Field = "anotherAct" },
-        new("act-maybe-twice", AddedLater, "同一当事人同一时段另有相近案由的，写明不是同一违法行为的理由", Article, Why) { Field = "anotherAct" },
+        new("act-twice", "同一当事人的同一违法行为没有另案罚款", Article, all => Why(all.Where(each => each.Sure))) { Field = "anotherAct" },
+        new("act-maybe-twice", "同一当事人同一时段另有相近案由的，写明不是同一违法行为的理由", Article, Why) { Field = "anotherAct" },
     ];
 
     [GeneratedRegex("股份|有限|责任|公司|[省市县区()]")]

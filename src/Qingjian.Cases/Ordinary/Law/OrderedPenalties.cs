@@ -35,7 +35,6 @@ internal static class OrderedPenalties
             {
                 Kinds = kinds,
                 Instead = other,
-                BoundByField = curb,
             };
         }
         if (penalty is not { Fine: null } || fineBarred)

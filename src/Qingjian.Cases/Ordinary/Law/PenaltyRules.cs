@@ -40,7 +40,6 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             .. MeasurementRules.Content.Select(rule => rule.For<Proposal>(Measured)),
             new(
                 "conduct-unproven",
-                Lawful,
                 "除当事人的身份材料以外，还有证明违法行为的证据",
                 "行政处罚法第四十条",
                 async it => it.OnOwnReport && (await it.Work.Evidence()).All(piece => piece.Point is ProofPoint.Party or ProofPoint.Defence),
@@ -71,12 +70,11 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
 
     public Rule<Proposal> SamplingEntered => MeasurementRules.Entered.For<Proposal>(Measured);
 
-    /// <summary>What the report has to say. Released programs did not know these fields and steps.</summary>
+    /// <summary>What the report has to say.</summary>
     public static Rule<Proposal>[] Particulars =>
         [
             new(
                 "confiscation",
-                AddedLater,
                 "没收违法所得的，写明数额",
                 "行政处罚法第二十八条第二款",
                 it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Confiscation) && it.Penalty.Confiscated is null,
@@ -88,7 +86,6 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             },
             new(
                 "gains-unfound",
-                AddedLater,
                 "没收违法所得的，写明数额是怎样认定的",
                 "",
                 it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Confiscation) && it.Penalty.GainsFound is null,
@@ -100,7 +97,6 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             },
             new(
                 "goods",
-                AddedLater,
                 "没收非法财物的，写明名称和数量",
                 "",
                 it => it.OnOwnReport && it.Penalty.Has(PenaltyKinds.Goods) && it.Penalty.Goods is null,
@@ -112,7 +108,6 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             },
             new(
                 "licence",
-                AddedLater,
                 "暂扣或者吊销许可证件的，写明名称和编号",
                 "",
                 it => it.OnOwnReport && it.Penalty.Other.Any(PenaltyKinds.TakesLicence) && it.Penalty.Licence is null,
@@ -122,7 +117,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 Field = "licence",
                 Lasts = true,
             },
-            new("days-differ", AddedLater, DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
+            new("days-differ", DaysAgree, "行政处罚法第三十六条、第三十七条", it =>
                 (
                     from one in it is { OnOwnReport: true, Case.Daily: null } ? it.Case.Punished(it.Penalty) : []
                     let why = it.Work.Law.Misdated(one.CauseCode, one.Facts, one.ActTo, one.FoundOn, one.Harm)
@@ -135,7 +130,6 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
 
     public static readonly Rule<CaseWork> MonitorReviewed = new(
         "monitor-unreviewed",
-        AddedLater,
         "作为证据的自动监测数据已经审核",
         "行政处罚法第四十一条",
         async it => it.Case is { Daily: null, Report: not { PaperId: Elsewhere.Id } } && it.Case.RestsOnUnreviewedData(await it.Evidence()),
@@ -143,20 +137,15 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
     )
     {
         Lasts = true,
-        BoundByField = true,
     };
 
-    /// <summary>A released program cannot say that there was nothing to confiscate.</summary>
-    public Rule<Proposal>[] NothingOmitted =>
-        [
-            Ordered(Lawful, "条文规定应当作出的处罚都已作出，或者写明了理由", each => each.Act is null && !Confiscates(each), defect: 12),
-            Ordered(AddedLater, "条文规定应当没收的已经没收，或者写明了理由", Confiscates, defect: 12),
-        ];
+    public Rule<Proposal> NothingOmitted =>
+        Ordered("条文规定应当作出的处罚都已作出，或者写明了理由", each => each.Act is null || Confiscates(each), defect: 12);
 
-    public Rule<Proposal> PersonsFiled => Ordered(AddedLater, "条文规定应当处罚责任人员的，已经立案或者写明理由", each => each.Early, defect: null);
+    public Rule<Proposal> PersonsFiled => Ordered("条文规定应当处罚责任人员的，已经立案或者写明理由", each => each.Early, defect: null);
 
     public Rule<Proposal> ElementsProven =>
-        new("elements-unproven", AddedLater, "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
+        new("elements-unproven", "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
             it.OnOwnReport && ElementProof.Gaps((await Proofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.Punished(it.Penalty)) is { } gaps
                 ? $"{gaps}还没有证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；无须另行取证的，请在报告中写明理由，但监测数据不能用理由代替。"
                 : null
@@ -181,8 +170,8 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
 
     private static bool Confiscates(Mandate mandate) => mandate.Kinds.Any(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods);
 
-    private Rule<Proposal> Ordered(RuleClass kind, string condition, Predicate<Mandate> meant, int? defect) =>
-        new("ordered-by-law", kind, condition, "", async it => mandates.Ahead(it.Case, it.Penalty, await it.Work.Tracks(), it.Work.Today).Find(meant)?.Why)
+    private Rule<Proposal> Ordered(string condition, Predicate<Mandate> meant, int? defect) =>
+        new("ordered-by-law", condition, "", async it => mandates.Ahead(it.Case, it.Penalty, await it.Work.Tracks(), it.Work.Today).Find(meant)?.Why)
         {
             Lasts = true,
             Defect = defect,

@@ -7,7 +7,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerStatement.Request>(office)
 {
     /// <param name="Findings">Each argument with the finding on it.</param>
-    [AsksSinceRelease]
     internal sealed record Request([Asks("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IAsk;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
@@ -16,7 +15,6 @@ internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerState
         [
             new(
                 "no-statement",
-                Lawful,
                 "当事人提出了陈述申辩",
                 "生态环境行政处罚办法第四十五条",
                 it => it.Case.Defence?.Statement is null,

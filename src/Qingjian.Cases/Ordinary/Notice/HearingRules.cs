@@ -22,7 +22,6 @@ internal static class HearingRules
 
     public static readonly Rule<Case> NoticeServed = new(
         "notice-not-served",
-        Lawful,
         "事先告知书已经送达",
         Told,
         it => it.Notice?.ReceivedOn is null,
@@ -36,20 +35,13 @@ internal static class HearingRules
     public static readonly Rule<PartyWait>[] Waited =
     [
         NoticeServed.For<PartyWait>(it => it.Case),
-        new(
-            "no-window",
-            Lawful,
-            "陈述申辩期限已经起算",
-            Told,
-            it => !it.Case.WindowWaived() && it.Window is null,
-            "没有陈述申辩期限的记录，请先登记告知书的送达。"
-        ),
-        new("window-unknown", Lawful, "陈述申辩期限能够计算", "", it =>
+        new("no-window", "陈述申辩期限已经起算", Told, it => !it.Case.WindowWaived() && it.Window is null, "没有陈述申辩期限的记录，请先登记告知书的送达。"),
+        new("window-unknown", "陈述申辩期限能够计算", "", it =>
             !it.Case.WindowWaived() && it.Window is { DueOn: null }
                 ? $"陈述申辩期限无法计算：{it.Window.Refusal} 待日历载入后再办理，或取得当事人签名的放弃声明。"
                 : null
         ),
-        new("window-open", Lawful, "陈述申辩、申请听证的期限已经届满，或者当事人签名放弃", Told, it =>
+        new("window-open", "陈述申辩、申请听证的期限已经届满，或者当事人签名放弃", Told, it =>
             !it.Case.WindowWaived() && it.Window?.DueOn is { } due && it.On <= due
                 ? $"陈述申辩{(it.Case.Notice!.HearingOffered ? "、申请听证" : "")}期限至{BeijingTime.InChinese(due)}届满，期满次日起才能作出决定；当事人签名放弃的除外。"
                 : null
@@ -58,7 +50,6 @@ internal static class HearingRules
 
     public static readonly Rule<Case> Answered = new(
         "statement-unanswered",
-        Lawful,
         "当事人的陈述申辩已经复核",
         "生态环境行政处罚办法第四十五条",
         it => it.Defence?.Unanswered == true,
@@ -69,7 +60,7 @@ internal static class HearingRules
         Defect = 15,
     };
 
-    public static readonly Rule<Case> RecusalDecided = new("recusal-open", WhoActs, "回避申请已经作出决定", "行政处罚法第四十三条", it =>
+    public static readonly Rule<Case> RecusalDecided = new("recusal-open", "回避申请已经作出决定", "行政处罚法第四十三条", it =>
         it.Recusal is { Granted: null } asked ? $"对{asked.Name}的回避申请没有作出决定。请先决定回避。" : null
     )
     {
@@ -82,7 +73,6 @@ internal static class HearingRules
     [
         new(
             "hearing-not-held",
-            Lawful,
             "当事人申请听证的，已经通知听证",
             "生态环境行政处罚办法第四十六条、第四十七条",
             it => it is { Notice: not null, Defence.HearingAskedAt: not null, Hearing: null },
@@ -95,7 +85,6 @@ internal static class HearingRules
         },
         new(
             "hearing-not-held",
-            Lawful,
             "听证已经举行并形成笔录",
             "生态环境行政处罚办法第四十八条",
             it => it is { Notice: not null, Defence.HearingAskedAt: not null, Hearing.RecordedAt: null },
@@ -112,7 +101,6 @@ internal static class HearingRules
 
     public static readonly Rule<Case> LegallyReviewed = new(
         "legal-review-needed",
-        Lawful,
         "须经法制审核的已经审核，此后没有新的事实、证据和申辩",
         "生态环境行政处罚办法第四十九条",
         it =>
@@ -128,7 +116,7 @@ internal static class HearingRules
 
     public static readonly Rule<(Case Case, DiscussionNeed Need)>[] Discussed =
     [
-        new("discussion-needed", Lawful, "须经集体讨论的已经讨论通过，此后事实、证据没有变化", Discussing, it =>
+        new("discussion-needed", "须经集体讨论的已经讨论通过，此后事实、证据没有变化", Discussing, it =>
             it.Need.Why is not null && !(it.Case.Discussion is { Agreed: true } held && held.EvidenceVersion == it.Case.EvidenceVersion)
                 ? $"本案须经集体讨论（{it.Need.Why}；{(it.Need.OwnRule ? "本局依" + Discussing + "自定" : Discussing)}），没有讨论或者没有通过。请局领导先“登记集体讨论”。"
                 : null
@@ -140,7 +128,6 @@ internal static class HearingRules
         },
         new(
             "discuss-again",
-            Lawful,
             "集体讨论后当事人又陈述申辩或者听证的，已经再次讨论",
             Discussing,
             it => it.Need.Why is not null && it.Case.Discussion is { } held && it.Case.HeardAfter(held.At),

@@ -17,12 +17,11 @@ internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust tru
             .. CaseRules.Officers,
             CaseRules.Reviewed,
             CaseRules.ProposesPenalty,
-            new("typed-basis-unconfirmed", Lawful, "自填的依据已经法制审核确认", "", it =>
+            new("typed-basis-unconfirmed", "自填的依据已经法制审核确认", "", it =>
                 it.Case.AwaitsConfirmation() ? $"本案的{TypedBases.NeedsReview}，须经法制审核确认后才能告知。请先提请法制审核。" : null
             ),
             new(
                 "notice-open",
-                Lawful,
                 "没有尚未送达的事先告知书",
                 "生态环境行政处罚办法第四十四条",
                 it => it.Case.Notice is { ReceivedOn: null },

@@ -12,7 +12,6 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
 
     /// <param name="ChairId">主持人; may not have investigated the case.</param>
     /// <param name="RecorderName">记录员; may not have investigated the case.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("听证时间")] DateTimeOffset At,
         [Asks("地点")] string Place,
@@ -41,7 +40,6 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
         [
             new(
                 "hearing-not-asked",
-                Lawful,
                 "当事人申请了听证",
                 "生态环境行政处罚办法第四十六条",
                 it => it.Case.Defence?.HearingAskedAt is null,
@@ -49,7 +47,6 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
             ),
             new(
                 "notice-not-served",
-                Lawful,
                 "事先告知书已经送达",
                 "生态环境行政处罚办法第四十四条",
                 it => it.Case.Notice?.ReceivedOn is null,
@@ -59,7 +56,7 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("hearing-secret", Lawful, "不公开举行的，有法定事由并写明具体情况", "行政处罚法第六十四条", it =>
+            new("hearing-secret", "不公开举行的，有法定事由并写明具体情况", "行政处罚法第六十四条", it =>
                 (it.Ask.Secret is null) != (Typed.Line(it.Ask.SecretReason).Length == 0) || (it.Ask.Secret is { } ground && !Enum.IsDefined(ground))
                     ? Refusal.OfField(
                         "hearing-secret",
@@ -70,7 +67,6 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
             ),
             new(
                 "hearing-bench",
-                Lawful,
                 $"听证员最多{MostAssessors}名，不重复，也不是主持人",
                 "",
                 it => it.Ask.AssessorIds is { } ids && (ids.Count > MostAssessors || ids.Append(it.Ask.ChairId).Distinct().Count() <= ids.Count),
@@ -79,14 +75,14 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
             {
                 Field = "assessorIds",
             },
-            new("withdrawal", WhoActs, "主持人、听证员没有回避，也不是本案的调查人员", "行政处罚法第六十四条", it =>
+            new("withdrawal", "主持人、听证员没有回避，也不是本案的调查人员", "行政处罚法第六十四条", it =>
                 Barred(it.Case, it.Ask.ChairId, CaseRoleKind.HearingChair, "chairId")
                 ?? it.Ask.AssessorIds?.Select(id => Barred(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
             ),
-            new("hearing-too-soon", Lawful, "能够在法定的通知期以前通知当事人", "行政处罚法第六十四条", it =>
+            new("hearing-too-soon", "能够在法定的通知期以前通知当事人", "行政处罚法第六十四条", it =>
                 TooSoon(it.Ask.At, it.Today, book, Postpone(it.Today, book))
             ),
-            new("same-person", WhoActs, "记录员不是本案的调查人员", "环境行政处罚听证程序规定第八条", it =>
+            new("same-person", "记录员不是本案的调查人员", "环境行政处罚听证程序规定第八条", it =>
                 it.Case.Roles.Find(held =>
                     held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator
                     && new HearingRecord(it.Ask.At, "", "", "", it.Ask.RecorderName.Trim(), "").RecordedBy(held.Name)

@@ -30,7 +30,7 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
     public static readonly Rule<PartyWindow>[] ToState =
     [
         Served("陈述申辩"),
-        new("window-closed", Lawful, "当事人在陈述申辩期限内提出", "", it => it.OnPaper ? null : Ended(it.Statement!, "陈述申辩", it.Today)),
+        new("window-closed", "当事人在陈述申辩期限内提出", "", it => it.OnPaper ? null : Ended(it.Statement!, "陈述申辩", it.Today)),
     ];
 
     public static readonly Rule<PartyWindow>[] ToAskHearing =
@@ -38,31 +38,22 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         Served("申请听证"),
         new(
             "no-hearing-right",
-            Lawful,
             "拟作的处罚达到听证门槛",
             "生态环境行政处罚办法第四十六条",
             it => it.Hearing is null || it.Case.Notice is { ReceivedOn: not null, HearingOffered: false },
             "本案拟作的处罚未达到听证门槛，没有听证程序；可以提出陈述申辩。"
         ),
-        new("hearing-waived", Lawful, "当事人没有放弃听证", "", it => it.Case.Defence?.HearingWaived == true, "已书面放弃听证，不能再申请。"),
-        new("hearing-asked", Lawful, "还没有申请过听证", "", it => it.Case.Defence?.HearingAskedAt is not null, "已经申请听证，请等待听证通知。"),
-        new("window-closed", Lawful, "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : Ended(it.Hearing!, "申请听证", it.Today)),
+        new("hearing-waived", "当事人没有放弃听证", "", it => it.Case.Defence?.HearingWaived == true, "已书面放弃听证，不能再申请。"),
+        new("hearing-asked", "还没有申请过听证", "", it => it.Case.Defence?.HearingAskedAt is not null, "已经申请听证，请等待听证通知。"),
+        new("window-closed", "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : Ended(it.Hearing!, "申请听证", it.Today)),
     ];
 
     /// <summary>Only a notice that stands can be waived, and who has stated his case has only the hearing left to waive.</summary>
     public static readonly Rule<Case>[] ToWaive =
     [
-        new(
-            "case-state",
-            Lawful,
-            "事先告知书已经送达",
-            Article,
-            it => it.Notice?.ReceivedOn is null,
-            "事先告知书尚未送达，不能放弃陈述申辩。请在告知书送达后办理。"
-        ),
+        new("case-state", "事先告知书已经送达", Article, it => it.Notice?.ReceivedOn is null, "事先告知书尚未送达，不能放弃陈述申辩。请在告知书送达后办理。"),
         new(
             "already-stated",
-            Lawful,
             "还有可以放弃的权利",
             "",
             it => it.Defence?.Statement is not null && (!it.Notice!.HearingOffered || it.Defence.HearingWaived),
@@ -72,7 +63,6 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
 
     public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> DayFits = new(
         "made-on",
-        Lawful,
         "提出日期在告知书送达之日到今天之间",
         "",
         it => it.Window.MadeOn(it.Typed) is var day && day != it.Window.Today && (day > it.Window.Today || day < it.Window.Statement?.StartOn),
@@ -82,12 +72,8 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         Field = "on",
     };
 
-    public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> AskedInTime = new(
-        "window-closed",
-        Lawful,
-        "书面的听证申请在期限内提出或者交邮",
-        "",
-        it => Ended(it.Window.Hearing!, "申请听证", it.Window.MadeOn(it.Typed))
+    public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> AskedInTime = new("window-closed", "书面的听证申请在期限内提出或者交邮", "", it =>
+        Ended(it.Window.Hearing!, "申请听证", it.Window.MadeOn(it.Typed))
     )
     {
         Field = "on",
@@ -98,7 +84,7 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
     public DateOnly MadeOn(DateOnly? typed) => OnPaper ? typed ?? Today : Today;
 
     private static Rule<PartyWindow> Served(string what) =>
-        new("case-state", Lawful, "事先告知书已经送达", Article, it => it.Statement is null, $"事先告知书尚未送达，不能{what}。请在告知书送达后办理。");
+        new("case-state", "事先告知书已经送达", Article, it => it.Statement is null, $"事先告知书尚未送达，不能{what}。请在告知书送达后办理。");
 
     private static string? Ended(DeadlineInstance clock, string what, DateOnly day) =>
         clock.DueOn is { } due && day > due ? $"{what}的期限已于{BeijingTime.InChinese(due)}届满（{clock.RuleSource}）。" : null;

@@ -8,13 +8,10 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCase<PassReview.Request>(office)
 {
     /// <param name="Items">The six items of art 39, each passed or not, with a note.</param>
-    /// <param name="Strict">Refuses items that the law does not have, an item that comes twice, and a note of more than 200 characters.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem> Items,
         [Asks("审查结论", Most = AsksAttribute.Paragraphs)] string Opinion,
-        long Version,
-        bool Strict = false
+        long Version
     ) : ITicked;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;

@@ -7,7 +7,6 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing.Request>(office)
 {
     /// <param name="PartyAbsent">The party stayed away without good reason.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("听证经过", Most = AsksAttribute.Paragraphs)] string Course,
         [Asks("主持人意见", Most = AsksAttribute.Paragraphs)] string Opinion,
@@ -17,22 +16,15 @@ internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "no-hearing",
-                Lawful,
-                "有待举行的听证",
-                "行政处罚法第六十四条",
-                it => it.Case.Hearing is not { RecordedAt: null },
-                "没有待举行的听证，请先通知听证。"
-            )
+            new("no-hearing", "有待举行的听证", "行政处罚法第六十四条", it => it.Case.Hearing is not { RecordedAt: null }, "没有待举行的听证，请先通知听证。")
             {
                 Hides = true,
             },
-            new("hearing-ahead", Lawful, "听证已经举行", "行政处罚法第六十四条", it => it.Now < it.Case.Hearing!.At, "听证尚未举行。"),
-            new("not-chair", WhoActs, "由听证主持人登记", "", it =>
+            new("hearing-ahead", "听证已经举行", "行政处罚法第六十四条", it => it.Now < it.Case.Hearing!.At, "听证尚未举行。"),
+            new("not-chair", "由听证主持人登记", "", it =>
                 it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证笔录由主持人 {hearing.ChairName} 登记。" : null
             ),
-            new("hearing-not-served", Lawful, "听证通知书已经送达", "行政处罚法第六十四条第二项", async it =>
+            new("hearing-not-served", "听证通知书已经送达", "行政处罚法第六十四条第二项", async it =>
                 await it.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == it.Case.Hearing!.NoticePaperId, it.Stop) is { Service: null } notice
                     ? $"听证通知书（{notice.Number}）没有送达记录，不能登记笔录。已经按期送达的，请承办人先登记送达；没有的，须另定日期重新通知。"
                     : null

@@ -6,7 +6,6 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
     /// <param name="Text">What the party says.</param>
     /// <param name="FileIds">What it hands in.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("陈述申辩的内容", Most = AsksAttribute.Paragraphs), Called("陈述申辩")] string Text,
         [Asks("当事人提交的材料", Optional = true), Called("附件")] IReadOnlyList<string> FileIds,

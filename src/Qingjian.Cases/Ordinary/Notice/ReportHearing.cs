@@ -14,13 +14,12 @@ internal sealed class ReportHearing(CaseOffice office) : ActOnCase<ReportHearing
         [
             new(
                 "no-hearing",
-                Lawful,
                 "听证已经形成笔录，还没有报告",
                 "行政处罚法第六十四条",
                 it => it.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null },
                 "没有等待报告的听证，请先登记听证笔录。"
             ),
-            new("not-chair", WhoActs, "由听证主持人制作", "", it =>
+            new("not-chair", "由听证主持人制作", "", it =>
                 it.Case.Hearing is { } hearing && !it.Caller.Is(hearing.ChairId) ? $"听证报告由主持人 {hearing.ChairName} 制作。" : null
             ),
         ];

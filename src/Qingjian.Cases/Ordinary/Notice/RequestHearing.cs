@@ -6,7 +6,6 @@ internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOn
     /// <param name="Reason">Why; may be empty, the party need not say.</param>
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
     /// <param name="FileId">Scan of the request.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("申请听证的理由", Most = AsksAttribute.Paragraphs, Optional = true)] string Reason,
         long Version,

@@ -7,7 +7,6 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
     /// <param name="Confirmed">The party has read what it gives up and agrees.</param>
     /// <param name="Hearing">The hearing is given up as well.</param>
     /// <param name="FileId">Signed paper; required when an officer enters it.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         [Asks("声明由当事人本人或者受委托人签名"), Called("已知悉放弃的权利及后果")] bool Confirmed,
         [Asks("一并放弃听证", Optional = true), Called("同时放弃听证")] bool Hearing,
@@ -25,19 +24,14 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
         [
             new(
                 "already-stated",
-                Lawful,
                 "已经陈述申辩的，只能放弃听证",
                 "",
                 it => it.Case.Defence?.Statement is not null && !it.Ask.Hearing,
                 PartyWindow.AlreadyStated
             ),
-            new("not-confirmed", Lawful, "当事人确认知悉放弃的权利及后果", "", it => !it.Ask.Confirmed, "请确认已知悉放弃的权利及后果。")
-            {
-                Field = "confirmed",
-            },
+            new("not-confirmed", "当事人确认知悉放弃的权利及后果", "", it => !it.Ask.Confirmed, "请确认已知悉放弃的权利及后果。") { Field = "confirmed" },
             new(
                 "no-waiver-paper",
-                Lawful,
                 "代为登记的，有当事人签名的书面声明",
                 "生态环境行政处罚办法第四十四条",
                 async it => it.Caller.EnterpriseId is null && (it.Ask.FileId is null || (await files.Find([it.Ask.FileId], it.Work.Stop)).Count == 0),

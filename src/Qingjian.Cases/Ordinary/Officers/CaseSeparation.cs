@@ -49,7 +49,7 @@ internal static class CaseSeparation
         var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => pair.A == usual ? pair.B : pair.A).ToList();
         // Where several roles exclude it, the refusal cites the article only for the one that the law names.
         var article = others is [Investigator] ? ArticleOf(usual) : null;
-        return new("same-person", WhoActs, $"办理人不是本案的{string.Join('、', others.Select(WordOf))}", article ?? "", it =>
+        return new("same-person", $"办理人不是本案的{string.Join('、', others.Select(WordOf))}", article ?? "", it =>
             Check(it.Case.Roles, it.Caller, role(it.Case)!.Value)
         );
     }

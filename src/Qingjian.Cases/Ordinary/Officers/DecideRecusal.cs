@@ -10,7 +10,6 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
     /// <param name="Granted">He withdraws.</param>
     /// <param name="Reason">Why, or why not.</param>
     /// <param name="SuccessorId">Who takes over from an officer who withdraws.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         long Version,
         [Asks("决定")] bool Granted,
@@ -22,20 +21,12 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "no-recusal",
-                Lawful,
-                "有等待决定的回避申请",
-                "生态环境行政处罚办法第六条",
-                it => it.Case.Recusal is not { Granted: null },
-                "没有等待决定的回避申请。"
-            )
+            new("no-recusal", "有等待决定的回避申请", "生态环境行政处罚办法第六条", it => it.Case.Recusal is not { Granted: null }, "没有等待决定的回避申请。")
             {
                 Hides = true,
             },
             new(
                 "same-person",
-                WhoActs,
                 "不决定本人的回避",
                 "生态环境行政处罚办法第六条",
                 it => it.Caller.Is(it.Case.Recusal!.PersonId),

@@ -6,7 +6,6 @@ internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : A
     /// <param name="PersonId">Who leaves the case.</param>
     /// <param name="SuccessorId">Who takes over.</param>
     /// <param name="Reason">Why.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         long Version,
         [Asks("不再承办", Code = "not-handler")] string PersonId,
@@ -20,7 +19,6 @@ internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : A
         [
             new(
                 "not-handler",
-                Lawful,
                 "被更换的是本案的承办人",
                 "",
                 it => it.Case.Investigators.All(each => each.PersonId != it.Ask.PersonId),
@@ -29,7 +27,7 @@ internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : A
             {
                 Field = "personId",
             },
-            new("recusal-open", Lawful, "对他的回避申请不在等待决定", "生态环境行政处罚办法第六条", it =>
+            new("recusal-open", "对他的回避申请不在等待决定", "生态环境行政处罚办法第六条", it =>
                 it.Case.Recusal is { Granted: null } leaves && leaves.PersonId == it.Ask.PersonId
                     ? $"对{leaves.Name}的回避申请还没有决定，请在“决定回避”中更换。"
                     : null

@@ -6,7 +6,6 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
     /// <param name="Name">An officer of the case or somebody who is to sit in its hearing, as the papers name him.</param>
     /// <param name="Reason">Why.</param>
     /// <param name="Own">The officer asks it for himself.</param>
-    [AsksSinceRelease]
     internal sealed record Request(
         long Version,
         [Asks("申请回避的人员", Code = "no-person")] string Name,
@@ -24,7 +23,6 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
         [
             new(
                 "case-state",
-                Lawful,
                 "当事人在网上申请的，已经向它送达过本案文书",
                 "",
                 it => it.Caller.EnterpriseId is not null && !it.Case.ToldParty,
@@ -32,7 +30,6 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
             ),
             new(
                 "recusal-open",
-                Lawful,
                 "上一项回避申请已经决定",
                 "",
                 it => it.Case.Recusal is { Granted: null },
@@ -44,7 +41,6 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
         [
             new(
                 "recusal-own",
-                WhoActs,
                 "自行回避由本人提出",
                 "生态环境行政处罚办法第六条",
                 it => it.Ask.Own && People(it.Case).FirstOrDefault(each => each.Name == it.Ask.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),

@@ -9,7 +9,6 @@ internal sealed class Successor(IOfficers officers)
         [
             new(
                 "two-officers",
-                WhoActs,
                 "接替的人员没有承办过本案",
                 "行政处罚法第四十二条",
                 it =>
@@ -20,17 +19,12 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("same-person", WhoActs, "接替的人员没有审查、审批过本案", "", it =>
-                CaseSeparation.Check(it.Work.Case.Roles, it.Id!, CaseRoleKind.Investigator)?.Message
-            )
+            new("same-person", "接替的人员没有审查、审批过本案", "", it => CaseSeparation.Check(it.Work.Case.Roles, it.Id!, CaseRoleKind.Investigator)?.Message)
             {
                 Field = "successorId",
             },
-            new("certificate", WhoActs, "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await Officer(it)).Fault())
-            {
-                Field = "successorId",
-            },
-            new("withdrawal", WhoActs, "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
+            new("certificate", "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await Officer(it)).Fault()) { Field = "successorId" },
+            new("withdrawal", "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
                 (await it.Work.Db.Recused(it.Work.Case.EnterpriseId, it.Work.Stop)).ContainsKey(it.Id!) && (await Officer(it)).Result() is var comes
                     ? $"{comes.Name}已申报对当事人回避，不能承办本案，请另选一人。"
                     : null
@@ -38,7 +32,7 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("same-person", WhoActs, "接替的人员不是本案听证的记录员", "环境行政处罚听证程序规定第八条", async it =>
+            new("same-person", "接替的人员不是本案听证的记录员", "环境行政处罚听证程序规定第八条", async it =>
                 (await Officer(it)).Result() is var comes && it.Work.Case.Hearing?.RecordedBy(comes.Name) == true
                     ? $"{comes.Name}是本案听证的记录员，不得担任调查人员，请另选一人。"
                     : null
@@ -46,7 +40,7 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("not-member", WhoActs, "保密的专案，接替的人员是专案组成员", "", async it =>
+            new("not-member", "保密的专案，接替的人员是专案组成员", "", async it =>
                 await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Stop) && (await Officer(it)).Result() is var comes
                     ? $"本案是保密的专案，请先把{comes.Name}加入专案组。"
                     : null

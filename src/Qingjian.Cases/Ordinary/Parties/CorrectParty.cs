@@ -37,7 +37,6 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
         [
             new(
                 "nothing-corrected",
-                Lawful,
                 "有需要补正的内容",
                 "",
                 it => PartyChange.Between(it.Case.Party, it.Party).Count == 0,
@@ -45,7 +44,6 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             ),
             new(
                 "reason-missing",
-                Lawful,
                 "改动已有内容的，写明依据",
                 "",
                 it => PartyChange.Between(it.Case.Party, it.Party).Exists(each => each.Replaces) && it.Reason.Length == 0,
@@ -56,7 +54,6 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             },
             new(
                 "party-decided",
-                Lawful,
                 "已有处罚决定的，不更换当事人",
                 "",
                 it => (it.Another || it.Renamed) && (it.Case.Decision is not null || it.Case.Daily is not null),
@@ -67,7 +64,6 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             },
             new(
                 "party-reviewed",
-                WhoActs,
                 "调查报告提交以后更换当事人的，须经局领导批准",
                 "",
                 it => it is { Another: true, NeedsHead: false, Case.Report: not null },
@@ -76,7 +72,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             {
                 Field = "name",
             },
-            new("party-other", Lawful, "当事人仍是档案中的那家单位", "", async it =>
+            new("party-other", "当事人仍是档案中的那家单位", "", async it =>
                 (it.Party.Kind != it.Case.Party.Kind || it.Party.CreditCode != it.Case.Party.CreditCode)
                 && it.Case.EnterpriseId is { } id
                 && await sources.Enterprise(id, it.Work.Stop) is { CreditCode: { } registered } source
@@ -89,7 +85,6 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             },
             new(
                 "reason-missing",
-                WhoActs,
                 "更改类别或者身份的，写明依据，报局领导批准",
                 "",
                 it => it.NeedsHead && it.Reason.Length == 0,

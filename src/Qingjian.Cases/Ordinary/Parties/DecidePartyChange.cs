@@ -8,12 +8,7 @@ internal abstract class DecidePartyChange(CaseOffice office) : ActOnCase<Reasone
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
     protected override Rule<CaseWork>[] Rules =>
-        [
-            new("no-party-change", Lawful, "有等待审批的更正当事人申请", "", it => it.Case.PartyChange is null, "本案没有等待审批的更正当事人申请。")
-            {
-                Hides = true,
-            },
-        ];
+        [new("no-party-change", "有等待审批的更正当事人申请", "", it => it.Case.PartyChange is null, "本案没有等待审批的更正当事人申请。") { Hides = true }];
 }
 
 /// <summary>批准更正当事人. Report, review and notice were about the former party, so the case goes back to investigation (办法30 art 40), and the new

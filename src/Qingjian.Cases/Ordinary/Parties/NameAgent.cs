@@ -20,7 +20,6 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
         [
             new(
                 "hearing-not-asked",
-                Lawful,
                 "已经申请听证，听证尚未结束",
                 "行政处罚法第六十四条",
                 it => it.Case is not { Defence.HearingAskedAt: not null, Hearing: not { RecordedAt: not null } },
@@ -30,7 +29,7 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("no-agent", Lawful, "不再委托的是本案的代理人", "", it =>
+            new("no-agent", "不再委托的是本案的代理人", "", it =>
                 Typed.Line(it.Ask.Replaces) is { Length: > 0 } leaves && it.Case.Defence!.Agents.All(agent => agent.Name != leaves)
                     ? $"{leaves}不是本案的代理人，请核对姓名。"
                     : null
@@ -38,7 +37,7 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
             {
                 Field = "replaces",
             },
-            new("agents-too-many", Lawful, "最多委托二人", "行政处罚法第六十四条", it =>
+            new("agents-too-many", "最多委托二人", "行政处罚法第六十四条", it =>
                 Staying(it.Case.Defence!, it.Ask) is { Count: >= Most } staying
                     ? $"最多委托二人代理，已经委托{string.Join("、", staying.Select(agent => agent.Name))}。更换的，请写明不再委托哪一位。"
                     : null

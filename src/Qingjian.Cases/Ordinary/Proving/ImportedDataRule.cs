@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Proving;
 /// <summary>An import can be corrected or taken back after its verdicts have gone into a case. No penalty may rest on what it said before.</summary>
 internal sealed class ImportedDataRule(MattersDb db, IExceedances exceedances)
 {
-    public Rule<Proposal> Rule => new("imported-data-changed", Lawful, "作为证据的导入数据没有被更正或者撤销", "行政处罚法第四十条、第四十一条", Broken);
+    public Rule<Proposal> Rule => new("imported-data-changed", "作为证据的导入数据没有被更正或者撤销", "行政处罚法第四十条、第四十一条", Broken);
 
     private async Task<string?> Broken(Proposal it)
     {

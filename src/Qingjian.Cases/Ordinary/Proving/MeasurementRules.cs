@@ -55,7 +55,7 @@ internal static class MeasurementRules
 
     public static readonly Rule<Measurements>[] Content =
     [
-        new("exceedance-unproven", Lawful, "没有通过审核的自动监测数据不用于认定超标", Proof, it =>
+        new("exceedance-unproven", "没有通过审核的自动监测数据不用于认定超标", Proof, it =>
             it.Unproven is not null && it.Case.MonitorReview is { Faults.Count: > 0 }
                 ? "自动监测数据没有通过审核，已经排除，案卷中又没有监测报告，不能认定超标。审核结论填错的，请重新“审核监控记录”；否则请登记监测报告，或者建议不予处罚。"
                 : null
@@ -64,8 +64,7 @@ internal static class MeasurementRules
             Lasts = true,
             Defect = 6,
         },
-        // Programs of format 1 decide an exceedance on the record of an inspection, with no measurement entered.
-        new("exceedance-unproven", AddedLater, "认定超标有经过审核的自动监测数据或者监测报告", Proof, it =>
+        new("exceedance-unproven", "认定超标有经过审核的自动监测数据或者监测报告", Proof, it =>
             it.Unproven is { } name && it.Case.MonitorReview is not { Faults.Count: > 0 }
                 ? $"“{name}”只能由监测报告或者经过审核的自动监测数据证明，案卷中都没有。询问笔录、照片不能代替；请登记监测报告，或者不在违法事实中认定超标。"
                 : null
@@ -74,7 +73,7 @@ internal static class MeasurementRules
             Lasts = true,
             Defect = 6,
         },
-        new("sampling-faulty", Lawful, "监测报告的样品数量、采样点位、采样人员、在场人员和机构资质符合要求", Article, it =>
+        new("sampling-faulty", "监测报告的样品数量、采样点位、采样人员、在场人员和机构资质符合要求", Article, it =>
             (
                 from each in it.Reports()
                 let faults = each.Sampling is null ? "" : string.Join('；', it.Faults(each.Sampling))
@@ -88,14 +87,9 @@ internal static class MeasurementRules
         },
     ];
 
-    public static readonly Rule<Measurements> Entered = new(
-        "sampling-unentered",
-        AddedLater,
-        "用于认定超标的监测报告附有采样记录，登记了采样情况",
-        Article,
-        it =>
-            it.Reports().FirstOrDefault(each => each.Sampling is null).Report is { } report
-                ? $"监测报告“{report.Name}”还没有采样记录。请“登记采样情况”：采样记录、样品数量、在场人员和监测机构的资质。"
-                : null
+    public static readonly Rule<Measurements> Entered = new("sampling-unentered", "用于认定超标的监测报告附有采样记录，登记了采样情况", Article, it =>
+        it.Reports().FirstOrDefault(each => each.Sampling is null).Report is { } report
+            ? $"监测报告“{report.Name}”还没有采样记录。请“登记采样情况”：采样记录、样品数量、在场人员和监测机构的资质。"
+            : null
     );
 }

@@ -41,7 +41,6 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
         [
             new(
                 "no-report",
-                Lawful,
                 "是本案的监测报告",
                 "",
                 async it => !(await it.Work.Evidence()).Any(each => each.MonitoringReport && each.Id == it.Ask.EvidenceId),
@@ -52,7 +51,6 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
             },
             new(
                 "sampling-day",
-                Lawful,
                 "采样不晚于取得报告",
                 "",
                 async it => (await it.Work.Evidence()).Any(each => each.Id == it.Ask.EvidenceId && each.TakenOn < it.Ask.On),
@@ -61,10 +59,9 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
             {
                 Field = "on",
             },
-            new("required", Lawful, "选定采样方式", "", it => Method(it) is null, "请从列表中选择采样方式。") { Field = "method" },
+            new("required", "选定采样方式", "", it => Method(it) is null, "请从列表中选择采样方式。") { Field = "method" },
             new(
                 "required",
-                Lawful,
                 "其他采样方式写明标准和它要求的样品数",
                 "",
                 it => Method(it) is { Samples: null } && (it.Ask.Demanded is null || string.IsNullOrWhiteSpace(it.Ask.Standard)),
@@ -75,7 +72,6 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
             },
             new(
                 "required",
-                Lawful,
                 "采样人员不少于两人",
                 "",
                 it => Between.Split(it.Ask.Samplers).Where(name => name.Length > 0).Distinct().Count() < 2,
@@ -86,7 +82,6 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
             },
             new(
                 "required",
-                Lawful,
                 "写明在场人或者见证人",
                 "",
                 it => it.Ask.Attendance != Attendance.Nobody && string.IsNullOrWhiteSpace(it.Ask.Attended),

@@ -15,14 +15,7 @@ internal sealed class FileResponsible(CaseOffice office, LinkedCases linked) : A
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "not-firm-case",
-                Lawful,
-                "在单位的原案中办理",
-                "",
-                it => it.Case is not { FirmCaseId: null, Daily: null },
-                "请在单位的原案中对其他责任人员立案。"
-            ),
+            new("not-firm-case", "在单位的原案中办理", "", it => it.Case is not { FirmCaseId: null, Daily: null }, "请在单位的原案中对其他责任人员立案。"),
             .. CaseRules.Officers,
         ];
 

@@ -7,7 +7,6 @@ internal sealed class AcknowledgePaper(CaseOffice office) : ActOnPaper<Plain>(of
         [
             new(
                 "nothing-to-acknowledge",
-                Lawful,
                 "文书已经网上送达，还没有确认",
                 "",
                 it => it.Sheet.Service?.Portal is not { AcknowledgedAt: null },

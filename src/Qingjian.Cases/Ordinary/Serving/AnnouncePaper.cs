@@ -20,7 +20,7 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
-            new("not-for-service", Lawful, "是等待送达的文书", "", it =>
+            new("not-for-service", "是等待送达的文书", "", it =>
                 it.Sheet is var paper
                 && !(paper is { ForParty: true, Service: null, CancelledReason: null } && (!paper.IsNotice() || it.Case.Notice?.PaperId == paper.Id))
                     ? $"《{paper.Title}》不是等待送达的文书，不能公告。"
@@ -30,7 +30,7 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("announced", Lawful, "还没有公告过", "", async it =>
+            new("announced", "还没有公告过", "", async it =>
                 await Announcement.Of(it.Work, it.Work.Sheet) is { } earlier
                     ? $"这份文书已于{BeijingTime.InChinese(earlier.PublishedOn)}在{earlier.Medium}公告，期满后请登记送达。"
                     : null

@@ -16,7 +16,6 @@ internal sealed class ConfirmOnline(CaseOffice office) : ActOnCase<ConfirmOnline
         [
             new(
                 "no-portal",
-                WhoActs,
                 "办案机关已经请当事人网上确认",
                 "",
                 async it => !it.Case.ToldParty || !await PortalService.Offered(it),

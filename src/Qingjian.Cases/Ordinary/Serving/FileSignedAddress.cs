@@ -13,7 +13,6 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
         [
             new(
                 "no-confirmation",
-                Lawful,
                 "有等待签名的确认书",
                 "",
                 async it => await ServiceAddress.Of(it) is not [{ SignedOn: null }, ..],
@@ -26,7 +25,7 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("signed-day", Lawful, "签名日期不早于确认书制作之日", "", async it =>
+            new("signed-day", "签名日期不早于确认书制作之日", "", async it =>
                 (await ServiceAddress.Of(it.Work))[0].PaperId is var id
                 && (await it.Work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == id, it.Work.Stop)).PrintedOn is var made
                 && it.Ask.SignedOn < made

@@ -8,10 +8,9 @@ internal sealed class InviteToConfirm(CaseOffice office) : ActOnCase<Plain>(offi
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("no-portal", Lawful, "当事人有可以网上确认的企业账号", "", PortalService.Unreachable),
+            new("no-portal", "当事人有可以网上确认的企业账号", "", PortalService.Unreachable),
             new(
                 "already-invited",
-                Lawful,
                 "没有等待答复的邀请",
                 "",
                 it => PortalInbox.Unanswered(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Stop),

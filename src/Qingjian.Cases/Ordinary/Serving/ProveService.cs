@@ -10,13 +10,12 @@ internal sealed class ProveService(CaseOffice office) : ActOnPaper<ProveService.
         : IAsk;
 
     protected override Rule<CaseWork>[] PaperRules =>
-        [new("not-served", Lawful, "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》还没有登记送达，请先登记。" : null)];
+        [new("not-served", "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》还没有登记送达，请先登记。" : null)];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             new(
                 "required",
-                Lawful,
                 "更换凭证的，写明理由",
                 "",
                 it => it.Work.Sheet.Service!.ProofFileId is not null && string.IsNullOrWhiteSpace(it.Ask.Reason),

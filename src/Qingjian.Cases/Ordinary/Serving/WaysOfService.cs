@@ -10,16 +10,15 @@ internal static class WaysOfService
     /// <summary>A program of format 1 does not send <c>through</c>: it hands in the signed confirmation, and has made its notice elsewhere.</summary>
     public static readonly Rule<(CaseWork Work, Paper Paper, ServePaper.Request Ask)>[] Rules =
     [
-        new("unstamped", Lawful, "电子送达的文书已经盖章", "", async it =>
+        new("unstamped", "电子送达的文书已经盖章", "", async it =>
             it.Ask.Method == ServiceMethod.Electronic ? await it.Work.Db.LacksStamp(it.Paper, it.Ask.ReceivedOn, it.Work.Stop) : null
         )
         {
             Field = "method",
         },
-        new("field-unfit", Lawful, "送达方式是法定的七种之一", Ways, it => !Enum.IsDefined(it.Ask.Method), "请选择送达方式。") { Field = "method" },
+        new("field-unfit", "送达方式是法定的七种之一", Ways, it => !Enum.IsDefined(it.Ask.Method), "请选择送达方式。") { Field = "method" },
         new(
             "required",
-            Lawful,
             "留置送达写明拒收理由",
             Ways,
             it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.RefusalReason),
@@ -30,7 +29,6 @@ internal static class WaysOfService
         },
         new(
             "left-unproved",
-            Lawful,
             "留置送达有见证人，或者有照片、录像",
             Ways,
             it => it.Ask is { Method: ServiceMethod.Left, Through: not null } && string.IsNullOrWhiteSpace(it.Ask.Witness) && it.Ask.ProofFileId is null,
@@ -41,7 +39,6 @@ internal static class WaysOfService
         },
         new(
             "no-carrier",
-            Lawful,
             "邮寄送达写明邮件号码",
             Ways,
             it => it.Ask is { Method: ServiceMethod.Post, Through: not null } && Unnamed(it.Ask),
@@ -52,7 +49,6 @@ internal static class WaysOfService
         },
         new(
             "no-postal-receipt",
-            Lawful,
             "邮寄送达有回执",
             Ways,
             it => it.Ask is { Method: ServiceMethod.Post, Through: not null } && it.Ask.ProofFileId is null,
@@ -63,7 +59,6 @@ internal static class WaysOfService
         },
         new(
             "no-carrier",
-            Lawful,
             "委托送达写明受委托的机关",
             Ways,
             it => it.Ask is { Method: ServiceMethod.Entrusted, Through: not null } && Unnamed(it.Ask),
@@ -74,7 +69,6 @@ internal static class WaysOfService
         },
         new(
             "no-carrier",
-            Lawful,
             "转交送达写明转交的机关或者单位",
             Ways,
             it => it.Ask is { Method: ServiceMethod.Forwarded, Through: not null } && Unnamed(it.Ask),
@@ -85,7 +79,6 @@ internal static class WaysOfService
         },
         new(
             "no-confirmation",
-            Lawful,
             "没有在本系统签订确认书而电子送达的，上传签名的确认书",
             "《行政处罚法》第六十一条",
             it => it.Ask is { Method: ServiceMethod.Electronic, Through: null, ProofFileId: null },
@@ -96,7 +89,6 @@ internal static class WaysOfService
         },
         new(
             "no-confirmation",
-            Lawful,
             "电子送达经当事人事先同意并签订确认书",
             "《行政处罚法》第六十一条第二款",
             async it => it.Ask is { Method: ServiceMethod.Electronic, Through: not null } && await Agreed(it.Work, it.Ask) is null,
@@ -107,7 +99,6 @@ internal static class WaysOfService
         },
         new(
             "no-arrival",
-            Lawful,
             "电子送达有拍照、截屏等记录",
             "《生态环境行政处罚办法》第六十条",
             it => it.Ask is { Method: ServiceMethod.Electronic, Through: not null } && it.Ask.ProofFileId is null,
@@ -118,7 +109,6 @@ internal static class WaysOfService
         },
         new(
             "not-announced",
-            Lawful,
             "公告送达已经发出公告",
             "《民事诉讼法》第九十五条",
             async it => it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null } && await Announcement.Of(it.Work, it.Paper) is null,
@@ -127,7 +117,7 @@ internal static class WaysOfService
         {
             Field = "method",
         },
-        new("received-day", Lawful, "刊登日期不早于公告写明的日期", "", async it =>
+        new("received-day", "刊登日期不早于公告写明的日期", "", async it =>
             it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null }
             && await Announcement.Of(it.Work, it.Paper) is { } notice
             && it.Ask.ReceivedOn < notice.PublishedOn
@@ -139,7 +129,6 @@ internal static class WaysOfService
         },
         new(
             "no-publication",
-            Lawful,
             "公告送达有刊登的报纸或者网页",
             "《民事诉讼法》第九十五条",
             it => it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null } && it.Ask.ProofFileId is null,

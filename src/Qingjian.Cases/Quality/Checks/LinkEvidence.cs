@@ -14,8 +14,7 @@ internal sealed class LinkEvidence(CaseOffice office, ElementLaw law) : ActOnCas
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            // A tick of a released program is kept, and counts for nothing.
-            new("evidence-unfit", AddedLater, "所勾选的证据能够证明该要件", "行政处罚法第四十六条", async it =>
+            new("evidence-unfit", "所勾选的证据能够证明该要件", "行政处罚法第四十六条", async it =>
                 (
                     from piece in await it.Work.Evidence()
                     from element in law.For(it.Case)

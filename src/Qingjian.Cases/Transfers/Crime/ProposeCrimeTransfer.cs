@@ -25,7 +25,6 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office) : ActOnCase<Propos
         [
             new(
                 "case-state",
-                Lawful,
                 "案件已经终结的，有检察院建议移送的意见",
                 TransferDemand.Article,
                 async it => OnDemand.Contains(it.Case.State) && await TransferDemand.OpenOn(it) is null,
@@ -37,7 +36,6 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office) : ActOnCase<Propos
             .. CaseRules.Officers.Select(rule => rule with { Article = $"{TransferLaw.Crimes}第五条" }),
             new(
                 "transfer-open",
-                Lawful,
                 "还没有移送涉嫌犯罪",
                 "",
                 async it => (await it.Tracks()).Any(track => track is CrimeTransfer earlier && earlier.Stands()),
@@ -45,7 +43,6 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office) : ActOnCase<Propos
             ),
             new(
                 "no-evidence",
-                Lawful,
                 "有合法证据证明有涉嫌犯罪的事实",
                 $"{TransferLaw.Link}第五条",
                 async it => (await it.Evidence()).Count == 0,

@@ -30,7 +30,6 @@ internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Req
             },
             new(
                 "demand-open",
-                Lawful,
                 "没有正在办理的检察意见",
                 TransferDemand.Article,
                 async it => await TransferDemand.OpenOn(it) is not null,
@@ -38,7 +37,6 @@ internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Req
             ),
             new(
                 "transferred-already",
-                Lawful,
                 "还没有移送公安机关",
                 $"{TransferLaw.Link}第十五条",
                 async it => (await it.Tracks()).Any(track => track is CrimeTransfer { DeliveredAt: not null } crime && crime.Stands()),

@@ -10,9 +10,6 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
 {
     public const string Step = "移送行政拘留";
 
-    // The grounds that the released field "strict" asks for.
-    private static readonly string[] Released = ["law-63-1", "law-63-2", "law-63-3", "code-1095", "code-1102", "code-1108"];
-
     public IEnumerable<Mandate> Of(Case file, Penalty? penalty, IReadOnlyList<SideTrack> tracks, DateOnly today) =>
         file is { Decision: null or { NoPenalty: false }, FirmCaseId: null }
         && !tracks.Any(track => track is DetentionTransfer || (track is CrimeTransfer crime && crime.Stands()))
@@ -25,7 +22,6 @@ internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IManda
             [
                 new(Step, CaseText.Article(ground.Source), "proposeDetention", "请提请移送；确实不适用的，由承办人“说明不移送拘留的理由”。")
                 {
-                    BoundByField = Released.Contains(ground.Code),
                     Later = file.Decision is null,
                 },
             ]

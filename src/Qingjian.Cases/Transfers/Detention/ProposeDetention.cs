@@ -29,7 +29,6 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             .. CaseRules.Officers,
             new(
                 "transfer-open",
-                Lawful,
                 "还没有移送行政拘留",
                 "",
                 async it => (await it.Tracks()).Any(track => track is DetentionTransfer earlier && earlier.Stands()),
@@ -37,18 +36,16 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             ),
             new(
                 "is-crime",
-                Lawful,
                 "没有作为涉嫌犯罪移送",
                 $"{TransferLaw.Detention}第二条",
                 async it => (await it.Tracks()).Any(track => track is CrimeTransfer crime && crime.Stands()),
                 "本案已作为涉嫌犯罪移送；尚不构成犯罪的才移送行政拘留。"
             ),
-            new("transfer-demanded", Lawful, "检察院没有建议移送涉嫌犯罪", TransferDemand.Article, async it =>
+            new("transfer-demanded", "检察院没有建议移送涉嫌犯罪", TransferDemand.Article, async it =>
                 (await TransferDemand.OpenOn(it))?.Forbids("以行政拘留代替")
             ),
             new(
                 "crime-hint-open",
-                Lawful,
                 "涉嫌犯罪的提示已经处理",
                 $"{TransferLaw.Detention}第二条",
                 async it => (await hints.Of(it.Case, it.Stop)).Open.Count > 0,
@@ -60,7 +57,6 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
         [
             new(
                 "no-ground",
-                Lawful,
                 "按行为发生时的法律应当拘留",
                 $"{TransferLaw.Penalties}第十七条",
                 it => Ground(it.Case, it.Ask) is null,
@@ -69,7 +65,7 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             {
                 Field = "ground",
             },
-            new("no-order-refused", Lawful, "以拒不执行为条件的，已经责令并经复查", "", it =>
+            new("no-order-refused", "以拒不执行为条件的，已经责令并经复查", "", it =>
                 Ground(it.Case, it.Ask) is { AfterOrder: true } ground && !it.Case.Defied()
                     ? $"须先送达责令文书，并经复查发现拒不执行（{CaseText.Article(ground.Source)}）。"
                     : null
@@ -79,7 +75,6 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             },
             new(
                 "is-crime",
-                Lawful,
                 "经核查尚不构成犯罪",
                 $"{TransferLaw.Detention}第二条",
                 it => !it.Ask.NoCrime,
@@ -90,7 +85,6 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             },
             new(
                 "before-decision",
-                Lawful,
                 "在处罚决定以前移送的，写明理由",
                 $"{TransferLaw.Detention}第二条",
                 it => it.Case.Decision is not { NoPenalty: false } && string.IsNullOrWhiteSpace(it.Ask.Early),

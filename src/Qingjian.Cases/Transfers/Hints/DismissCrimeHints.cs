@@ -11,14 +11,7 @@ internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : 
             {
                 OfCaller = true,
             },
-            new(
-                "no-crime-hint",
-                Lawful,
-                "有待认定的涉嫌犯罪提示",
-                "",
-                async it => (await hints.Of(it.Case, it.Stop)).Open.Count == 0,
-                "没有待认定的涉嫌犯罪提示。"
-            )
+            new("no-crime-hint", "有待认定的涉嫌犯罪提示", "", async it => (await hints.Of(it.Case, it.Stop)).Open.Count == 0, "没有待认定的涉嫌犯罪提示。")
             {
                 Hides = true,
             },

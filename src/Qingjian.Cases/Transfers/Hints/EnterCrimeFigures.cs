@@ -30,7 +30,6 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
         [
             new(
                 "metal-figures",
-                Lawful,
                 "重金属的种类、浓度和排放限值一并填写",
                 "",
                 it => it.Ask is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Least }),

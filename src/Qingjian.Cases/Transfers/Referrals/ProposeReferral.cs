@@ -14,22 +14,11 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         [Asks("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
     ) : IAsk;
 
-    private static readonly Rule<bool> PurposeSaid = new(
-        "not-ordered",
-        AddedLater,
-        "报送其他机关决定处罚的，选定报送事由",
-        "",
-        government => !government,
-        "没有选定报送事由的，是整案移送。"
-    );
-
-    protected override IEnumerable<RuleHeading> ResultRules => [PurposeSaid];
-
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
-            new("not-ordered", Lawful, "报送事由是本案应当报送而尚未报送的处罚", "", async it =>
+            new("not-ordered", "报送事由是本案应当报送而尚未报送的处罚", "", async it =>
                 it.Ask.Decides is { } by && !(await Owed(it.Work)).Exists(each => each.By == by)
                     ? $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送的不选这一项。"
                     : null
@@ -37,7 +26,7 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
             {
                 Field = "decides",
             },
-            new("wrong-recipient", Lawful, "须报政府批准的，受移送机关是人民政府", "", async it =>
+            new("wrong-recipient", "须报政府批准的，受移送机关是人民政府", "", async it =>
                 it.Ask.Decides == ImposedBy.Government && !Referral.IsGovernment(it.Ask.Recipient.Trim())
                     ? $"本案须{await StepOf(it.Work, it.Ask)}，受移送机关应当是有批准权的人民政府，请核对。"
                     : null
@@ -47,7 +36,6 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
             },
             new(
                 "transferred-already",
-                Lawful,
                 "其他机关移送来的案件，有上级指定管辖才再移送",
                 $"{TransferLaw.Penalties}第十六条",
                 async it =>
@@ -84,14 +72,13 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         return null;
     }
 
-    // The ordered referral that it is; empty for none. After the decision the recipient tells, and a program that cannot say means the next one.
+    // The ordered referral that it is; empty for none. After the decision, a government as the recipient tells.
     private async Task<string> StepOf(CaseWork work, Request request)
     {
         var (government, owed) = (Referral.IsGovernment(request.Recipient.Trim()), await Owed(work));
         if (request.Decides is { } by)
             return owed.First(each => each.By == by).Referred.Step;
-        var step = work.Case.Decision is null || request.ToBureau ? null : owed.Find(each => (each.By == ImposedBy.Government) == government)?.Referred.Step;
-        return step is null || work.Db.MustMeet(PurposeSaid, government) ? "" : step;
+        return work.Case.Decision is null || request.ToBureau || !government ? "" : owed.Find(each => each.By == ImposedBy.Government)?.Referred.Step ?? "";
     }
 
     private async Task<List<OwedReferral>> Owed(CaseWork work) =>

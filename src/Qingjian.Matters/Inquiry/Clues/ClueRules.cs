@@ -5,22 +5,16 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
 {
     public const string Incomplete = "clue-incomplete";
 
-    public static readonly Rule<Clue> NotInCase = new("already-filed", Lawful, "还没有提请立案", "", it =>
+    public static readonly Rule<Clue> NotInCase = new("already-filed", "还没有提请立案", "", it =>
         it.CaseId is null ? null : "这条线索已经提请立案，请在案件中办理。"
     );
 
-    /// <summary>The released form had no limits but that of the content.</summary>
+    /// <summary>What a clue has to say, whether it is typed or corrected.</summary>
     /// <param name="registered">When the clue is or was entered.</param>
     public Rule<NewClue>[] All(DateTimeOffset registered) =>
         [
             Of("sourceCode", "来源在线索来源表里", it => !law.Sources(db.Today).Knows(it.SourceCode, it.SourceSubcode), "来源不在线索来源表里，请重新选择。"),
-            Of(
-                "sourceCode",
-                "网格员上报本人巡查发现或者群众反映的问题",
-                IsOfAnotherPost,
-                "这种来源的线索由执法人员登记。请选择日常检查或者群众举报。",
-                WhoActs
-            ),
+            Of("sourceCode", "网格员上报本人巡查发现或者群众反映的问题", IsOfAnotherPost, "这种来源的线索由执法人员登记。请选择日常检查或者群众举报。"),
             Of("element", "有环境要素", it => law.Sources(db.Today).Elements.All(each => each.Code != it.Element), "请选择环境要素。"),
             Of("foundAt", "发现时间不晚于登记时间", it => it.FoundAt > registered, "发现时间不能晚于登记时间。"),
             Of("foundAt", "发现时间的年份有四位", it => it.FoundAt.Year is > 1 and < AskedFields.FirstYear, AskedFields.WrongYear("发现时间")),
@@ -29,10 +23,10 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
             Of("place", "没有选企业的写明地点", it => it.EnterpriseId is null && it.Place.Length == 0, "请填写地点。"),
             Of("place", "经度和纬度一起填写", HasHalfPosition, "经度和纬度要一起填写，请核对。"),
             Of("division", "有所在区县", it => it.EnterpriseId is null && divisions.Find(it.Division) is null, "请选择所在区县。"),
-            Of("division", "所在区县在管辖范围内", IsElsewhere, "所选区县不在您的管辖范围内，请转给有管辖权的单位登记。", WhoActs),
-            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Content), Lawful, it => it.Content),
-            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Target), AddedLater, it => it.Target),
-            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Place), AddedLater, it => it.Place),
+            Of("division", "所在区县在管辖范围内", IsElsewhere, "所选区县不在您的管辖范围内，请转给有管辖权的单位登记。"),
+            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Content), it => it.Content),
+            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Target), it => it.Target),
+            AskedFields.Limit<Clue, NewClue>(nameof(Clue.Place), it => it.Place),
         ];
 
     public IEnumerable<Rule<Clue>> Stored(Clue stored) => All(stored.RegisteredAt).Select(rule => rule.For<Clue>(Entered));
@@ -58,6 +52,6 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
 
     private bool IsElsewhere(NewClue it) => it.EnterpriseId is null && !it.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
-    private static Rule<NewClue> Of(string field, string condition, Func<NewClue, bool> broken, string message, RuleClass kind = Lawful) =>
-        new(Incomplete, kind, condition, "", broken, message) { Field = field };
+    private static Rule<NewClue> Of(string field, string condition, Func<NewClue, bool> broken, string message) =>
+        new(Incomplete, condition, "", broken, message) { Field = field };
 }

@@ -20,8 +20,8 @@ internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, Designa
 
     private static readonly Rule<(Clue Clue, Work Work)>[] Rules =
     [
-        new("dispute-none", Lawful, "有等待指定的管辖争议", "", it => it.Clue.Dispute is not { Outcome: null }, "没有等待指定的管辖争议。"),
-        new("dispute-party", WhoActs, "由报请的机关指定", "", it =>
+        new("dispute-none", "有等待指定的管辖争议", "", it => it.Clue.Dispute is not { Outcome: null }, "没有等待指定的管辖争议。"),
+        new("dispute-party", "由报请的机关指定", "", it =>
             it.Clue.Dispute!.ArbiterDivision?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false
                 ? $"由{it.Clue.Dispute.Arbiter}指定，请等待它的决定。"
                 : null

@@ -23,10 +23,10 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
     private static readonly Rule<Clue>[] Rules =
     [
         ClueRules.NotInCase,
-        new("dispute-received", Lawful, "对方还没有签收", "", it =>
+        new("dispute-received", "对方还没有签收", "", it =>
             it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收；它不接受的，由它报请指定管辖。"
         ),
-        new("dispute-known", Lawful, "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
+        new("dispute-known", "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
     ];
 
     public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);

@@ -7,11 +7,11 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
 {
     private Rule<(Clue Clue, Work Work)>[] Rules =>
         [
-            new("filing-extended-already", Lawful, "立案期限只延长一次", "生态环境行政处罚办法第十八条", it =>
+            new("filing-extended-already", "立案期限只延长一次", "生态环境行政处罚办法第十八条", it =>
                 it.Clue.FilingExtended ? "立案期限已经延长过一次，依法不能再延长。" : null
             ),
-            new("extension-late", Lawful, "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.NoExtension(it.Clue.FilingFrom, it.Work.Today)),
-            new("own-approval", WhoActs, "有另一位局领导的，不由经办人自己批准", "", async it =>
+            new("extension-late", "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.NoExtension(it.Clue.FilingFrom, it.Work.Today)),
+            new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
                 it.Clue.IsHandledBy(it.Work.Caller) ? await holders.LeaveToAnother(Duty.ApproveFiling, it.Clue.Division, it.Work) : null
             ),
         ];

@@ -11,10 +11,10 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 
     private static readonly Rule<Clue>[] Rules =
     [
-        new("transfer-received", Lawful, "还没有登记签收", "", it => it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收。"),
+        new("transfer-received", "还没有登记签收", "", it => it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收。"),
     ];
 
-    public static readonly Rule<(Clue Clue, DateOnly? On)> AfterTransfer = new("transfer-day", Lawful, "签收不早于移送", "", it =>
+    public static readonly Rule<(Clue Clue, DateOnly? On)> AfterTransfer = new("transfer-day", "签收不早于移送", "", it =>
         it.On < it.Clue.FilingDone ? "签收日期在移送之后、今天以前。" : null
     )
     {
@@ -38,10 +38,7 @@ internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
 {
     internal sealed record Request(long Version, [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome))] string Outcome) : IAsk;
 
-    private static readonly Rule<Clue>[] Rules =
-    [
-        new("transfer-ended", Lawful, "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。"),
-    ];
+    private static readonly Rule<Clue>[] Rules = [new("transfer-ended", "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。")];
 
     public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 

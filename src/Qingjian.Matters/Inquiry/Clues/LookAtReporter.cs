@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
 {
     public static Rule<(string? ClueId, CancellationToken Stop)> NotInvestigator(MattersDb db) =>
-        new("informant-investigator", WhoActs, "不由承办该事项的执法人员查看", "生态环境法典第一百四十六条", async it =>
+        new("informant-investigator", "不由承办该事项的执法人员查看", "生态环境法典第一百四十六条", async it =>
             await db.Investigates(it.ClueId, it.Stop) ? "承办该事项的执法人员不能查看举报人。" : null
         );
 
@@ -36,7 +36,7 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
 
     private Rule<(string? ClueId, CancellationToken Stop)>[] Rules =>
         [
-            new("informant-none", Lawful, "线索有隐去的内容", "", async it =>
+            new("informant-none", "线索有隐去的内容", "", async it =>
                 await db.HasSealed(it.ClueId!, it.Stop) ? null : "这条线索没有隐去的内容。来自举报件的，请在举报件上查看举报人。"
             ),
             NotInvestigator(db),

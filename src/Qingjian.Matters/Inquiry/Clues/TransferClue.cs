@@ -18,7 +18,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     private static readonly Rule<Clue>[] Rules =
     [
         ClueRules.NotInCase,
-        new("transferred-already", Lawful, "不是其他机关移送来的线索", "", it =>
+        new("transferred-already", "不是其他机关移送来的线索", "", it =>
             it is { SourceCode: "dept_transfer", SourceSubcode: not "third_party" }
                 ? "这条线索是其他机关移送来的，不得再自行移送；认为不属于本机关管辖的，请报共同的上一级生态环境主管部门指定管辖。"
                 : null

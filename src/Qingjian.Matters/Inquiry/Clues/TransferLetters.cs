@@ -12,8 +12,8 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 
     private Rule<(Clue Clue, Work Work)>[] Rules =>
         [
-            new("transfer-ended", Lawful, "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
-            new("transfer-begun", Lawful, "对方还没有开始办理", "", async it =>
+            new("transfer-ended", "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
+            new("transfer-begun", "对方还没有开始办理", "", async it =>
                 await Theirs(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Stop)
                     ? $"{it.Clue.TransferredTo}已经开始办理，不能改送；对管辖有争议的，请报请指定管辖。"
                     : null
@@ -73,7 +73,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         {
             Field = "receivedOn",
         },
-        new("transfer-day", Lawful, "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
+        new("transfer-day", "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
     ];
 
     public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
@@ -104,12 +104,12 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 
     private static readonly Rule<Clue>[] Rules =
     [
-        new("transfer-no-letter", Lawful, "是外部门移送来的线索", "", it => !IsFromOutside(it), "只有外部门移送和上级交办的线索需要登记来函。"),
+        new("transfer-no-letter", "是外部门移送来的线索", "", it => !IsFromOutside(it), "只有外部门移送和上级交办的线索需要登记来函。"),
     ];
 
     private static readonly Rule<Request>[] RequestRules =
     [
-        new("transfer-day", Lawful, "答复期限不早于签收", "", it => it.AnswerBy < it.ReceivedOn, "答复期限不能早于签收日期。") { Field = "answerBy" },
+        new("transfer-day", "答复期限不早于签收", "", it => it.AnswerBy < it.ReceivedOn, "答复期限不能早于签收日期。") { Field = "answerBy" },
     ];
 
     public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
@@ -153,7 +153,7 @@ internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
 
     public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing is { SentBy: not null, CameFrom: null });
 
-    private static readonly Rule<Clue>[] Rules = [new("transfer-no-letter", Lawful, "已经登记来函", "", it => it.SentBy is null, "请先登记来函。")];
+    private static readonly Rule<Clue>[] Rules = [new("transfer-no-letter", "已经登记来函", "", it => it.SentBy is null, "请先登记来函。")];
 
     public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
 

@@ -8,8 +8,7 @@ internal static class SealCheck
     /// <param name="Message">What, and what to do, in Chinese.</param>
     internal sealed record Fault(string Field, string Message);
 
-    /// <param name="checklist">Whether the checklist has to be answered. A program of format 1 does not know of those that came later.</param>
-    public static IReadOnlyList<Fault> Of(Inspection record, IReadOnlyList<InspectionPhoto> photos, DateTimeOffset now, bool checklist = true)
+    public static IReadOnlyList<Fault> Of(Inspection record, IReadOnlyList<InspectionPhoto> photos, DateTimeOffset now)
     {
         var c = record.Content;
         var faults = new List<Fault>();
@@ -45,8 +44,7 @@ internal static class SealCheck
             Need(c.Measures, "content.measures", "发现违法行为，请写明现场采取的措施或处理建议。");
         if (c.Samples?.Any(sample => new[] { sample.Bottle, sample.Seal, sample.Point, sample.Factors }.Any(string.IsNullOrWhiteSpace)) == true)
             Say("content.sampling", "每份样品须有编号、封条号、点位和测定项目。");
-        if (checklist)
-            Items(record, photos, faults);
+        Items(record, photos, faults);
         Interviews(c, record, faults);
         Signed(record, photos, faults);
         return faults;

@@ -6,34 +6,15 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<Inspection, SealInspection.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
-    /// <param name="Strict">Refuses an interview that ends after the inspection, and a checklist that is not answered.</param>
-    internal sealed record Request(long Version, bool Strict = false) : IAsk, IStrictAsk;
+    internal sealed record Request(long Version) : IAsk;
 
     internal sealed record Answer(string Sha256);
 
     internal sealed record Readiness(IReadOnlyList<SealCheck.Fault> Faults);
 
-    // Its refusal lists all that the record lacks, so that the officers see it at once.
-    private static readonly Rule<(Inspection Record, IReadOnlyList<InspectionPhoto> Photos, DateTimeOffset Now)> Checklist = new(
-        "record-incomplete",
-        AddedLater,
-        "检查清单已经答完",
-        "",
-        it =>
-            SealCheck.Of(it.Record, it.Photos, it.Now) is var all && all.Count > SealCheck.Of(it.Record, it.Photos, it.Now, false).Count
-                ? SealCheck.AsRefusal(all)
-                : null
-    )
-    {
-        BoundByField = true,
-    };
-
-    private static readonly Rule<Inspection> Interviews = new("record-incomplete", AddedLater, "询问不晚于检查结束", "", record =>
+    private static readonly Rule<Inspection> Interviews = new("record-incomplete", "询问不晚于检查结束", "", record =>
         SealCheck.AsRefusal([.. SealCheck.LateInterviews(record)])
-    )
-    {
-        BoundByField = true,
-    };
+    );
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Duty.ReadClues).WithSummary("检查笔录是否具备封存条件");
 
@@ -50,15 +31,11 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
 
     public override Refusal? Closed(Inspection thing) => thing.Closed();
 
-    public override async Task<Refusal?> Not(Inspection thing, Work work) =>
-        thing.NotOfCrew(work.Caller)
-        ?? thing.Closed()
-        ?? await work.Check([Checklist], (thing, await db.Photos(thing.Id, work.Stop), work.Now))
-        ?? await Lacks(thing, work, checklist: false);
+    public override async Task<Refusal?> Not(Inspection thing, Work work) => thing.NotOfCrew(work.Caller) ?? thing.Closed() ?? await Lacks(thing, work);
 
     /// <summary>What stands in the way whoever seals it.</summary>
-    public async Task<Refusal?> Lacks(Inspection thing, Work work, bool checklist = true) =>
-        SealCheck.AsRefusal(SealCheck.Of(thing, await db.Photos(thing.Id, work.Stop), work.Now, checklist))
+    public async Task<Refusal?> Lacks(Inspection thing, Work work) =>
+        SealCheck.AsRefusal(SealCheck.Of(thing, await db.Photos(thing.Id, work.Stop), work.Now))
         ?? await Unqualified(thing, work.Stop)
         ?? await OnePlaceAtATime.Overlap(db, thing.Id, thing.LeadPersonId, thing.SecondPersonId, thing.StartedAt, thing.EndedAt!.Value, work.Stop);
 

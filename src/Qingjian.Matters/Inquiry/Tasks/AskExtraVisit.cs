@@ -8,7 +8,7 @@ internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reaso
 
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
-            new("visit-within-cap", Lawful, "达到年度检查上限，还没有申请", "", async it =>
+            new("visit-within-cap", "达到年度检查上限，还没有申请", "", async it =>
                 await Useful(it.Task, it.Work) ? null : "没有达到年度检查上限，或已经申请，不用再申请。"
             ),
         ];

@@ -10,7 +10,6 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
 
     private static readonly Rule<bool> OneWrites = new(
         "crew-cannot-write",
-        AddedLater,
         "两人中有一人能够制作笔录",
         "",
         bothUnable => bothUnable,

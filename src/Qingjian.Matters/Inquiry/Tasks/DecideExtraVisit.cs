@@ -5,8 +5,8 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
 {
     public static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
-        new("extra-not-asked", Lawful, "有等待批准的申请", "", it => !it.Task.WaitsForExtra, "没有等待批准的超频次检查申请。"),
-        new("extra-own", WhoActs, "不由申请人批准", "", it => it.Work.Caller.Is(it.Task.ExtraAskedBy), "申请由您提出，请由另一人批准。") { OfCaller = true },
+        new("extra-not-asked", "有等待批准的申请", "", it => !it.Task.WaitsForExtra, "没有等待批准的超频次检查申请。"),
+        new("extra-own", "不由申请人批准", "", it => it.Work.Caller.Is(it.Task.ExtraAskedBy), "申请由您提出，请由另一人批准。") { OfCaller = true },
     ];
 
     public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.WaitsForExtra);

@@ -24,7 +24,6 @@ internal sealed class DispatchTask(
     /// <param name="Partners">People of other units who come along: another bureau, police, market regulation.</param>
     /// <param name="Samplers">The sampling team.</param>
     /// <param name="Devices">Codes of the kinds of device that the visit needs; null leaves those of the task.</param>
-    /// <param name="Strict">Has no effect any more: what it asked for binds every caller.</param>
     internal sealed record Request(
         long Version,
         string Lead,
@@ -33,8 +32,7 @@ internal sealed class DispatchTask(
         string? Instruction,
         string? Partners = null,
         string? Samplers = null,
-        IReadOnlyList<string>? Devices = null,
-        bool Strict = false
+        IReadOnlyList<string>? Devices = null
     ) : IAsk;
 
     private sealed record Visit(FieldTask Task, DateOnly Day, Outcome<IReadOnlyList<CrewMember>> Crew, CancellationToken Stop);
@@ -47,7 +45,7 @@ internal sealed class DispatchTask(
 
     private static readonly Rule<(FieldTask Task, Request Ask)>[] RequestRules =
     [
-        new("drawn-crew", WhoActs, "改派抽中的人员写明原因", "", it =>
+        new("drawn-crew", "改派抽中的人员写明原因", "", it =>
             it.Task.DrawnCrew.Except([it.Ask.Lead, it.Ask.Second]).Any() && string.IsNullOrWhiteSpace(it.Ask.Instruction)
                 ? "检查人员由抽取确定。抽中的人不能到场、需要改派的，请在这里写明原因。"
                 : null
@@ -59,15 +57,15 @@ internal sealed class DispatchTask(
 
     private Rule<Visit>[] VisitRules =>
         [
-            new("visit-cap", Lawful, "不超过年度检查上限，或者已经批准", "", it => budget.Refuse(it.Task, it.Day, it.Stop)),
-            new("two-qualified-officers", WhoActs, "两名承办人都有执法资格，没有利害关系", "行政处罚法第四十二条", it => it.Crew.Fault()),
-            new("officer-barred", WhoActs, "承办人没有被暂停执法，能够操作所需装备", "", it => fitness.Refuse(it.Task, it.Crew.Result(), it.Day, it.Stop)),
+            new("visit-cap", "不超过年度检查上限，或者已经批准", "", it => budget.Refuse(it.Task, it.Day, it.Stop)),
+            new("two-qualified-officers", "两名承办人都有执法资格，没有利害关系", "行政处罚法第四十二条", it => it.Crew.Fault()),
+            new("officer-barred", "承办人没有被暂停执法，能够操作所需装备", "", it => fitness.Refuse(it.Task, it.Crew.Result(), it.Day, it.Stop)),
             OfTeam("lead", 0),
             OfTeam("second", 1),
         ];
 
     private Rule<Visit> OfTeam(string field, int at) =>
-        new("not-member", WhoActs, "保密专案的任务只派给专案组成员", "", async it =>
+        new("not-member", "保密专案的任务只派给专案组成员", "", async it =>
             it.Crew.Result()[at] is var member && await db.IsSealedFrom(it.Task.Id, member.PersonId, it.Stop)
                 ? $"这项任务属于保密的专案，请先把{member.Name}加入专案组。"
                 : null

@@ -39,7 +39,7 @@ internal sealed class FindNobodyIn : ActOn<FieldTask, Reasoned>
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
         TaskRules.OfCrew,
-        new("visit-to-come", Lawful, "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
+        new("visit-to-come", "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
     ];
 
     public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));

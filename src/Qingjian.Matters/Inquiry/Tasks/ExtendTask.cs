@@ -12,7 +12,6 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
     [
         new(
             "extension-backwards",
-            Lawful,
             "延期后的期限晚于现在和原期限",
             "",
             it => it.Until <= it.Now || it.Until <= it.Task.StepDue,
@@ -21,7 +20,7 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
         {
             Field = "until",
         },
-        new("complaint-beyond-outer", AddedLater, "不晚于来源平台的期限", "", it =>
+        new("complaint-beyond-outer", "不晚于来源平台的期限", "", it =>
             it.Task is { OuterDueAt: { } last } thing && last > it.Now && it.Until > last
                 ? $"不能晚于{thing.OuterChannel}的期限（{OuterLimit.Moment(last)}）。请先在举报件上登记热线延期。"
                 : null

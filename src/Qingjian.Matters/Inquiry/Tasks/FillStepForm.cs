@@ -13,8 +13,8 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
-        new("step-no-form", Lawful, "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "这一环节没有要填写的表单。"),
-        new("step-of-others", WhoActs, "由办理这一环节的人填写", "", it => LiesBefore(it.Task, it.Work.Caller) ? null : TaskRules.OfOthers(it.Task)),
+        new("step-no-form", "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "这一环节没有要填写的表单。"),
+        new("step-of-others", "由办理这一环节的人填写", "", it => LiesBefore(it.Task, it.Work.Caller) ? null : TaskRules.OfOthers(it.Task)),
         TaskRules.OfRole,
     ];
 

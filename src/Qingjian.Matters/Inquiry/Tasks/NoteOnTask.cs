@@ -8,7 +8,7 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
-        new("not-companion", WhoActs, "由协同检查或者采样的人员登记", "", it =>
+        new("not-companion", "由协同检查或者采样的人员登记", "", it =>
             it.Task.Companions.Any(each => it.Work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed) ? null : "只有协同检查和采样的人员登记。"
         )
         {

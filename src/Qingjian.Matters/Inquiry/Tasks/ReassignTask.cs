@@ -11,16 +11,9 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
     /// <param name="VisitOn">Beijing day of the visit; null means today.</param>
     /// <param name="Reason">Why.</param>
     /// <param name="Devices">As at dispatch.</param>
-    /// <param name="Strict">The same.</param>
-    internal sealed record Request(
-        long Version,
-        string Lead,
-        string Second,
-        DateOnly? VisitOn,
-        string Reason,
-        IReadOnlyList<string>? Devices = null,
-        bool Strict = false
-    ) : IAsk, IReasoned;
+    internal sealed record Request(long Version, string Lead, string Second, DateOnly? VisitOn, string Reason, IReadOnlyList<string>? Devices = null)
+        : IAsk,
+            IReasoned;
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {

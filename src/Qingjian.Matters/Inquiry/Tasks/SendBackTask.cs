@@ -10,7 +10,7 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
             TaskRules.NotOwn,
-            new("task-in-case", Lawful, "检查还没有作为案件的依据", "", async it =>
+            new("task-in-case", "检查还没有作为案件的依据", "", async it =>
                 await db.Clues.AnyAsync(clue => clue.TaskId == it.Task.Id && clue.CaseId != null, it.Work.Stop)
                     ? "本次检查已经作为案件的依据，不能退回返工；需要补充的，请在案件中补充调查。"
                     : null

@@ -16,7 +16,7 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
             TaskRules.OfCrew,
-            new("no-sealed-record", Lawful, "有封存的笔录", "", async it =>
+            new("no-sealed-record", "有封存的笔录", "", async it =>
                 await Record(it.Task, it.Work) is null ? "这项任务还没有封存的笔录，不能只补充文字，请先到现场检查。" : null
             ),
         ];

@@ -3,18 +3,16 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>What a task has to meet when it is planned, triaged, dispatched or corrected, and who takes its steps.</summary>
 internal sealed class TaskRules(MattersDb db, ISources sources, IListings listings, InquiryLaw law)
 {
-    public static readonly Rule<(FieldTask Task, Work Work)> OfCrew = new("not-of-crew", WhoActs, "由任务的承办人办理", "", it =>
-        it.Task.NotOfCrew(it.Work.Caller)
-    );
+    public static readonly Rule<(FieldTask Task, Work Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it => it.Task.NotOfCrew(it.Work.Caller));
 
-    public static readonly Rule<(FieldTask Task, Work Work)> NotOwn = new("own-task", WhoActs, "不由任务的承办人核验、退回、办结或者延期", "", it =>
+    public static readonly Rule<(FieldTask Task, Work Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或者延期", "", it =>
         it.Task.Has(it.Work.Caller) ? "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。" : null
     )
     {
         OfCaller = true,
     };
 
-    public static readonly Rule<(FieldTask Task, Work Work)> OfRole = new("step-of-others", WhoActs, "由联动规则指定的岗位办理", "", it =>
+    public static readonly Rule<(FieldTask Task, Work Work)> OfRole = new("step-of-others", "由联动规则指定的岗位办理", "", it =>
         it.Task.StepRoles.Count == 0 || it.Work.Caller.Role is not { } role || it.Task.StepRoles.Contains(role) ? null : OfOthers(it.Task)
     );
 
@@ -22,10 +20,10 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
     public static readonly Rule<(FieldTask Task, Work Work)>[] Step =
     [
         OfRole,
-        new("step-form-open", Lawful, "已经填写这一环节的表单", "", it => it.Task.StepForm is { } form ? $"请先填写{form.Title}。" : null),
+        new("step-form-open", "已经填写这一环节的表单", "", it => it.Task.StepForm is { } form ? $"请先填写{form.Title}。" : null),
     ];
 
-    public static readonly Rule<SourceEnterprise?> Operating = new("check-closed", Lawful, "日常检查的对象没有关闭", "", it =>
+    public static readonly Rule<SourceEnterprise?> Operating = new("check-closed", "日常检查的对象没有关闭", "", it =>
         it?.State == EnterpriseState.Closed ? $"{it.Name}已关闭，不安排日常检查；有线索的请登记线索。" : null
     )
     {
@@ -33,18 +31,17 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
     };
 
     public Rule<(string? Id, string Name, CancellationToken Stop)> NotExempt =>
-        new("visit-exempt", Lawful, "没有线索的，不对正面清单内的企业现场检查", "环办执法〔2021〕10号", async it =>
+        new("visit-exempt", "没有线索的，不对正面清单内的企业现场检查", "环办执法〔2021〕10号", async it =>
             it.Id is not null && await listings.ExemptsFromVisit(it.Id, it.Stop) is { } list ? $"{it.Name}在{list}内，没有线索的不安排现场检查。" : null
         )
         {
             Advice = "请改为非现场检查。",
         };
 
-    public Rule<DateOnly?> VisitAhead =>
-        new("visit-past", Lawful, "检查日期不早于今天", "", day => day < db.Today, "检查日期不能早于今天。") { Field = "visitOn" };
+    public Rule<DateOnly?> VisitAhead => new("visit-past", "检查日期不早于今天", "", day => day < db.Today, "检查日期不能早于今天。") { Field = "visitOn" };
 
     public Rule<IReadOnlyList<string>?> KnownMatters =>
-        new("check-matters", Lawful, "检查事项在事项目录里", "", codes =>
+        new("check-matters", "检查事项在事项目录里", "", codes =>
             codes is not null && law.Matters(db.Today).Body.Of(codes).Count() < codes.Distinct().Count() ? "事项目录里没有所选的事项，请刷新后重新选择。" : null
         )
         {
@@ -67,5 +64,5 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
 
     /// <summary>Triage and correction were released with their own code and field.</summary>
     public Rule<DateTimeOffset?> DueAhead(string code, string field) =>
-        new(code, Lawful, "办结期限还没有过去", "", due => due <= db.Now, "办结期限已经过去，请改正。") { Field = field };
+        new(code, "办结期限还没有过去", "", due => due <= db.Now, "办结期限已经过去，请改正。") { Field = field };
 }

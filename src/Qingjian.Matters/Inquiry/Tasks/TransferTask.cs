@@ -10,7 +10,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
 
     private static readonly Rule<(FieldTask Task, OrganisationCard Unit)>[] Rules =
     [
-        new("unit-elsewhere", WhoActs, "接收单位的辖区包含任务所在地", "", it =>
+        new("unit-elsewhere", "接收单位的辖区包含任务所在地", "", it =>
             it.Task.Division.StartsWith(DivisionScope.Prefix(it.Unit.Division), StringComparison.Ordinal)
                 ? null
                 : $"{it.Unit.ShortName}的辖区不包含任务所在地，不能转办给它。"
@@ -18,7 +18,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
         {
             Field = "organisationId",
         },
-        new("unit-same", Lawful, "转给另一个单位", "", it => it.Unit.Id == it.Task.OrganisationId ? $"任务已经在{it.Unit.ShortName}，不用转办。" : null)
+        new("unit-same", "转给另一个单位", "", it => it.Unit.Id == it.Task.OrganisationId ? $"任务已经在{it.Unit.ShortName}，不用转办。" : null)
         {
             Field = "organisationId",
         },

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>研判 (统筹调度): priority, alert mode, limit and what to look at.</summary>
-internal sealed class TriageTask(MattersDb db, TaskRules rules) : ActOn<FieldTask, TriageTask.Request>
+internal sealed class TriageTask(TaskRules rules) : ActOn<FieldTask, TriageTask.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Priority">normal, urgent or critical; the latter shorten the steps.</param>
@@ -9,8 +9,6 @@ internal sealed class TriageTask(MattersDb db, TaskRules rules) : ActOn<FieldTas
     /// <param name="DueOn">Last Beijing day for the whole task; null for none beside the steps'.</param>
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IAsk;
-
-    private static readonly Rule<FieldTask> KeepsAlert = new("alert-kept", AddedLater, "研判不把任务移出战时", "", task => task.Alert, "任务仍属战时。");
 
     public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(TaskRules.Step, (thing, work));
 
@@ -20,7 +18,8 @@ internal sealed class TriageTask(MattersDb db, TaskRules rules) : ActOn<FieldTas
         if (work.CheckNow([rules.DueAhead("due-past", "dueOn")], due) is { } why)
             return Task.FromResult<Refusal?>(why);
         work.Because(ask.Instruction);
-        var alert = ask.Alert || db.MustMeet(KeepsAlert, thing);
+        // Triage never takes a task out of an alert.
+        var alert = ask.Alert || thing.Alert;
         (thing.Priority, thing.Alert, thing.TriagedBy, thing.Instruction) = (ask.Priority, alert, work.Caller.PersonId, work.Act.Reason);
         thing.DueAt = due;
         work.Say(

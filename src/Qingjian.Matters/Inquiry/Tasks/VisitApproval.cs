@@ -9,8 +9,8 @@ internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficer
     /// <summary>They look at who has declined, and at who has declined or has to be waited for.</summary>
     public static readonly Rule<(string Declined, string Missing)>[] Rules =
     [
-        new("visit-unapproved", WhoActs, "负责人没有拒绝批准检查", "", it => Typed.Optional(it.Declined)),
-        new("visit-unapproved", AddedLater, "检查审批表已经签名", "", it => Typed.Optional(it.Missing)),
+        new("visit-unapproved", "负责人没有拒绝批准检查", "", it => Typed.Optional(it.Declined)),
+        new("visit-unapproved", "检查审批表已经签名", "", it => Typed.Optional(it.Missing)),
     ];
 
     /// <summary>Sentences on the signatures that hold the visit up; empty when none does.</summary>

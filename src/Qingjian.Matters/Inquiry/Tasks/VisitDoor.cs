@@ -114,7 +114,7 @@ internal sealed class RateVisit : ActOn<FieldTask, RateVisit.Request>
 {
     internal sealed record Request(VisitRating Rating, [Asks("说明", Most = 500, Optional = true)] string? Remark = null);
 
-    private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", Lawful, "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
+    private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
 
     public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, thing);
 

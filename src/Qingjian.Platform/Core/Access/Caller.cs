@@ -160,15 +160,6 @@ public sealed class CallerContext
     /// <summary>Nobody waits for the answer, so nothing may be written, not even that it was read.</summary>
     public bool OnlyReads { get; set; }
 
-    /// <summary>Whether the rules that were added after a release bind the present request.</summary>
-    public bool Strict { get; set; }
-
-    /// <summary>Whether the body of the running action asks for some of them.</summary>
-    internal bool StrictByField { get; set; }
-
-    /// <summary>Notes on those that were broken and did not bind, until a line of the history takes them.</summary>
-    internal List<string> Skipped { get; set; } = [];
-
     /// <summary>Id of the thing whose page the request reads: it is found although it was withdrawn.</summary>
     internal string? OpenedId { get; set; }
 

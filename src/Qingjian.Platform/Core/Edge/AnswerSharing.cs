@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Rules;
 
 namespace Qingjian.Platform.Edge;
 
@@ -36,7 +35,7 @@ internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
 
     private Request? Of(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method)
-        && Strictness.AsPages(http)
+        && http.Request.Headers.XRequestedWith == "qingjian"
         && http.RequestServices.GetRequiredService<CallerContext>()
             is { Segment: null, OpenedId: null, Current: { Role: not null, Granted: null, EnterpriseId: null, IsOutside: false, OnlyReports: false } caller }
             ? new(kept, caller, http.RequestServices)

@@ -83,11 +83,6 @@ public sealed class AsksAttribute<TEntity>(string label = "") : AsksAttribute(la
     internal override AsksAttribute For(string property) => Like(Of(typeof(TEntity), In ?? property));
 }
 
-/// <summary>On a request that was released before its fields were declared. An empty field keeps the code <c>required</c>, and the limits of its texts are
-/// a rule that was added later.</summary>
-[AttributeUsage(AttributeTargets.Class)]
-public sealed class AsksSinceReleaseAttribute : Attribute;
-
 /// <summary>Holds what was sent against its <see cref="AsksAttribute"/>s.</summary>
 public static class AskedFields
 {
@@ -112,40 +107,29 @@ public static class AskedFields
     public static Refusal? Fault(object request, DateOnly? today = null)
     {
         ArgumentNullException.ThrowIfNull(request);
-        var released = request.GetType().IsDefined(typeof(AsksSinceReleaseAttribute));
-        return Fault(request, released ? "required" : AsksAttribute.Unfit, (asks, value) =>
-            released && Beyond(asks, value) is not null ? null : Why(asks, value, today)
-        );
-    }
-
-    /// <summary>The limit of an entity's text as a rule, for a way in that has no request of declared fields.</summary>
-    public static Rule<T> Limit<TEntity, T>(string property, RuleClass kind, Func<T, string?> text)
-    {
-        var asks = AsksAttribute.Of(typeof(TEntity), property);
-        var field = char.ToLowerInvariant(property[0]) + property[1..];
-        return new(AsksAttribute.Unfit, kind, $"{asks.Label}不超过{asks.Most}个字", "", it => Beyond(asks, text(it))) { Field = field };
-    }
-
-    /// <summary>The texts that are too long, each beside its field; null when none is.</summary>
-    internal static Refusal? TooLong(object request) => Fault(request, AsksAttribute.Unfit, Beyond);
-
-    private static string? Beyond(AsksAttribute asks, object? value) =>
-        value is string text && Typed.Text(text).Length is var length && length > asks.Most ? $"{asks.Label}不超过{asks.Most}个字，现为{length}个字。" : null;
-
-    private static Refusal? Fault(object request, string code, Func<AsksAttribute, object?, string?> why)
-    {
         var faults = Of(request.GetType())
-            .Select(field => (field.Asks, field.Property.Name, Why: why(field.Asks, field.Property.GetValue(request))))
+            .Select(field => (field.Asks, field.Property.Name, Why: Why(field.Asks, field.Property.GetValue(request), today)))
             .Where(field => field.Why is not null)
             .ToList();
         return faults.Count == 0
             ? null
             : new(
-                faults[0].Asks.Code == AsksAttribute.Unfit ? code : faults[0].Asks.Code,
+                faults[0].Asks.Code,
                 faults[0].Why!,
                 faults.ToDictionary(field => char.ToLowerInvariant(field.Name[0]) + field.Name[1..], field => new[] { field.Why! })
             );
     }
+
+    /// <summary>The limit of an entity's text as a rule, for a way in that has no request of declared fields.</summary>
+    public static Rule<T> Limit<TEntity, T>(string property, Func<T, string?> text)
+    {
+        var asks = AsksAttribute.Of(typeof(TEntity), property);
+        var field = char.ToLowerInvariant(property[0]) + property[1..];
+        return new(AsksAttribute.Unfit, $"{asks.Label}不超过{asks.Most}个字", "", it => Beyond(asks, text(it))) { Field = field };
+    }
+
+    private static string? Beyond(AsksAttribute asks, object? value) =>
+        value is string text && Typed.Text(text).Length is var length && length > asks.Most ? $"{asks.Label}不超过{asks.Most}个字，现为{length}个字。" : null;
 
     /// <summary>An earlier year was typed with too few digits.</summary>
     public const int FirstYear = 1900;

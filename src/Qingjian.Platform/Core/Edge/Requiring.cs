@@ -1,6 +1,5 @@
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
@@ -52,7 +51,6 @@ public static class Requiring
             }
             var post = caller.InPostThat(each => each.May(duty));
             http.RequestServices.GetRequiredService<CallerContext>().Current = HttpMethods.IsGet(http.Request.Method) ? post.InAllPosts() : post;
-            http.RequestServices.GetRequiredService<CallerContext>().Strict = Strictness.Of(http);
             if (
                 !HttpMethods.IsGet(http.Request.Method)
                 && http.GetEndpoint()!.Metadata.GetMetadata<WholeInstallation>() is not null

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Rules;
 
 namespace Qingjian.Platform.Lives;
 
@@ -27,7 +26,7 @@ public sealed partial class Desk<T>
     // Asks the guard in each of the caller's posts that has the duty, until one lets him act. What bars the person bars him in all of them.
     private async Task<Prospect> BestPost(ActRow<T> row, T thing, object? part, CancellationToken stop)
     {
-        var (looking, skipped, best) = (db.Caller, db.Context.Skipped.Count, (Prospect?)null);
+        var (looking, best) = (db.Caller, (Prospect?)null);
         try
         {
             foreach (var post in looking.InEachPost().Where(row.Suits).DefaultIfEmpty(looking))
@@ -45,7 +44,6 @@ public sealed partial class Desk<T>
         finally
         {
             db.Caller = looking;
-            db.Context.TakeSkipped(skipped);
         }
     }
 

@@ -3,7 +3,6 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Live;
 using Qingjian.Platform.Papers;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lives;
@@ -46,8 +45,6 @@ public enum AskKind
 public sealed partial class Desk<T>
     where T : class, ILiving
 {
-    private static readonly Rule<object>[] LaterLimits = [new("field-unfit", RuleClass.AddedLater, "文字不超过表单的字数限制", "", AskedFields.TooLong)];
-
     private readonly ModuleDb db;
     private readonly Life<T> life;
     private readonly IServiceProvider services;
@@ -146,7 +143,6 @@ public sealed partial class Desk<T>
     {
         ArgumentNullException.ThrowIfNull(work);
         var state = life.StateOf(thing);
-        work.Say(work.Act.Title + db.Context.TakeSkipped());
         Note(thing, work, db.Entry(thing).State == EntityState.Added ? null : state, state);
         await Save(work);
     }
@@ -318,22 +314,7 @@ public sealed partial class Desk<T>
         return (work, null);
     }
 
-    // An act that goes along with another has its own request and its own line.
     private async Task<Refusal?> Try(ActRow<T> row, T thing, object ask, Work work)
-    {
-        var outer = (db.Context.StrictByField, db.Context.Skipped);
-        (db.Context.StrictByField, db.Context.Skipped) = (Strictness.Of(ask), []);
-        try
-        {
-            return await Run(row, thing, ask, work);
-        }
-        finally
-        {
-            (db.Context.StrictByField, db.Context.Skipped) = outer;
-        }
-    }
-
-    private async Task<Refusal?> Run(ActRow<T> row, T thing, object ask, Work work)
     {
         if (!row.Opens(thing))
             return await Closed(row, thing, work.Stop);
@@ -347,7 +328,7 @@ public sealed partial class Desk<T>
         }
         if (await row.Not(services, thing, work) is { } blocked)
             return blocked;
-        if ((AskedFields.Fault(ask, work.Today) ?? work.CheckNow(LaterLimits, ask)) is { } unfit)
+        if (AskedFields.Fault(ask, work.Today) is { } unfit)
             return unfit;
         var was = life.StateOf(thing);
         if (await row.Do(services, thing, ask, work) is { } refused)
@@ -355,7 +336,6 @@ public sealed partial class Desk<T>
         if (services.GetService<IAfterEachAct<T>>() is { } after)
             await after.Run(thing, work);
         row.Lead(thing, was);
-        work.Say(work.Act.Title + db.Context.TakeSkipped());
         Note(thing, work, was, life.StateOf(thing));
         return null;
     }

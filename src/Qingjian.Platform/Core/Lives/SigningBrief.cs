@@ -72,7 +72,7 @@ internal static class Briefs
 {
     private static readonly Rule<SigningBrief>[] Rules =
     [
-        new("taken-singly", RuleClass.AddedLater, "带提示的事项单独签批", "", brief => brief.Warning is { } warning ? $"{warning}，须打开后单独签批。" : null),
+        new("taken-singly", "带提示的事项单独签批", "", brief => brief.Warning is { } warning ? $"{warning}，须打开后单独签批。" : null),
     ];
 
     public static async Task<IReadOnlyList<SigningBrief>> BriefsOf(

@@ -3,14 +3,10 @@ namespace Qingjian.Platform.Rules;
 /// <summary>What people read of a rule, whatever it is a rule about.</summary>
 public abstract partial record RuleHeading
 {
-    private protected RuleHeading(string code, RuleClass kind, string condition, string article) =>
-        (Code, Class, Condition, Article) = (code, kind, condition, article);
+    private protected RuleHeading(string code, string condition, string article) => (Code, Condition, Article) = (code, condition, article);
 
     /// <summary>Code of its refusal. A rule that passes on the refusal of another service keeps that one's code.</summary>
     public string Code { get; init; }
-
-    /// <summary>Whom it binds.</summary>
-    public RuleClass Class { get; init; }
 
     /// <summary>What has to be true, in Chinese and without a full stop, e.g. 案卷中有证据.</summary>
     public string Condition { get; init; }
@@ -38,12 +34,6 @@ public abstract partial record RuleHeading
 
     /// <summary>Number of the fatal defect (评查细则) that a decided case has if it breaks this lasting rule.</summary>
     public int? Defect { get; init; }
-
-    /// <summary>Of a rule that was added later: a request can ask for it by its released field <c>strict</c>.</summary>
-    public bool BoundByField { get; init; }
-
-    /// <summary>What the line of an action ends with when the rule was skipped for it.</summary>
-    public string SkippedNote => $"（未满足：{Condition}）";
 
     [GeneratedRegex("第[0-9一二三四五六七八九十百千零]+条")]
     private static partial Regex AnyArticle { get; }
@@ -73,33 +63,33 @@ public sealed record Rule<T> : RuleHeading
     private readonly Func<T, ValueTask<Refusal?>> test;
 
     /// <summary>With a test that is true when the rule is broken.</summary>
-    public Rule(string code, RuleClass kind, string condition, string article, Func<T, bool> broken, string message)
-        : this(code, kind, condition, article, it => broken(it) ? message : null) { }
+    public Rule(string code, string condition, string article, Func<T, bool> broken, string message)
+        : this(code, condition, article, it => broken(it) ? message : null) { }
 
     /// <summary>The same where the test reads the database.</summary>
-    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Task<bool>> broken, string message)
-        : this(code, kind, condition, article, async it => await broken(it) ? message : null) { }
+    public Rule(string code, string condition, string article, Func<T, Task<bool>> broken, string message)
+        : this(code, condition, article, async it => await broken(it) ? message : null) { }
 
     /// <summary>With a test that gives the message, or null when the rule holds.</summary>
-    public Rule(string code, RuleClass kind, string condition, string article, Func<T, string?> why)
-        : this(code, kind, condition, article, it => why(it) is { } message ? Refusal.Of(code, message) : null) { }
+    public Rule(string code, string condition, string article, Func<T, string?> why)
+        : this(code, condition, article, it => why(it) is { } message ? Refusal.Of(code, message) : null) { }
 
     /// <summary>The same where the test reads the database.</summary>
-    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Task<string?>> why)
-        : this(code, kind, condition, article, async it => await why(it) is { } message ? Refusal.Of(code, message) : null) { }
+    public Rule(string code, string condition, string article, Func<T, Task<string?>> why)
+        : this(code, condition, article, async it => await why(it) is { } message ? Refusal.Of(code, message) : null) { }
 
     /// <summary>With a test that gives the whole refusal, because its field or path varies or another service words it.</summary>
-    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Refusal?> why)
-        : base(code, kind, condition, article) => test = it => new(why(it));
+    public Rule(string code, string condition, string article, Func<T, Refusal?> why)
+        : base(code, condition, article) => test = it => new(why(it));
 
     /// <summary>The same where the test reads the database.</summary>
-    public Rule(string code, RuleClass kind, string condition, string article, Func<T, Task<Refusal?>> why)
-        : base(code, kind, condition, article) => test = it => new(why(it));
+    public Rule(string code, string condition, string article, Func<T, Task<Refusal?>> why)
+        : base(code, condition, article) => test = it => new(why(it));
 
     private Rule(RuleHeading heading, Func<T, ValueTask<Refusal?>> test)
         : base(heading) => this.test = test;
 
-    /// <summary>Why it is broken, whoever asks; null when it holds.</summary>
+    /// <summary>Why it is broken; null when it holds.</summary>
     public async ValueTask<Refusal?> Why(T subject) => await test(subject) is { } why ? Worded(why) : null;
 
     /// <summary>The same for a rule that reads no database.</summary>

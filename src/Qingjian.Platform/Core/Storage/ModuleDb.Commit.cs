@@ -2,7 +2,6 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Measuring;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Submissions;
 
 namespace Qingjian.Platform.Storage;
@@ -29,8 +28,6 @@ public abstract partial class ModuleDb
         UnfitBody.BarCommit();
         if (caller.OnlyReads)
             throw new InvalidOperationException($"{acts[0].Kind} would be written by a caller who only reads.");
-        if (caller.TakeSkipped() is { Length: > 0 } skipped)
-            acts = [acts[0] with { Title = acts[0].Title + skipped }, .. acts.Skip(1)];
         await Signed(acts[0], stop);
         ChangeTracker.DetectChanges();
         // From here on nothing changes but through its entry: each further look at all of them would cost as much as the commit.

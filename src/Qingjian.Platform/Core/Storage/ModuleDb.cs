@@ -136,7 +136,6 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public async Task Forget()
     {
         ChangeTracker.Clear();
-        caller.Skipped.Clear();
         if (numbering is not { } open)
             return;
         numbering = null;

@@ -312,9 +312,7 @@ internal static class ChannelActs
         return TemplateParameters.Wrong(settings.Parameters, named: kind == ChannelKind.AliyunSms);
     }
 
-    private static readonly Rule<string?> ShortEnough = new("channel-length", RuleClass.AddedLater, "模板变量不超过服务商的字数限制", "", string? (tooLong) =>
-        tooLong
-    )
+    private static readonly Rule<string?> ShortEnough = new("channel-length", "模板变量不超过服务商的字数限制", "", string? (tooLong) => tooLong)
     {
         Field = "settings.parameters",
     };

@@ -15,7 +15,6 @@ public static class SettingsPageModule
         services.AddOptions<FontOptions>().BindConfiguration("Fonts");
         return services
             .AddSetting(SiteSettings.Address)
-            .AddSetting(SiteSettings.Guards)
             .AddSetting(SiteSettings.NoChannel)
             .AddSetting<FontOptions>(FontSettings.Group)
             .AddScoped<SiteReadiness>();

@@ -16,11 +16,6 @@ public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServic
             ? null
             : Lack("没有对外地址", "文书上的验证二维码会印成办案人员所用的内网地址，当事人扫不开，印出后不能再改。", "填写对外地址", "address");
 
-    public async Task<OpeningLack?> Guards(CancellationToken stop) =>
-        (await desk.StateOf(SiteSettings.Guards, stop)).IsDecided()
-            ? null
-            : Lack("建议开启“法定校验对所有调用方生效”", "不开启时，其他系统通过接口办理，可以跳过后来增加的填写项和手续。", "去开启", "guards");
-
     public async Task<OpeningLack?> Messages(CancellationToken stop) =>
         await SiteSettings.Messages(desk, scope.GetRequiredService<PlatformDb>(), now, stop) is { Channels: 0, NotUsed: false }
             ? Lack("没有消息通道", "超标和逾期只在系统里提醒，不会发到手机或者邮箱。", "设置消息通道", "messages")

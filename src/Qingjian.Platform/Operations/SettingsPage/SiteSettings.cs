@@ -6,16 +6,14 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.SettingsPage;
 
-/// <summary>The settings of a single value: the public address, the switch of the statutory guards, and doing without message channels.</summary>
+/// <summary>The settings of a single value: the public address, and doing without message channels.</summary>
 internal static class SiteSettings
 {
     public const string AddressKey = "Site:PublicAddress",
-        GuardsKey = "Guards:BindAll",
         NoChannelKey = "Messages:NotUsed";
     private const int LongestAddress = 120;
 
     public static readonly SettingGroup Address = new("public-address", "对外地址", AddressKey),
-        Guards = new("guards", "法定校验对所有调用方生效", GuardsKey),
         NoChannel = new("messages", "消息通道", NoChannelKey);
 
     /// <param name="Address">Empty while there is none.</param>
@@ -23,10 +21,6 @@ internal static class SiteSettings
 
     /// <param name="Address">Such as https://sthjj.example.gov.cn; empty for none.</param>
     internal sealed record NewAddress(long Version, string Address);
-
-    internal sealed record GuardsView(SettingState State, bool BindAll);
-
-    internal sealed record NewGuards(long Version, bool BindAll);
 
     /// <param name="Channels">How many are in use.</param>
     /// <param name="NotUsed">The bureau has said that it needs none.</param>
@@ -38,8 +32,6 @@ internal static class SiteSettings
     {
         settings.MapGet("/public-address", ShowAddress).Requires(Duty.ManageSettings).WithSummary("查看对外地址");
         settings.MapPut("/public-address", SetAddress).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置对外地址");
-        settings.MapGet("/guards", ShowGuards).Requires(Duty.ManageSettings).WithSummary("查看法定校验是否对所有调用方生效");
-        settings.MapPut("/guards", SetGuards).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置法定校验是否对所有调用方生效");
         settings.MapGet("/messages", ShowMessages).Requires(Duty.ManageSettings).WithSummary("查看是否使用消息通道");
         settings.MapPut("/messages", SetMessages).Requires(Duty.ManageSettings).WithSummary("登记暂不使用消息通道");
     }
@@ -72,12 +64,6 @@ internal static class SiteSettings
 
         static ProblemHttpResult Wrong(string why) => Refusal.OfField("public-address", "address", why).ToProblem();
     }
-
-    private static async Task<Ok<GuardsView>> ShowGuards(SettingsDesk desk, IConfiguration now, CancellationToken stop) =>
-        TypedResults.Ok(new GuardsView(await desk.StateOf(Guards, stop), now.GetValue<bool>(GuardsKey)));
-
-    private static Task<Results<NoContent, ProblemHttpResult>> SetGuards(NewGuards request, SettingsDesk desk, CancellationToken stop) =>
-        desk.Save(Guards, new(request.Version, request.BindAll ? "开启" : "关闭") { Values = { [GuardsKey] = $"{request.BindAll}" } }, stop);
 
     private static async Task<Ok<MessagesView>> ShowMessages(SettingsDesk desk, PlatformDb db, IConfiguration now, CancellationToken stop) =>
         TypedResults.Ok(await Messages(desk, db, now, stop));

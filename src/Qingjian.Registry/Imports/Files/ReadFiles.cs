@@ -105,7 +105,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                 await stored.CopyToAsync(content, stop);
             return !SheetReader.ReadAll(content).Try(out var tables, out var why) || !(await sheets.Choose(tables, file.Name, new())).Try(out var read, out why)
                 ? why
-                : ImportTable.Read(read, kind, columns, new Dictionary<string, string>(), holds: true);
+                : ImportTable.Read(read, kind, columns, new Dictionary<string, string>());
         }
     }
 

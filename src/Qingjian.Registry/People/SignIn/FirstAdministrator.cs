@@ -6,18 +6,9 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>An empty house prints a one-time link at start; whoever opens it creates the first security administrator, who creates all others.</summary>
 internal static class FirstAdministrator
 {
-    /// <param name="Strict">The house begins with the sign-in policy of level 3.</param>
     /// <param name="SmallOffice">He holds all three administrative roles, and may ask the head for further posts.</param>
     /// <param name="NoLoggers">The bureau receives no data from loggers.</param>
-    internal sealed record Request(
-        string Code,
-        string Name,
-        string UserName,
-        string Password,
-        bool Strict = false,
-        bool SmallOffice = false,
-        bool NoLoggers = false
-    );
+    internal sealed record Request(string Code, string Name, string UserName, string Password, bool SmallOffice = false, bool NoLoggers = false);
 
     private static readonly (Role Role, string Title)[] Roles =
     [
@@ -71,7 +62,7 @@ internal static class FirstAdministrator
         ];
         db.Posts.AddRange(posts);
         db.Office.Add(new() { Small = request.SmallOffice, NoLoggers = request.NoLoggers });
-        var policy = request.Strict ? db.Policies.Add(new() { Rules = PolicyLines.AtLevelThree(SignInPolicy.Initial) }).Entity.Rules : SignInPolicy.Initial;
+        var policy = db.Policies.Add(new() { Rules = PolicyLines.AtLevelThree(SignInPolicy.Initial) }).Entity.Rules;
         if (PasswordRules.Faults(policy, account, posts, request.Password) is { } weak)
             return Refusal.OfField("weak-password", "password", weak).ToProblem();
         await settings.SetUp(groups, stop);

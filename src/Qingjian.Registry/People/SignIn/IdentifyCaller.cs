@@ -32,8 +32,7 @@ internal static class IdentifyCaller
         {
             context.Current = Sessions.CallerOf(account, posts, address);
             services.GetRequiredService<Sessions>().InUse = session;
-            if (Strictness.AsPages(http) || IsLinkOrPicture(http.Request))
-                context.Current = await services.GetRequiredService<Sessions>().WithJoinedPosts(context.Current, account, http.RequestAborted);
+            context.Current = await services.GetRequiredService<Sessions>().WithJoinedPosts(context.Current, account, http.RequestAborted);
             if (Owed(http, session, account, context.Current, await Policy(), services.GetRequiredService<TimeProvider>().GetUtcNow()) is { } owed)
                 return owed;
         }
@@ -41,10 +40,6 @@ internal static class IdentifyCaller
 
         Task<SignInPolicy> Policy() => services.GetRequiredService<Policies>().InForce(http.RequestAborted);
     }
-
-    // A page cannot put its header on what the browser fetches by itself.
-    private static bool IsLinkOrPicture(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method) && request.Headers.UserAgent.ToString().StartsWith("Mozilla/", StringComparison.Ordinal);
 
     // What a person has to do before this call is answered.
     private static ProblemHttpResult? Owed(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)

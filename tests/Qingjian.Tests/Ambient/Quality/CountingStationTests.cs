@@ -84,7 +84,7 @@ public abstract class CountingStationTests(HostFixture host)
             body.latitude,
             department = "气象",
         };
-        (await county.EitherWay(() => county.PutAsJsonAsync($"/api/sites/{id}", change)).Code()).ShouldBe("site-purpose-city");
+        (await county.PutAsJsonAsync($"/api/sites/{id}", change).Code()).ShouldBe("site-purpose-city");
         const string table = "点位编码,名称,要素,事权,所在区县,经度,纬度,监测部门\nM1,工地,空气,县控,镇安县,109.25,33.5,气象";
         Lists.Faults(await Lists.AsPage(county, "sites", table, changes: true)).ShouldHaveSingleItem().ShouldContain("请由市级更改");
         await county.PutAsJsonAsync($"/api/sites/{id}", change with { department = "生态环境局" }).Done();

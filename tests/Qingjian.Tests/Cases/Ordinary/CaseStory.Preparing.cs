@@ -1,7 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Ordinary;
+using Qingjian.Matters;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 
@@ -21,8 +24,6 @@ internal sealed partial class CaseStory
     /// <param name="refusal">The code that the story expects; what would prevent it is left undone.</param>
     private async Task<object> Prepared(HttpClient who, string act, object body, string? refusal)
     {
-        if (!who.DefaultRequestHeaders.Contains(Strictness.Header))
-            return body;
         if (act == "approve-filing" && refusal != "unit-opinion")
             await Endorsed(JsonSerializer.SerializeToNode(body, HouseJson.Options)!["linked"]?.GetValue<bool>() == true);
         if (act == "decide" && refusal is null)
@@ -47,13 +48,16 @@ internal sealed partial class CaseStory
         return report;
     }
 
-    /// <summary>From now on its people call as a program of an earlier release does.</summary>
-    public CaseStory ByReleasedProgram()
-    {
-        foreach (var who in new[] { Officer, Second, Leader, Reviewer, Legal })
-            who.AsReleasedProgram();
-        return this;
-    }
+    /// <summary>Changes the stored case past all rules, to what an earlier version let a caller store.</summary>
+    public Task Rewrite(Action<Case> change) =>
+        Host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<MattersDb>();
+            var file = await db.Set<Case>().SingleAsync(each => each.Id == Case);
+            change(file);
+            await db.Commit(new Act("test.seed", "test", "case", "测试数据"), default);
+            return Version = file.Version;
+        });
 
     /// <summary>A sampling without a fault, for a report among the evidence.</summary>
     public async Task<JsonObject> SoundSampling(JsonNode report) =>

@@ -20,7 +20,6 @@ namespace Qingjian.Tests.Cases.Ordinary;
 internal sealed partial class CaseStory
 {
     public const string County = "611002";
-    private static CaseSteps.Condition[]? conditions;
 
     public required HostFixture Host { get; init; }
     public required string Clue { get; init; }
@@ -58,28 +57,15 @@ internal sealed partial class CaseStory
         return done;
     }
 
-    /// <summary>Posts an act and expects a refusal with this code, without the header too unless the rule was added later.</summary>
+    /// <summary>Posts an act and expects a refusal with this code.</summary>
     /// <returns>The refusal.</returns>
     public async Task<JsonNode> Refused(HttpClient who, string act, object body, string code)
     {
-        var sent = await Prepared(who, act, body, code);
-        var refusal = await Send();
-        var rules = await Host.InScope(all =>
-            Task.FromResult(conditions ??= [.. all.GetRequiredService<CaseSteps>().All().SelectMany(step => step.Conditions)])
-        );
-        var bindsAll = rules.Where(rule => rule.Code == code).ToList() is [_, ..] meant && meant.TrueForAll(rule => rule.Class != RuleClass.AddedLater);
-        if (bindsAll && who.DefaultRequestHeaders.Contains(Strictness.Header))
-            await who.AsReleasedProgram(Send);
-        return refusal;
-
-        async Task<JsonNode> Send()
-        {
-            using var answer = await Try(who, act, sent);
-            var text = await answer.Content.ReadAsStringAsync();
-            ((int)answer.StatusCode).ShouldBe(422, $"{act}: {text}");
-            JsonNode.Parse(text)!["code"]!.GetValue<string>().ShouldBe(code, text);
-            return JsonNode.Parse(text)!;
-        }
+        using var answer = await Try(who, act, await Prepared(who, act, body, code));
+        var text = await answer.Content.ReadAsStringAsync();
+        ((int)answer.StatusCode).ShouldBe(422, $"{act}: {text}");
+        JsonNode.Parse(text)!["code"]!.GetValue<string>().ShouldBe(code, text);
+        return JsonNode.Parse(text)!;
     }
 
     public async Task<HttpResponseMessage> Try(HttpClient who, string act, object body)

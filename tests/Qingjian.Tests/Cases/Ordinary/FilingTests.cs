@@ -263,11 +263,9 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task The_head_of_the_unit_has_his_say_where_there_is_one()
     {
         var approve = new { opinion = "同意立案" };
-        async Task<CaseStory> Proposed(bool strict = true, Func<CaseStory, Task>? before = null)
+        async Task<CaseStory> Proposed(Func<CaseStory, Task>? before = null)
         {
             var story = await CaseStory.Begin(host);
-            foreach (var who in strict ? [] : new[] { story.Officer, story.Leader })
-                who.AsReleasedProgram();
             await (before?.Invoke(story) ?? Task.CompletedTask);
             await story.ProposeFiling();
             return story;
@@ -293,11 +291,6 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         var form = await Printed(usual, "DOC12");
         foreach (var words in new[] { "事实清楚，建议立案", "承办机构负责人：韩立新", "运行维护污染防治设施案" })
             form.ShouldContain(words);
-
-        var program = await Proposed(strict: false);
-        (await program.Leader.Box("todo")).ShouldContain(program.Case);
-        await program.Act(program.Leader, "approve-filing", approve);
-        (await Quality(program)).ShouldContain("承办机构负责人还没有对立案签署意见");
 
         foreach (var proposer in new[] { true, false })
         {

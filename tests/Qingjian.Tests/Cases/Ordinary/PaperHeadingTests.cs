@@ -22,11 +22,9 @@ namespace Qingjian.Tests.Cases.Ordinary;
 internal static class HeadingStory
 {
     /// <summary>A case that has passed its review, of a source without address and representative.</summary>
-    public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true, bool released = false)
+    public static async Task<CaseStory> Reviewed(HostFixture host, bool report = true)
     {
         var story = await CaseStory.Begin(host);
-        if (released)
-            story.ByReleasedProgram();
         await host.InScope(async all =>
         {
             var db = all.GetRequiredService<RegistryDb>();
@@ -171,19 +169,17 @@ public abstract class PaperHeadingTests(HostFixture host)
         shown.ShouldNotBeNull().Message.ShouldStartWith("数据已从备份恢复");
         (await keeper.Box("todo")).ShouldContain($"numbers-{bureau}");
         (await keeper.Read(path)).GetProperty("checked").GetBoolean().ShouldBeFalse();
-        (await Should.ThrowAsync<RefusedException>(() => Next(strict: true))).Refusal.Code.ShouldBe("numbers-restored");
-        (await Next(strict: false)).ShouldBe("演环罚〔2026〕43号");
+        (await Should.ThrowAsync<RefusedException>(Next)).Refusal.Code.ShouldBe("numbers-restored");
 
         await keeper.PutAsJsonAsync(path, new { series = new[] { new SeriesEntry("罚", "演环罚", 45) } }).Done();
         // A later start does not ask again.
         await RestoreMark.Handle(house, now, default);
         (await keeper.Box("todo")).ShouldNotContain($"numbers-{bureau}");
-        (await Next(strict: true)).ShouldBe("演环罚〔2026〕46号");
+        (await Next()).ShouldBe("演环罚〔2026〕46号");
 
-        Task<string> Next(bool strict) =>
+        Task<string> Next() =>
             host.InScope(async all =>
             {
-                all.GetRequiredService<CallerContext>().Strict = strict;
                 var db = all.GetRequiredService<PlatformDb>();
                 var agency = (await all.GetRequiredService<IOfficers>().Agencies(default)).Single(each => each.Id == bureau).AsAgency();
                 var kind = all.GetRequiredService<PaperDesk>().KindOf("DOC25", db.Today);
@@ -194,10 +190,14 @@ public abstract class PaperHeadingTests(HostFixture host)
     }
 
     [Fact]
-    public async Task An_old_caller_gets_through_and_the_file_shows_the_lack_until_the_party_is_completed()
+    public async Task A_stored_notice_shows_its_lack_until_the_party_is_completed()
     {
-        var story = await HeadingStory.Reviewed(host, released: true);
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        await story.AssessAndReport(150_000);
+        await story.Act(story.Reviewer, "review", new { items = CaseStory.ReviewItems(CaseStory.Art39), opinion = "同意" });
         await story.Act(story.Officer, "notice", new { });
+        await story.Rewrite(stored => stored.Party = stored.Party with { Address = "", LegalRepresentative = null });
         async Task<string> Findings() => JsonSerializer.Serialize(await story.Leader.Read($"/api/cases/{story.Case}/quality"), HouseJson.Options);
         (await Findings()).ShouldContain("缺当事人的法定代表人（负责人）、地址");
 
@@ -271,7 +271,6 @@ public abstract class PaperHeadingTests(HostFixture host)
             }
         );
         await story.Refused(story.Officer, "submit-report", report, "exceedance-unproven");
-        await story.Officer.AsReleasedProgram(() => story.Refused(story.Officer, "submit-report", report, "exceedance-unproven"));
 
         await Review(passed: true);
         (await story.Try(story.Officer, "submit-report", report).Refused()).Problem.Text("title").ShouldStartWith("“违法主体”“监测数据有效”还没有证据");
@@ -288,14 +287,16 @@ public abstract class PaperHeadingTests(HostFixture host)
     }
 
     [Fact]
-    public async Task Who_signs_is_warned_of_elements_that_an_older_program_left_without_evidence()
+    public async Task Who_signs_is_warned_of_elements_that_a_stored_report_left_without_evidence()
     {
-        var story = await HeadingStory.Reviewed(host, released: true);
-        await story.Act(story.Officer, "notice", new { });
-        await story.Serve(story.Officer, await story.Paper("DOC18"), new(2026, 10, 12));
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        await story.AssessAndReport(150_000);
+        await story.ReviewAndNotify();
+        await story.Rewrite(file => file.Forgone = []);
         var goal = (await story.Leader.Read($"/api/cases/{story.Case}")).GetProperty("goal");
         goal.Text("act").ShouldBe("decide");
-        goal.Text("warning").ShouldStartWith("“违法主体”“监测数据有效”没有证据");
+        goal.Text("warning").ShouldStartWith("“违法主体”");
     }
 
     [Fact]
@@ -331,31 +332,3 @@ public sealed class PaperHeadingOnSqlite(SqliteHost host) : PaperHeadingTests(ho
 
 [Retold]
 public sealed class PaperHeadingOnPostgres(PostgresHost host) : PaperHeadingTests(host), IClassFixture<PostgresHost>;
-
-[Trait("run", "full")]
-public sealed class BindingAllTests(BindingAllTests.BoundHost host) : IClassFixture<BindingAllTests.BoundHost>
-{
-    public sealed class BoundHost() : HostFixture(StorageKind.Embedded)
-    {
-        protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new(Strictness.Switch, "true")];
-    }
-
-    [Fact]
-    public async Task With_the_switch_a_caller_that_asks_for_no_guard_meets_the_old_ones_and_the_new()
-    {
-        var story = await HeadingStory.Reviewed(host, report: false);
-        await story.Refused(story.Officer, "order-rectification", new { content = "停止超标排放", due = "2026-09-30" }, "party-incomplete");
-        await story.Act(story.Officer, "basis", new { key = "V003/code", reason = "违法行为发生在法典施行之后" });
-        var report = new
-        {
-            course = "现场检查",
-            conclusion = "超标排放",
-            warning = true,
-            withFine = false,
-            other = Array.Empty<string>(),
-            complex = false,
-            publicInterest = false,
-        };
-        await story.Refused(story.Officer, "submit-report", report, "monitor-unreviewed");
-    }
-}

@@ -1,9 +1,11 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Proving;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Rules;
+using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Tests.Fixtures;
@@ -12,32 +14,74 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 
-/// <summary>What a program of an earlier release may leave out, what the file then says, and what it may never do.</summary>
+/// <summary>No caller skips a rule. What version 0.1.0 let one skip, the check of the file names and the decision asks for again.</summary>
 [Trait("run", "quick")]
 public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private static readonly object Approval = new { opinion = "同意立案" };
 
+    private static readonly string Migration = File.ReadAllText(Path.Combine(HostFixture.Repository, "src/Qingjian.Cases/Migrations/2150-skipped-rule.sql"));
+
     [Fact]
-    public async Task History_audit_and_the_check_of_the_file_name_a_skipped_rule_and_the_decision_asks_for_it_again()
+    public async Task A_script_with_a_token_alone_is_bound_as_the_pages_are()
     {
         var story = await CaseStory.Begin(host);
         using var head = await host.As(Role.EnforcementLead, name: "大队长");
-        await story.Leader.AsReleasedProgram(() => story.ToInvestigation());
-        await story.Officer.AsReleasedProgram(() => story.AssessAndReport(150_000));
+        await story.ProposeFiling();
+        story.Leader.DefaultRequestHeaders.Remove("X-Requested-With");
+
+        await story.Refused(story.Leader, "approve-filing", Approval, "unit-opinion");
+    }
+
+    [Fact]
+    public async Task A_stored_note_gets_its_code_and_is_named_in_the_present_wording_of_the_rule()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        await story.AssessAndReport(150_000);
+        (await Findings(story)).ShouldNotContain("办理时未满足");
+
+        await host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<PlatformDb>();
+            await db.Set<Step>()
+                .Where(step => step.ObjectId == story.Case && step.Kind == "case.submit-report")
+                .ExecuteUpdateAsync(set =>
+                    set.SetProperty(step => step.Title, step => step.Title + "（未满足：用于认定超标的监测报告附有采样记录，登记了采样情况）")
+                );
+            return await db.Database.ExecuteSqlRawAsync(Migration[Migration.IndexOf("WITH note", StringComparison.Ordinal)..]);
+        });
+
+        (await Findings(story)).ShouldContain($"办理时未满足“{MeasurementRules.Entered.Condition}”");
+    }
+
+    [Fact]
+    public async Task The_code_of_each_stored_note_names_one_rule_in_each_step_that_has_it()
+    {
+        var steps = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseSteps>().All()));
+        var codes = Regex.Matches(Migration, "', '([a-z-]+)'").Select(match => match.Groups[1].Value).Distinct().ToList();
+
+        codes.Count.ShouldBe(13);
+        foreach (var code in codes)
+            steps
+                .Where(step => step.Kind.StartsWith("case.", StringComparison.Ordinal))
+                .Max(step => step.Conditions.Count(rule => rule.Code == code && !rule.Rechecked))
+                .ShouldBe(1, code);
+    }
+
+    [Fact]
+    public async Task The_check_of_the_file_names_what_a_stored_case_lacks_and_the_decision_asks_for_it_again()
+    {
+        var story = await CaseStory.Begin(host);
+        using var head = await host.As(Role.EnforcementLead, name: "大队长");
+        await story.ToInvestigation();
+        await story.AssessAndReport(150_000);
         await story.ReviewAndNotify();
         story.Day(10, 23);
+        await story.Rewrite(file => (file.Filing, file.MonitorReview) = (file.Filing with { Unit = new(UnitStanding.Asked) }, null));
 
-        string[] skipped = ["承办机构负责人已经对立案签署意见", "作为证据的自动监测数据已经审核", "违法行为的每个要件都有证据，或者写明了理由"];
-        var history = (await story.Leader.Read($"/api/cases/{story.Case}")).Each("steps", "title");
-        var audited = await host.InScope(all => all.GetRequiredService<PlatformDb>().Audit.Where(row => row.ObjectId == story.Case).ToListAsync());
-        foreach (var note in skipped.Select(condition => $"（未满足：{condition}）"))
-        {
-            history.Count(line => line.Contains(note, StringComparison.Ordinal)).ShouldBe(1, note);
-            JsonSerializer.Serialize(audited, HouseJson.Options).ShouldContain(note);
-        }
         var found = await Findings(story);
-        foreach (var words in new[] { "还没有对立案签署意见", "自动监测数据未经审核", "还没有证据" })
+        foreach (var words in new[] { "还没有对立案签署意见", "自动监测数据未经审核" })
             found.ShouldContain(words);
 
         await story.Refused(story.Leader, "decide", new { }, "unit-opinion");
@@ -45,7 +89,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         $"{(await story.Refused(story.Leader, "decide", new { }, "monitor-unreviewed"))["title"]}".ShouldContain("退回补充调查");
         await story.Act(story.Leader, "return", new { reason = "监控记录没有审核" });
         await story.AssessAndReport(150_000);
-        (await Findings(story)).ShouldNotMatch("还没有对立案签署意见|未经审核|还没有证据");
+        (await Findings(story)).ShouldNotMatch("还没有对立案签署意见|未经审核");
     }
 
     [Fact]
@@ -56,13 +100,13 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         await story.ProposeFiling();
         await story.Act(head, "return-filing", new { reason = "案由不对" });
 
-        (await story.Leader.EitherWay(() => story.Try(story.Leader, "approve-filing", Approval)).Code()).ShouldBe("unit-opinion");
+        (await story.Try(story.Leader, "approve-filing", Approval).Code()).ShouldBe("unit-opinion");
     }
 
     [Fact]
-    public async Task No_program_replaces_the_party_without_a_head()
+    public async Task Nobody_replaces_the_party_without_a_head()
     {
-        var story = (await CaseStory.Begin(host)).ByReleasedProgram();
+        var story = await CaseStory.Begin(host);
         await host.InScope(all =>
             all.GetRequiredService<RegistryDb>()
                 .Enterprises.Where(each => each.Id == story.EnterpriseId)
@@ -83,14 +127,13 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
     }
 
     [Fact]
-    public async Task Every_rule_of_a_step_can_be_read_and_none_about_who_acts_is_skipped()
+    public async Task Every_rule_of_a_step_can_be_read()
     {
         var steps = await host.InScope(all => Task.FromResult(all.GetRequiredService<CaseSteps>().All()));
         var rules = steps.SelectMany(step => step.Conditions).ToList();
 
         rules.Count.ShouldBeGreaterThan(200);
         rules.ShouldAllBe(rule => rule.Code.Length > 0 && rule.Text.Length > 3 && !rule.Text.Contains('。'));
-        rules.Where(rule => rule.Code is "same-person" or "not-a-head" or "legal-unregistered").ShouldAllBe(rule => rule.Class == RuleClass.WhoActs);
         rules.Where(rule => rule.Defect is not null).ShouldAllBe(rule => rule.Rechecked);
     }
 

@@ -97,13 +97,15 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         };
 
     [Fact]
-    public async Task What_an_older_program_leaves_out_shows_as_a_defect_until_its_reason_is_written()
+    public async Task What_a_stored_case_lacks_shows_as_a_defect_until_its_reason_is_written()
     {
         var story = await Under("V040", "2025-10-09", "未制定2025年度危险废物管理计划。");
-        await story.ByReleasedProgram().Act(story.Officer, "basis", OldAndSerious(""));
+        await story.Act(story.Officer, "basis", OldAndSerious("旧法的罚款较轻"));
         await Weigh(story, 200_000);
-        await story.Act(story.Officer, "submit-report", Report("""{"strict":true}"""));
+        await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
+        await story.Act(story.Officer, "submit-report", Report());
         await Decide(story);
+        await story.Rewrite(file => (file.Law, file.Forgone) = (file.Law! with { OldLawReason = null }, []));
 
         var defects = await Defects(story);
         defects.ShouldContain("适用了旧法，没有写明理由");
@@ -175,7 +177,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         );
         await Weigh(story, 150_000);
         await Scored.Link(story, "exceeded");
-        await story.Act(story.Officer.AsReleasedProgram(), "submit-report", Report());
+        await story.Act(story.Officer, "submit-report", Report());
         await story.ReviewAndNotify();
         var notice = await story.TextOf("DOC18H");
         notice.ShouldContain("的规定，我局还拟报请人民政府批准责令停业、关闭。");
@@ -183,10 +185,10 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         story.Day(10, 23);
         await story.Refused(story.Leader, "decide", new { }, "discussion-needed");
         await story.Discuss(23);
-        await Measured.Decided(story.ByReleasedProgram(), discussed: false);
+        await Measured.Decided(story, discussed: false);
 
         (await story.TextOf("DOC25")).ShouldContain("责令停业、关闭的事项，由我局另行办理");
-        (await Defects(story)).ShouldBe("6 “排放超过限值”没有证据，也没有写明理由");
+        (await Defects(story)).ShouldBeEmpty();
         (await Ordered(story)).ShouldBe(["报请人民政府批准责令停业、关闭"]);
     }
 
@@ -233,7 +235,8 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_fine_for_each_unit_follows_their_number_and_a_tier_without_a_fine_has_nothing_to_weigh()
     {
         var story = await Under("V017", "2026-09-08", "未如实记录环境管理台账。");
-        await story.Officer.AsReleasedProgram(() => story.Basis("V017/regulation/untrue"));
+        await story.Refused(story.Officer, "basis", new { key = "V017/regulation/untrue", reason = "行为时的法律" }, "count-missing");
+        await story.Basis("V017/regulation/untrue", 6);
         await Weigh(story, 60_000);
         await story.Basis("V017/regulation/untrue", 1);
         await story.Refused(story.Officer, "submit-report", Report(), "no-assessment");

@@ -62,7 +62,6 @@ public abstract partial class UnlawfulDecisionTests
         var interview = await Piece(story, piece => piece["origin"].Word() == "interview");
         var links = new[] { new { elementId = "exceeded", evidenceId = interview["id"].Word() } };
         await story.Refused(story.Officer, "link-evidence", new { links }, "evidence-unfit");
-        await story.Officer.AsReleasedProgram(() => story.Act(story.Officer, "link-evidence", new { links }));
         var excused = With(ReportOf(), new { unproven = new[] { new { of = "exceeded", reason = "当事人承认" } } });
         await story.RefusedBy(story.Officer, "submit-report", excused, "exceedance-unproven", "询问笔录、照片不能代替");
     }
@@ -102,7 +101,7 @@ public abstract partial class UnlawfulDecisionTests
         await story.Refused(story.Officer, "submit-report", ReportOf(), "conduct-unproven");
         var fileId = await MattersScene.Upload(story.Officer, "陈述.png", 62);
         await story.Act(story.Officer, "evidence", piece with { kind = "partyStatement", name = "陈述", point = "violation", fileId = fileId });
-        await story.Act(story.Officer.AsReleasedProgram(), "submit-report", ReportOf());
+        await story.Act(story.Officer, "submit-report", ReportOf());
         $"{(await story.Read(story.Legal))["doubts"]![0]}".ShouldContain("只有当事人的陈述");
     }
 
@@ -118,7 +117,7 @@ public abstract partial class UnlawfulDecisionTests
             taken = 1,
         };
         await story.Act(story.Officer, "record-sampling", With(await story.SoundSampling(await AddReport(story)), own));
-        await story.Act(story.Officer.AsReleasedProgram(), "submit-report", ReportOf());
+        await story.Act(story.Officer, "submit-report", ReportOf());
         $"{(await story.Read(story.Legal))["doubts"]![0]}".ShouldContain("只要求1个样品");
     }
 

@@ -70,7 +70,6 @@ public abstract partial class UnlawfulDecisionTests
         var preview = await second.Officer.PostAsJsonAsync($"/api/clues/{second.Clue}/case-preview", Filing(cause, party)).Done();
         preview.GetProperty("doubles").EnumerateArray().Single().Text("said").ShouldContain("正在办理");
         (await File(second, Filing(cause, party)).Code()).ShouldBe("act-twice");
-        await second.Officer.AsReleasedProgram(async () => (await File(second, Filing(cause, party)).Code()).ShouldBe("act-twice"));
 
         await Investigate(second, With(Filing(cause, party), new { anotherAct = "是另一个厂区的车间" }));
         (await Measures.MeasureSteps.Words(second, "DOC12")).ShouldContain("是另一个厂区的车间");

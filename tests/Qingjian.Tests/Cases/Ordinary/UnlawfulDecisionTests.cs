@@ -119,7 +119,7 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
         var story = await Under(key[..4], Later, facts);
         await story.Basis(key);
         await Weigh(story, (await story.Read(story.Officer))["case"]!["law"]!["chosen"]!["fineMin"].Amount());
-        await story.Act(story.Officer.AsReleasedProgram(), "submit-report", ReportOf());
+        await story.Act(story.Officer, "submit-report", ReportOf());
         (await story.Read(story.Legal))["doubts"]!.AsArray().Any(doubt => $"{doubt}".Contains("两种理解")).ShouldBe(reviewed);
     }
 
@@ -282,7 +282,7 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
         var story = await Under(cause, Later, facts);
         await story.Basis($"{cause}/code");
         await Weigh(story, (await story.Read(story.Officer))["case"]!["law"]!["chosen"]!["fineMin"].Amount());
-        await story.Act(story.Officer.AsReleasedProgram(), "submit-report", ReportOf());
+        await story.Act(story.Officer, "submit-report", ReportOf());
         var file = await story.Read(story.Legal);
         $"{file["doubts"]![0]}".ShouldContain(doubt);
         file["legalReviewNeeded"].Word().ShouldContain("疑点");

@@ -269,18 +269,13 @@ public sealed partial class WholeCaseTests
     }
 
     [Fact]
-    public async Task Monitoring_data_are_reviewed_before_the_report_by_art_41_and_show_as_missing_where_a_program_does_not_know_that()
+    public async Task Monitoring_data_are_reviewed_before_the_report_by_art_41()
     {
         var story = await Investigating();
         await story.Act(story.Officer, "basis", new { key = "V003/code", reason = "行为时的法律" });
-        await story.RefusedUnder("第四十一条", story.Officer, "submit-report", Report([], strict: true), "monitor-unreviewed");
-        await story.Officer.AsReleasedProgram(() => story.Act(story.Officer, "submit-report", Report([])));
-        (await story.Words("DOC16")).ShouldContain("尚未依照《中华人民共和国行政处罚法》第四十一条的规定审核");
-        (await Lacking(story)).ShouldContain("提交调查报告：自动监测数据未经审核，不得作为处罚的证据（行政处罚法第四十一条）");
-
-        await story.Act(story.Reviewer, "review/return", new { reason = "监控记录没有审核" });
+        await story.RefusedUnder("第四十一条", story.Officer, "submit-report", Report([]), "monitor-unreviewed");
         await story.ReviewMonitor();
-        await story.Act(story.Officer, "submit-report", Report([], strict: true));
+        await story.Act(story.Officer, "submit-report", Report([]));
         (await story.Words("DOC16")).ShouldContain("审核了监控设备和记录（审核文件：验收意见）：符合要求");
         (await Lacking(story)).ShouldNotContain(sentence => sentence.Contains("第四十一条"));
     }

@@ -163,7 +163,7 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("听证（2026年11月3日）", story.Leader, "discussion", Meeting(story, "11-02"), "discussion-early");
         await story.RefusedUnder("早于法制审核（2026年11月5日）", story.Leader, "discussion", Meeting(story, "11-04"), "discussion-early");
         var meeting = System.Text.Json.JsonSerializer.SerializeToNode(Meeting(story, "11-05"))!;
-        (meeting["strict"], meeting["votes"]![1]!["personId"]) = (true, clerk);
+        meeting["votes"]![1]!["personId"] = clerk;
         await story.RefusedUnder("第五十二条", story.Leader, "discussion", meeting, "not-a-head");
         meeting["votes"]![1]!["personId"] = await HeadOfAnotherCounty();
         await story.RefusedUnder("不在其辖区", story.Leader, "discussion", meeting, "head-elsewhere");

@@ -27,27 +27,22 @@ public sealed partial class WholeCaseTests
         await story.RefusedUnder("第三十九条第六项", story.Reviewer, "review", Review(CaseStory.Art39[..5]), "review-item");
         await story.RefusedUnder("请退回补充调查", story.Reviewer, "review", Review(CaseStory.Art39, failed: "证据"), "review-failed");
 
-        // A released program may send items of its own, in any order.
-        story.Reviewer.AsReleasedProgram();
-        string[] more = ["本局加审", .. Enumerable.Reverse(CaseStory.Art39)];
-        await story.Refused(story.Reviewer, "review", Review(more, strict: true), "review-unknown");
-        await story.Refused(story.Reviewer, "review", Review(more, failed: "本局加审"), "review-failed");
-        await story.Act(story.Reviewer, "review", Review(more));
-        (await story.Words("DOC17")).ShouldContain("本局加审");
+        await story.Refused(story.Reviewer, "review", Review(["本局加审", .. CaseStory.Art39]), "review-unknown");
+        await story.Refused(story.Reviewer, "review", Review(CaseStory.Art39, note: new string('长', 201)), "review-note-long");
+        await story.Act(story.Reviewer, "review", Review([.. Enumerable.Reverse(CaseStory.Art39)]));
         var kept = (await story.Officer.GetFromJsonAsync<JsonArray>($"/api/approvals/{story.Case}"))!.ShouldHaveSingleItem()!;
-        kept["items"]!.AsArray().Select(item => $"{item!["name"]}").ShouldBe([.. CaseStory.Art39, "本局加审"]);
+        kept["items"]!.AsArray().Select(item => $"{item!["name"]}").ShouldBe(CaseStory.Art39);
 
-        static object Review(string[] names, string? failed = null, bool strict = false) =>
+        static object Review(string[] names, string? failed = null, string note = "已经核对") =>
             new
             {
                 items = names.Select(name => new
                 {
                     name,
                     passed = name != failed,
-                    note = strict ? "" : new string('长', 201),
+                    note,
                 }),
                 opinion = "同意",
-                strict,
             };
     }
 
@@ -61,15 +56,15 @@ public sealed partial class WholeCaseTests
         await story.AssessAndReport();
         await story.ReviewAndNotify();
         await story.Act(story.Officer, "legal-review/submit", new { });
-        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: true), "legal-unregistered");
+        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(), "legal-unregistered");
 
         (await Register("unqualified", null)).ShouldBe(HttpStatusCode.OK);
-        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(strict: false), "legal-unqualified");
+        await story.RefusedUnder("第五十八条", reviewer, "legal-review", Review(), "legal-unqualified");
         (await Register("certified", null)).ShouldBe(HttpStatusCode.UnprocessableEntity);
         (await Register("certified", "A20196110020001")).ShouldBe(HttpStatusCode.OK);
         // A program that does not know the field leaves it as it is.
         (await Register(null, null)).ShouldBe(HttpStatusCode.OK);
-        await story.Act(reviewer, "legal-review", Review(strict: true));
+        await story.Act(reviewer, "legal-review", Review());
         (await story.Words("DOC23")).ShouldContain("已取得法律职业资格（A20196110020001）");
         (await Lacking(story)).ShouldNotContain(sentence => sentence.Contains("第五十八条"));
 
@@ -79,13 +74,7 @@ public sealed partial class WholeCaseTests
         (await story.Officer.GetStringAsync($"/api/cases/{story.Case}")).ShouldContain("\"name\":\"辛法制\"");
         (await story.Words("DOC23")).ShouldNotContain("辛法制");
 
-        static object Review(bool strict) =>
-            new
-            {
-                items = CaseStory.ReviewItems(CaseStory.Art50),
-                opinion = "通过",
-                strict,
-            };
+        static object Review() => new { items = CaseStory.ReviewItems(CaseStory.Art50), opinion = "通过" };
 
         async Task<HttpStatusCode> Register(string? legalStanding, string? legalProof, string name = "新法制")
         {

@@ -59,7 +59,7 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
         return story;
     }
 
-    private static object Report(string[] other, decimal? confiscated = null, bool withFine = false, bool strict = false) =>
+    private static object Report(string[] other, decimal? confiscated = null, bool withFine = false) =>
         new
         {
             course = "调查",
@@ -73,7 +73,6 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
             forgone = new[] { new { of = "罚款", reason = "依法减轻处罚" } }.Where(_ => confiscated is not null && !withFine),
             complex = false,
             publicInterest = false,
-            strict,
         };
 
     private static async Task<List<string>> Lacking(CaseStory story) =>

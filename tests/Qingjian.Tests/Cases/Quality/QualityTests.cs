@@ -228,8 +228,8 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
     {
         var story = await CaseStory.Begin(Host);
         using var head = await Host.As(Role.EnforcementLead);
-        story.Leader.AsReleasedProgram();
         await story.ToInvestigation();
+        await story.Rewrite(file => file.Filing = file.Filing with { Unit = new(UnitStanding.Asked) });
         (await Findings()).ShouldBe([
             "“违法主体”“监测数据有效”没有证据",
             "缺调查询问笔录",

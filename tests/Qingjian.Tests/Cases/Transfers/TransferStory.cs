@@ -54,7 +54,7 @@ internal static class TransferStory
 
     public static async Task MayNot(this HttpClient who, string track, string act, object? body, string code, string article = "")
     {
-        var (status, problem) = await who.EitherWay(() => who.Take(track, act, body)).Refused();
+        var (status, problem) = await who.Take(track, act, body).Refused();
         var said = JsonSerializer.Serialize(problem, Readable);
         (status, problem.Text("code")).ShouldBe((422, code), said);
         said.ShouldContain(article);

@@ -128,16 +128,11 @@ public sealed partial class TransferTests
         await story.ToNotified(9, 17, "V005");
         story.Day(9, 29);
         (await Lacks(story)).ShouldBeEmpty();
-        await story.Serve(story.Officer, $"{(await story.Act(story.Leader, "decide", new { strict = true }))["paperId"]}", story.Today());
+        await story.Serve(story.Officer, $"{(await story.Act(story.Leader, "decide", new { }))["paperId"]}", story.Today());
         (await Lacks(story))[0].ShouldBe("移送行政拘留");
 
         await Measures.MeasureSteps.Settle(story);
-        var closing = new
-        {
-            ground = "行政处罚决定由当事人履行完毕",
-            result = "已缴清",
-            strict = true,
-        };
+        var closing = new { ground = "行政处罚决定由当事人履行完毕", result = "已缴清" };
         await story.MayNot(story.Officer, "propose-closing", closing, "ordered-by-law", $"{article}规定应当移送行政拘留");
         await story.Does(story.Officer, "forgo-detention", new { reason = "责任人已死亡" });
         await story.Does(story.Officer, "propose-closing", closing);
@@ -167,7 +162,6 @@ public sealed partial class TransferTests
             otherBasis = "《中华人民共和国生态环境法典》第一千一百零八条",
             complex = false,
             publicInterest = false,
-            strict = true,
         };
         await story.MayNot(story.Officer, "submit-report", report, "ordered-by-law", "请在调查报告中建议");
         await story.Does(story.Officer, "submit-report", report with { other = [.. ban, "责令停产整治"] });
@@ -268,7 +262,16 @@ public sealed partial class TransferTests
     {
         var story = await Investigating();
         await story.Cause("V001", "2026-08-14");
-        await story.Officer.AsReleasedProgram(() => story.Act(story.Officer, "basis", new { key = "V001/regulation", reason = "违法行为发生在法典施行之前" }));
+        await story.Act(
+            story.Officer,
+            "basis",
+            new
+            {
+                key = "V001/regulation",
+                reason = "违法行为发生在法典施行之前",
+                oldLawReason = "旧法的处罚较轻",
+            }
+        );
         var order = new { content = "立即停止排污", due = story.Today() };
         await story.Serve(story.Officer, $"{(await story.Act(story.Officer, "order-rectification", order))["paperId"]}", story.Today());
         await story.Act(

@@ -115,7 +115,7 @@ public abstract class NeedToKnowTests(HostFixture host)
         var own = await Sources(worker);
         own.ShouldBe([("routine_inspection", null), ("routine_inspection", "grid"), ("public_complaint", null)]);
         foreach (var source in (await Sources(lead)).Except(own))
-            (await worker.EitherWay(() => Send(source, host.Clock.GetUtcNow())).Refused()).Problem.ToString().ShouldContain("sourceCode");
+            (await Send(source, host.Clock.GetUtcNow()).Refused()).Problem.ToString().ShouldContain("sourceCode");
         (await Send(own[0], host.Clock.GetUtcNow().AddYears(-2000)).Refused())
             .Problem.GetProperty("errors")
             .GetProperty("foundAt")[0]

@@ -37,7 +37,7 @@ public sealed class BackupSettingTests(SqliteHost host) : IClassFixture<SqliteHo
     {
         admin = await host.As(Role.SystemAdministrator);
         var empty = await host.ServerStep();
-        (empty.Of, empty.Lacks[0].Path).ShouldBe((6, "/settings?open=backup"));
+        (empty.Of, empty.Lacks[0].Path).ShouldBe((5, "/settings?open=backup"));
         empty.Lacks.ShouldAllBe(lack => lack.Stops == null);
 
         (await admin.Set("backup", new { folder = Backups }).Code()).ShouldBe("backup-key-unset");
@@ -120,12 +120,11 @@ public sealed class BackupSettingTests(SqliteHost host) : IClassFixture<SqliteHo
     private async Task TheStepCanBeFinished()
     {
         await admin.Set("public-address", new { address = "https://sthjj.example.test" }).Done();
-        await admin.Set("guards", new { bindAll = true }).Done();
         await admin.Set("map", new { kind = "none" }).Done();
         await admin.Set("fonts", new { faces = new { } }).Done();
         (await host.ServerStep()).Lacks.ShouldHaveSingleItem().Title.ShouldBe("没有消息通道");
         await admin.Set("messages", new { notUsed = true }).Done();
-        (await host.ServerStep()).Ready.ShouldBe(6);
+        (await host.ServerStep()).Ready.ShouldBe(5);
     }
 
     private async Task CommandsUseTheStoredKey(string key)

@@ -34,8 +34,6 @@ public abstract class StoredSettingTests(HostFixture host)
             (await admin.PutAsJsonAsync("/api/settings/public-address", new { version = 0, address = "" }).Refused()).Status.ShouldBe(409);
             (await admin.Read("/api/settings/public-address")).GetProperty("state").Text("changedBy").ShouldBe("钱管理");
 
-            host.Services.GetRequiredService<IConfiguration>().GetValue<bool>("Guards:BindAll").ShouldBeFalse();
-            await admin.Set("guards", new { bindAll = true }).Done();
             (await admin.Set("reports", new { divisions = (string[])["999999"] }).Code()).ShouldBe("report-areas");
             await admin.Set("reports", new { divisions = (string[])["611002", "611000", "611021"] }).Done();
             await admin.Set("reports", new { divisions = (string[])["611002"] }).Done();
@@ -48,7 +46,6 @@ public abstract class StoredSettingTests(HostFixture host)
         void Holds()
         {
             host.Services.GetRequiredService<PublicSite>().Address("/public").ShouldBe("https://sthjj.example.test/public");
-            host.Services.GetRequiredService<IConfiguration>().GetValue<bool>("Guards:BindAll").ShouldBeTrue();
             host.Services.GetRequiredService<IOptions<ReportOptions>>().Value.Divisions.ShouldBe(["611002"]);
         }
     }

@@ -116,7 +116,7 @@ public abstract class YearlyTests(HostFixture host)
         await head.Take(at, "send-back", new { reason = "请再核对许可数" }).Done();
         (await legal.GetAsync(at).Done()).GetProperty("thing").Text("state").ShouldBe("draft");
         await lead.Take(at, "submit").Done();
-        (await lead.EitherWay(() => lead.Take(at, "publish")).Code()).ShouldBe("yearly-own");
+        (await lead.Take(at, "publish").Code()).ShouldBe("yearly-own");
         var paper = $"/api/public/{at["/api/".Length..]}/paper";
         (await anybody.GetAsync(paper)).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         await head.Take(at, "publish").Done();

@@ -31,14 +31,12 @@ public abstract class CampaignPlanTests(HostFixture host)
     [InlineData("assistance", false)]
     [InlineData("exams", false)]
     [InlineData("survey", false)]
-    public async Task Inspections_wait_for_their_approval_but_not_in_a_released_program(string kind, bool waits)
+    public async Task Inspections_wait_for_their_approval(string kind, bool waits)
     {
         host.Clock.SetBeijing(2026, 11, 2, 10);
         using var lead = await host.As(Role.EnforcementLead, "611021");
         var at = await Begin(lead, kind, "洛南的行动");
         (await lead.Take(at, "start")).IsSuccessStatusCode.ShouldBe(!waits);
-        if (waits)
-            await lead.AsReleasedProgram().Take(at, "start").Done();
     }
 
     [Fact]
@@ -131,7 +129,7 @@ public abstract class CampaignPlanTests(HostFixture host)
         (await Seen(uninvited)).ShouldBeEmpty();
 
         foreach (var (who, point) in new[] { (guest, "别组的砖厂"), (guest, "别处的排口"), (uninvited, "河边砂场") })
-            (await who.EitherWay(() => Record(who, all[point], 1)).Code()).ShouldBe("not-found");
+            (await Record(who, all[point], 1).Code()).ShouldBe("not-found");
         var photo = await MattersScene.Upload(guest, "料堆.png", 3);
         (await Record(guest, all["河边砂场"], 1, await MattersScene.Upload(wang, "别人的.png", 4)).Code()).ShouldBe("file-unknown");
         await guest

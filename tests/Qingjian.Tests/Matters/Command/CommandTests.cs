@@ -69,17 +69,7 @@ public abstract class CommandTests(HostFixture host)
         host.Clock.Advance(TimeSpan.FromMinutes(1));
         await lead.Take(path, "transfer", new { organisationId = scene.Bureau, reason = "由市局办理" }).Done();
         (await lead.Read(path)).GetProperty("stepSince").GetDateTimeOffset().ShouldBe(host.Clock.GetUtcNow());
-        await lead.Take(
-                path,
-                "dispatch",
-                new
-                {
-                    lead = scene.Wang,
-                    second = scene.Li,
-                    strict = true,
-                }
-            )
-            .Done();
+        await lead.Take(path, "dispatch", new { lead = scene.Wang, second = scene.Li }).Done();
         matter = await Matter(lead, scene);
         (matter.Text("attention"), matter.Text("word"), matter.GetProperty("sendable").GetBoolean()).ShouldBe(("coming", "已派王执法、李执法", false));
         (await Pairs(lead, $"taskId={task}")).ShouldNotContain((scene.Wang, scene.Li));

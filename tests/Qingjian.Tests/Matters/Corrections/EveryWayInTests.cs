@@ -80,9 +80,7 @@ public sealed class EveryWayInTests(SqliteHost host) : IClassFixture<SqliteHost>
                 ("foundOn", "2026-11-19", false),
             ]
         );
-        // A program of an earlier release imported a place of any length.
-        it.Lead.DefaultRequestHeaders.Remove(Strictness.Header);
-        await Judge(good, [Distinct(import)], [("place", new string('字', 201), true)]);
+        await Judge(good, [Distinct(import)], [("place", new string('字', 201), false)]);
 
         static Way Distinct(Way way) => (values, changed) => way(changed == "matter" ? values : new(values) { ["matter"] = NewId.Make() }, changed);
     }

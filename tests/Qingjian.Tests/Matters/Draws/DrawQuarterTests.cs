@@ -89,10 +89,10 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
     {
         var scene = await MattersScene.Set(host);
         using var head = await host.As(Role.EnforcementLead, personId: scene.Wang);
+        var (leftOut, planned) = (await LeftOut(head), await Planned(head));
         using var deputy = await host.As(Role.EnforcementLead, personId: scene.Li);
-        deputy.AsReleasedProgram();
-        (await LeftOut(head), await LeftOut(deputy)).ShouldBe((2, 0), "a released caller keeps his list");
-        (await Planned(head)).ShouldBeLessThan(await Planned(deputy), "a plan counts only those whom a draw counts");
+        (leftOut, await LeftOut(head)).ShouldBe((1, 2));
+        (await Planned(head)).ShouldBeLessThan(planned, "a plan counts only those whom a draw counts");
         var task = await head.PostAsJsonAsync(
                 "/api/tasks",
                 new

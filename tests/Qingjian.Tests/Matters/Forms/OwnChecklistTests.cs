@@ -221,7 +221,7 @@ public abstract class OwnChecklistTests(HostFixture host)
         (await wang.GetAsync($"/api/inspections/{record}/check").Done()).Each("faults", "field").ShouldBe(["answers.ph~2"]);
         host.Clock.SetBeijing(2026, 12, 29, 10);
         await scene.Filled(wang, record, content: Content("10.5"));
-        await wang.Take($"/api/inspections/{record}", "seal", new { strict = true }).Done();
+        await wang.Take($"/api/inspections/{record}", "seal", new { }).Done();
         var printed = await wang.GetStringAsync($"/api/inspections/{record}/text");
         foreach (
             var line in new[]

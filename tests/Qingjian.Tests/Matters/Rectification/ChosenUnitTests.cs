@@ -1,6 +1,8 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters;
 using Qingjian.Matters.Campaigns;
 using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Rectification;
@@ -49,8 +51,15 @@ public abstract class ChosenUnitTests(HostFixture host)
         using var branch = await host.As(Role.EnforcementOfficer, "611021");
         using var firm = await host.As(Role.Enterprise, "611002", scene.EnterpriseId);
         var ids = new List<string>();
-        foreach (var owner in new[] { "洛南分局", "洛南县分局", "洛南局" })
+        foreach (var owner in new[] { "洛南分局", "洛南县分局", null })
             ids.Add(await Assigned(city, scene, owner));
+        // A stored row may have a spelling that no register knows.
+        await host.InScope(all =>
+            all.GetRequiredService<MattersDb>()
+                .Set<Problem>()
+                .Where(row => row.Id == ids[2])
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.Owner, "洛南局"))
+        );
 
         (await branch.Box("todo")).ShouldBe(ids[..2], ignoreOrder: true);
         (await firm.Box("todo")).ShouldBe([ids[2]]);
@@ -70,7 +79,7 @@ public abstract class ChosenUnitTests(HostFixture host)
     [Fact]
     public async Task A_department_is_added_renamed_merged_and_parted_again()
     {
-        var (scene, city) = await Begin(strict: true);
+        var (scene, city) = await Begin();
         (await city.Read("/api/departments/offers")).Each("usual", "name").ShouldContain("商州区水利局");
         var at = $"/api/problems/{await Listed(city, scene)}";
         (await city.Take(at, "assign", Order("商州区水务局")).Code()).ShouldBe("unit-unknown");
@@ -115,19 +124,14 @@ public abstract class ChosenUnitTests(HostFixture host)
         (await firm.Box("urged")).ShouldBeEmpty();
         (await firm.Read($"{at}/papers")).EnumerateArray().Select(paper => paper.Text("code")).ShouldBe(["PROBLEM", "PROBDELAY"]);
 
-        // A released program waits for the clock and then records its talk.
         host.Clock.SetBeijing(2026, 12, 20, 9);
-        await city.Take(
-                at,
-                "talk",
-                new
-                {
-                    on = "2026-12-20",
-                    people = "周某",
-                    agreed = "一周内完成",
-                }
-            )
-            .Done();
+        var talk = new
+        {
+            on = "2026-12-20",
+            people = "周某",
+            agreed = "一周内完成",
+        };
+        (await city.Take(at, "talk", talk)).IsSuccessStatusCode.ShouldBeFalse("nobody was summoned");
 
         async Task<string?> Proposal() => (await city.Read(at)).GetProperty("thing").GetProperty("proposal").GetString();
     }
@@ -135,7 +139,7 @@ public abstract class ChosenUnitTests(HostFixture host)
     [Fact]
     public async Task An_exam_site_lists_what_lies_in_its_ring_and_follows_its_correction()
     {
-        var (_, city) = await Begin(strict: true);
+        var (_, city) = await Begin();
         var at = $"/api/campaigns/{await Campaign()}";
         (await city.Take(at, "group", new { name = "一组", members = "王执法、查无此人" }).Code()).ShouldBe("campaign-member");
         await city.Take(at, "group", new { name = "一组", members = "王执法、李执法" }).Done();
@@ -270,7 +274,7 @@ public abstract class ChosenUnitTests(HostFixture host)
     [Trait("run", "quick")]
     public async Task A_clue_goes_out_and_comes_in_by_letter()
     {
-        var (scene, city) = await Begin(strict: true);
+        var (scene, city) = await Begin();
         await Branch("611022", "演示市生态环境局丹凤分局", "丹凤分局");
         using var branch = await host.As(Role.EnforcementLead, "611022");
         await Department(city, "商州区城市管理局");
@@ -331,14 +335,11 @@ public abstract class ChosenUnitTests(HostFixture host)
         }
     }
 
-    private async Task<(MattersScene Scene, HttpClient City)> Begin(bool strict = false)
+    private async Task<(MattersScene Scene, HttpClient City)> Begin()
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         var scene = await MattersScene.Set(host);
-        var city = await scene.Lead();
-        if (!strict)
-            city.AsReleasedProgram();
-        return (scene, city);
+        return (scene, await scene.Lead());
     }
 
     private Task<bool> Branch(string division, string name, string shortName, OrganisationKind kind = OrganisationKind.Branch) =>

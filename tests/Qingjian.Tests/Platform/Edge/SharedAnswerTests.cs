@@ -99,7 +99,7 @@ public abstract class SharedAnswerTests(HostFixture host)
             foreach (var path in Asked)
             foreach (var who in new[] { lead, story.Leader, stranger, wang, colleague, guest, neighbour })
             {
-                var (shared, own) = (await AsPage(who, path), await who.AsReleasedProgram(() => who.GetFromJsonAsync<JsonNode>(path)));
+                var (shared, own) = (await AsPage(who, path), JsonNode.Parse(await who.ReadUnshared(path)));
                 JsonNode.DeepEquals(shared, own).ShouldBeTrue($"{path}\n{shared}\n{own}");
             }
         }

@@ -71,10 +71,9 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
     }
 
     [Fact]
-    public async Task A_released_program_another_area_and_an_ended_post_give_nothing_more()
+    public async Task Another_area_and_an_ended_post_give_nothing_more()
     {
         var (story, leaving) = (await UnderReview(), NewId.Make());
-        using var released = (await host.InBrowser(await Holding(NewId.Make(), (Role.EnforcementLead, City), (Role.CaseReviewer, City)))).AsReleasedProgram();
         using var elsewhere = await host.InBrowser(await Holding(NewId.Make(), (Role.EnforcementLead, City), (Role.CaseReviewer, "611021")));
         using var ended = await host.InBrowser(await Holding(leaving, (Role.EnforcementLead, City), (Role.CaseReviewer, City)));
         await host.InScope(services =>
@@ -83,7 +82,7 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
                 .Posts.Where(post => post.PersonId == leaving && post.Role == Role.CaseReviewer)
                 .ExecuteUpdateAsync(set => set.SetProperty(post => post.Until, new DateOnly(2026, 1, 1)))
         );
-        foreach (var who in new[] { released, elsewhere, ended })
+        foreach (var who in new[] { elsewhere, ended })
         {
             (await who.Box("todo")).ShouldNotContain(story.Case);
             (await Offered(story, who)).ShouldNotContain("passReview");
@@ -94,13 +93,9 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
     [Fact]
     public async Task A_link_or_picture_of_a_page_opens_with_the_duties_of_all_posts()
     {
-        using var link = (
-            await host.InBrowser(await Holding(NewId.Make(), (Role.MonitoringEngineer, City), (Role.EnforcementOfficer, City)))
-        ).AsReleasedProgram();
-        (await link.GetAsync("/api/tasks/none/door-code")).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
-        link.DefaultRequestHeaders.UserAgent.ParseAdd("Mozilla/5.0");
+        using var link = await host.InBrowser(await Holding(NewId.Make(), (Role.MonitoringEngineer, City), (Role.EnforcementOfficer, City)));
+        link.DefaultRequestHeaders.Remove("X-Requested-With");
         (await link.GetAsync("/api/tasks/none/door-code")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-        (await link.PostAsJsonAsync("/api/tasks/none/accept", new { version = 1 })).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
     }
 
     [Fact]

@@ -130,7 +130,7 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
             const string paths = "inbox inbox?box=urged inbox?box=overdue inbox?box=waiting inbox?kind=任务 inbox/open inbox/counts?whole=true workbench/team";
             foreach (var who in new[] { lead, wang, officer, neighbour })
             foreach (var path in paths.Split(' '))
-                (await AsPage(who, $"/api/{path}")).ShouldBe(await who.AsReleasedProgram(() => who.GetStringAsync($"/api/{path}")), path);
+                (await AsPage(who, $"/api/{path}")).ShouldBe(await who.ReadUnshared($"/api/{path}"), path);
         }
 
         static async Task<string> AsPage(HttpClient who, string path) => (await who.GetAsync(path).Done()).GetRawText();

@@ -149,7 +149,6 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         var settings = new ChannelSettings(Url: web.Address, UserName: "id", Signature: "局", Template: "1", Parameters: "{类别}，{编号}", Application: "1");
         await Stored(ChannelKind.TencentSms, settings, "611042");
         await Tell(new OutsideNotice("order.overdue", "red", "督〔2026〕00023号", "611042", null, []));
-        using var released = (await Host.As(Role.SystemAdministrator)).AsReleasedProgram();
         using var page = await Host.As(Role.SystemAdministrator);
         var path = $"/api/messages/channels/{(await Shown()).Id()}";
         (await Shown()).Text("tooLong").ShouldContain("{编号}可达13个字");
@@ -157,7 +156,6 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         (await page.PostAsJsonAsync("/api/messages/channels", Form(0, settings)).Code()).ShouldBe("channel-length");
         (await Save(page, settings).Done()).Text("tooLong").ShouldContain("最多6个字");
         (await Save(page, settings with { Parameters = "{时间}" }).Code()).ShouldBe("channel-length");
-        (await Save(released, settings with { Parameters = "{时间}" }).Done()).Text("tooLong").ShouldContain("{时间}可达11个字");
         await Save(page, settings with { LongestVariable = 20 }).Done();
         await Save(page, settings with { Parameters = "{简称}，{序号}" }).Done();
         (await Shown()).GetProperty("tooLong").GetString().ShouldBeNull();

@@ -1,8 +1,12 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 using Org.BouncyCastle.Pkcs;
 using Org.BouncyCastle.X509;
+using Qingjian.Platform.OfficialSeals;
 using Qingjian.Platform.Signing;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.Signing;
@@ -31,10 +35,6 @@ public abstract partial class OfficialSealTests
         using var upload = new MultipartFormDataContent { { new ByteArrayContent((await PapersToSeal.Seal).Result().Png), "file", "印模.png" } };
         await Import(vector, (await story.Leader.PostAsync("/api/files", upload).Done()).Id()).Done();
         await Import(file).Done();
-        // A program that knows neither new field changes neither.
-        await story.Leader.AsReleasedProgram(() =>
-            story.Leader.Take(seal.Path, "change", new { seal = SealScene.Fields(sm2.Id, seal.KeeperId, story.LeaderId) }).Done()
-        );
         (await seal.Keeper.Read($"{seal.Path}/condition")).GetProperty("issued").Text("code").ShouldBe(MockSealMaker.Code);
         (await seal.Row(seal.Path)).GetProperty("millimetres").GetInt32().ShouldBe(45);
 
@@ -76,7 +76,13 @@ public abstract partial class OfficialSealTests
         (await Change(rsa, null).Code()).ShouldBe("seal-ofd-key");
         (await Change(sm2, null).Code()).ShouldBe("seal-pdf-key");
         (await Change(sm2, "unknown").Code()).ShouldBe("seal-key");
-        await story.Leader.AsReleasedProgram(() => Change(rsa, null).Done());
+        // An earlier version let a caller register one key for both files.
+        await host.InScope(all =>
+            all.GetRequiredService<PlatformDb>()
+                .Set<OfficialSeal>()
+                .Where(row => row.Id == IdOf(seal.Path))
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.KeyId, rsa))
+        );
         await Change(rsa, rsa).Done();
         (await story.Leader.GetStringAsync("/api/inbox?box=todo")).ShouldContain("补充签名密钥");
 

@@ -42,7 +42,7 @@ public sealed class WholeInstallationTests(SqliteHost host) : IClassFixture<Sqli
             codes.ShouldContain("beyond-area", $"{method} {path}");
 
             Task<string> Code(HttpClient who) =>
-                who.EitherWay(() => who.SendAsync(new(method, path) { Content = form ? new MultipartFormDataContent() : JsonContent.Create(new { }) })).Code();
+                who.SendAsync(new(method, path) { Content = form ? new MultipartFormDataContent() : JsonContent.Create(new { }) }).Code();
         }
     }
 
@@ -53,6 +53,6 @@ public sealed class WholeInstallationTests(SqliteHost host) : IClassFixture<Sqli
         using var legal = await host.As(Role.LegalReviewer, County);
         var draft = new { text = "{}", reason = "放宽颗粒物限值" };
 
-        (await legal.EitherWay(() => legal.PostAsJsonAsync("/api/rule-drafts", draft)).Code()).ShouldBe("rule-beyond-area");
+        (await legal.PostAsJsonAsync("/api/rule-drafts", draft).Code()).ShouldBe("rule-beyond-area");
     }
 }

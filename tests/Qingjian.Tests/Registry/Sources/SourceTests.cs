@@ -359,9 +359,6 @@ public abstract class SourceTests(HostFixture host)
         (await SuccessorFrom()).ShouldBe("2026-06-21");
         await engineer.PostAsJsonAsync(end, new { until = "2026-07-05", version = 3 }).Done();
         (await SuccessorFrom()).ShouldBe("2026-07-06");
-        engineer.AsReleasedProgram();
-        await engineer.PostAsJsonAsync(end, new { until = "2026-07-01", version = 4 }).Done();
-        (await SuccessorFrom()).ShouldBe("2026-07-06", "a program written for the release binds the successor itself");
 
         async Task<string?> SuccessorFrom()
         {

@@ -276,17 +276,7 @@ public abstract class PeopleSheetTests(HostFixture host)
                 )
                 .Done()
         ).Id();
-        await lead.Take(
-                $"/api/tasks/{task}",
-                "dispatch",
-                new
-                {
-                    lead = first,
-                    second,
-                    strict = true,
-                }
-            )
-            .Done();
+        await lead.Take($"/api/tasks/{task}", "dispatch", new { lead = first, second }).Done();
         return task;
     }
 

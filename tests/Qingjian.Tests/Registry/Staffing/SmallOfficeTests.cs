@@ -5,6 +5,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Registry;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Registry.People.SignIn;
 using Shouldly;
 using Xunit;
 
@@ -71,6 +72,8 @@ public abstract class SmallOfficeTests(HostFixture host)
                 }
             )
             .Done();
+        // The second factor has tests of its own.
+        await host.Rule(SignInPolicy.Initial);
         var session = await keeper.PostAsJsonAsync("/api/session", new { name = "yeq", password = Password }).Done();
         session.Each("posts", "role").ShouldBe(["securityAdministrator", "systemAdministrator", "auditAdministrator"], ignoreOrder: true);
         session.GetProperty("post").Text("role").ShouldBe("securityAdministrator");

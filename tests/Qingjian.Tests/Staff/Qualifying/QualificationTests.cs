@@ -43,7 +43,6 @@ public abstract class QualificationTests(HostFixture host)
             lead = scene.Wang,
             second = scene.Li,
             visitOn = "2026-11-21",
-            strict = true,
         };
         (await lead.Take(task, "dispatch", crew).Code()).ShouldBe("officer-barred");
         // What he does with a certificate that holds stays valid.
@@ -51,7 +50,7 @@ public abstract class QualificationTests(HostFixture host)
         (await host.InScope(scope => scope.GetRequiredService<IOfficers>().MayEnforceAt(scene.Wang, later, "611002", default)))
             .Try(out _, out _)
             .ShouldBeTrue();
-        (await lead.EitherWay(() => lead.Take(task, "dispatch", crew with { strict = false })).Code()).ShouldBe("officer-barred");
+        (await lead.Take(task, "dispatch", crew).Code()).ShouldBe("officer-barred");
 
         await Enter(lead, scene.Wang, "postTraining", "2026-11-10").Done();
         (await Offered(lead, $"{task}/officers?on=2026-11-21")).ShouldContain(scene.Wang);
@@ -77,7 +76,6 @@ public abstract class QualificationTests(HostFixture host)
         (await Certified()).ShouldBe(before);
         await LongCertified(scene.Wang);
         (await Certified()).ShouldBe(before - 1);
-        (await lead.AsReleasedProgram(() => Offered(lead, $"{task}/officers"))).ShouldNotContain(scene.Wang);
         var refused = await page.Take(task, "dispatch", new { lead = scene.Wang, second = scene.Li }).Refused();
         refused.Problem.Text("title").ShouldContain("登记岗位培训");
 

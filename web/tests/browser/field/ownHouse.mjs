@@ -38,7 +38,7 @@ export async function openHouse(folder, settings = ['--Demo:Enabled=true', '--Sc
 
   /** A person at a desk: `ask(path)` reads, `ask(path, body)` posts; a refusal is thrown in the house's words. */
   async function desk(name) {
-    const headers = { 'content-type': 'application/json', 'x-requested-with': 'qingjian', 'x-strict': '1' }
+    const headers = { 'content-type': 'application/json', 'x-requested-with': 'qingjian' }
     const entered = await fetch(`${base}/api/session`, { method: 'POST', headers, body: JSON.stringify({ name, password }) })
     headers.cookie = entered.headers.getSetCookie().map(cookie => cookie.split(';')[0]).join('; ')
     return async (path, body) => {

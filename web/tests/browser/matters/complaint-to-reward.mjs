@@ -131,7 +131,6 @@ async function investigate() {
   await take(page, at, 'claim-ground', { itemId: 'first-offence', kind: 'may', proofs })
   await take(page, at, 'submit-report', {
     course: '现场检查，核对整改情况。', conclusion: '初次违法，危害后果轻微，已及时改正。', warning: false, withFine: false, other: [], complex: false, publicInterest: false,
-    strict: true,
   })
   await review(matter, line.file, ['首违不罚'])
 }

@@ -36,7 +36,7 @@ export async function confirmRules({ fromInbox }) {
   const refused = await page.evaluate(async () => {
     const { items } = await (await fetch('/api/rules?state=waiting&size=200')).json()
     const answers = await Promise.all(items.map(rule => fetch(`/api/rules/${rule.digest}/confirm`, {
-      method: 'POST', headers: { 'content-type': 'application/json', 'X-Requested-With': 'qingjian', 'X-Strict': '1' },
+      method: 'POST', headers: { 'content-type': 'application/json', 'X-Requested-With': 'qingjian' },
       body: JSON.stringify({ source: '生态环境部公布的标准文本', note: '逐项核对，与原文一致。' }),
     })))
     return answers.filter(answer => !answer.ok).length

@@ -11,7 +11,6 @@ internal sealed record SealKeys(SigningKeyView Ofd, SigningKeyView Pdf)
     [
         new(
             "seal-ofd-key",
-            RuleClass.AddedLater,
             "OFD 用国密 SM2 密钥签名",
             "",
             it => it.Ofd.Algorithm != KeyAlgorithm.Sm2 && it.Ofd.Certificate?.Trial != true,
@@ -22,7 +21,6 @@ internal sealed record SealKeys(SigningKeyView Ofd, SigningKeyView Pdf)
         },
         new(
             "seal-pdf-key",
-            RuleClass.AddedLater,
             "PDF 用 RSA 或者 ECDSA 密钥签名",
             "",
             it => it.Pdf.Algorithm == KeyAlgorithm.Sm2 && it.Pdf.Certificate?.Trial != true,

@@ -32,14 +32,6 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     [GeneratedRegex(@"^[\p{L}0-9（）()]{1,20}$")]
     private static partial Regex Fit { get; }
 
-    private static readonly Rule<Refusal?> CheckedSinceRestore = new(
-        "numbers-unchecked",
-        RuleClass.AddedLater,
-        "恢复备份以后已经核对文号",
-        "",
-        Refusal? (held) => held
-    );
-
     /// <summary>Whether somebody has said where the series of an agency go on, and again after a restore. Until then a paper might repeat a number.</summary>
     public static async Task<bool> IsChecked(ModuleDb db, string division, CancellationToken stop) =>
         await db.Set<NumberStart>().AnyAsync(start => start.Division == division, stop)
@@ -187,7 +179,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     /// <exception cref="RefusedException">Nobody has checked the numbers since a restore.</exception>
     internal async Task<string> Take(ModuleDb db, Agency agency, PaperKind kind, string paperId, int year, CancellationToken stop)
     {
-        if (db.CheckNow([CheckedSinceRestore], await HeldSinceRestore(db, agency, stop)) is { } why)
+        if (await HeldSinceRestore(db, agency, stop) is { } why)
             throw new RefusedException(why);
         var word = kind.NumberWord!;
         var form = await db.Set<NumberForm>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == agency.Division && each.Kind == word, stop);

@@ -47,9 +47,8 @@ public abstract class SealedRecordTests(HostFixture host)
             interviews: [new Interview("吴某", "", "", "办公室", start.AddMinutes(70), start.AddMinutes(85), true, [new("问", "答")])]
         );
         (await wang.GetStringAsync($"{path}/check")).ShouldContain("interviews.0");
-        var refused = await wang.PostAsJsonAsync($"{path}/seal", new { version = await MattersScene.RecordVersion(wang, record), strict = true });
+        var refused = await wang.PostAsJsonAsync($"{path}/seal", new { version = await MattersScene.RecordVersion(wang, record) });
         (await MattersScene.CodeOf(refused)).ShouldBe("record-incomplete");
-        (await scene.Seal(wang.AsReleasedProgram(), record)).StatusCode.ShouldBe(HttpStatusCode.OK);
     }
 
     [Fact]

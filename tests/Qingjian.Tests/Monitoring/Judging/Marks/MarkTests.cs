@@ -58,15 +58,11 @@ public abstract class MarkTests(HostFixture host)
         return (await client.GetFromJsonAsync<JsonElement>($"/api/verdicts?outletId={scene.OutletId}&state=exceeded")).GetProperty("total").GetInt32();
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Adjacent_marks_that_together_pass_the_longest_event_come_before_an_officer(bool strict)
+    [Fact]
+    public async Task Adjacent_marks_that_together_pass_the_longest_event_come_before_an_officer()
     {
         var scene = await SupervisionScene.Kiln(host);
         using var enterprise = await scene.Enterprise();
-        if (!strict)
-            enterprise.AsReleasedProgram();
         await Make(enterprise, Mark(scene, "feeding", At(0), At(5)));
         var within = await Make(enterprise, Mark(scene, "feeding", At(5), At(8)));
         var beyond = await Make(enterprise, Mark(scene, "feeding", At(8), At(9)));

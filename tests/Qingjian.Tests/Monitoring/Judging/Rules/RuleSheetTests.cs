@@ -262,7 +262,7 @@ public abstract class RuleSheetTests(HostFixture host)
         foreach (var who in new[] { countyLegal, countyLeader })
         {
             (await who.Box("todo")).ShouldNotContain(draft.Split('/')[^1]);
-            (await who.EitherWay(() => Enact(who, draft)).Code()).ShouldBe("rule-beyond-area");
+            (await Enact(who, draft).Code()).ShouldBe("rule-beyond-area");
             (await who.PostAsJsonAsync($"/api{draft}/withdraw", new { version = 1, reason = "不同意" }).Code()).ShouldBe("rule-beyond-area");
         }
         Limits("DB64/ 9007-2020", "一级", new(2021, 1, 1)).ShouldBeEmpty();

@@ -27,9 +27,7 @@ const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrol
         <el-input v-model="query" class="no-print" clearable placeholder="步骤、词语或者条款，如：处罚法第44条" aria-label="查找条件" />
         <el-button class="no-print" @click="print">打印</el-button>
       </div>
-      <p class="hint">
-        “谁可以办理”管权限、回避和资格，“程序和内容合法”管顺序、期限、依据和金额，这两类条件不满足，任何人都办不了。“补充的内容和手续”在页面上同样必须满足，只有调用接口的旧程序可以跳过，跳过的会写入办理记录。
-      </p>
+      <p class="hint">下列条件不满足的，任何人都办不了，其他系统通过接口办理也一样。</p>
       <nav class="line no-print" aria-label="阶段">
         <button v-for="stage in shown.stages" :key="stage.key" type="button" class="as-link" @click="jump(stage.key)">{{ stage.title }}</button>
       </nav>

@@ -1,7 +1,5 @@
 <script setup lang="ts">
 import type { Answer } from '@/api/served'
-import { words } from '@/api/words'
-import StateTag from '@/ui/StateTag.vue'
 
 /** Conditions in the order in which they are tested. */
 defineProps<{ conditions: readonly (Answer<'/api/case-conditions'>[number]['conditions'][number] & { except?: string[] })[] }>()
@@ -10,11 +8,10 @@ defineEmits<{ read: [article: string] }>()
 
 <template>
   <table>
-    <thead><tr><th>条件</th><th class="class">类别</th><th class="article">依据</th><th class="again">案卷核查</th></tr></thead>
+    <thead><tr><th>条件</th><th class="article">依据</th><th class="again">案卷核查</th></tr></thead>
     <tbody>
       <tr v-for="one in conditions" :key="one.text">
         <td>{{ one.text }}<p v-if="one.except?.length" class="hint">不适用于：{{ one.except.join('、') }}</p></td>
-        <td><StateTag v-bind="words.RuleClass[one.class]" /></td>
         <td>
           <button v-if="/第.+条/.test(one.article)" type="button" class="as-link" @click="$emit('read', one.article)">{{ one.article }}</button>
           <span v-else class="hint">{{ one.article || '本系统的要求' }}</span>
@@ -29,6 +26,6 @@ defineEmits<{ read: [article: string] }>()
 table { width: 100%; margin-top: var(--gap-1); border-collapse: collapse; table-layout: fixed; }
 th { color: var(--ink-2); font-size: 12px; font-weight: 400; text-align: left; }
 th, td { padding: 4px var(--gap-2) 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
-.class { width: 13%; } .article { width: 28%; } .again { width: 18%; }
+.article { width: 28%; } .again { width: 18%; }
 button { text-align: left; }
 </style>

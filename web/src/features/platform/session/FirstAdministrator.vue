@@ -15,7 +15,7 @@ const model = ref({ name: '', userName: '', password: '', again: '', staffing: '
 async function save() {
   const { name, userName, password, staffing, noLoggers } = model.value
   const code = String(route.query.code ?? '')
-  await call('POST', '/api/setup', { code, name, userName, password, strict: true, smallOffice: staffing === 'small', noLoggers })
+  await call('POST', '/api/setup', { code, name, userName, password, smallOffice: staffing === 'small', noLoggers })
   // The account exists now. Should this fail, the next page asks him to sign in.
   await call('POST', '/api/session', { name: userName.trim(), password, code: null }).then(session.refresh, () => {})
 }

@@ -12,7 +12,6 @@ import CheckpointSetting from './CheckpointSetting.vue'
 import CorrectionSetting from './CorrectionSetting.vue'
 import DiscussionSetting from './DiscussionSetting.vue'
 import FontSetting from './FontSetting.vue'
-import GuardSetting from './GuardSetting.vue'
 import ManySetting from './ManySetting.vue'
 import MapSetting from './MapSetting.vue'
 import MediaSetting from './MediaSetting.vue'
@@ -33,7 +32,6 @@ const start = useLoad(() => get('/api/settings/start'))
       <BackupSetting />
       <AddressSetting />
       <PartsSetting />
-      <GuardSetting />
       <ManySetting />
       <CorrectionSetting />
       <DiscussionSetting />
