@@ -33,6 +33,9 @@ internal static class House
         // The demo can be walked on any day: years without a notice are filled in provisionally and marked 暂定.
         if (builder.Configuration.GetValue<bool>("Demo:Enabled"))
             builder.Configuration["Law:ProvisionalYearsAhead"] ??= "2";
+        // The telephones of the demo's people listen on this machine.
+        if (builder.Configuration.GetValue<bool>("Demo:Enabled"))
+            builder.Configuration["Messages:Networks"] ??= "127.0.0.1";
         if (builder.Configuration.GetValue<bool>("Demo:Enabled") && builder.Configuration["Reports:Divisions:0"] is null)
             builder.Configuration.AddInMemoryCollection([new("Reports:Divisions:0", "611000")]);
         // A start that fails is said once and in words by Startup.Guard; at Error the framework would print its stack trace first.

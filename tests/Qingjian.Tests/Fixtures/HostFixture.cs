@@ -82,6 +82,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     ["Backfill:Enabled"] = "false",
                     // Every host that serves metrics would measure the requests of all others in the process.
                     ["Telemetry:Scraping"] = "false",
+                    // Mail servers and gateways of the tests listen there.
+                    ["Messages:Networks"] = "127.0.0.1",
                     // A test that switches live video on neither starts the machine's MediaMTX nor calls one that runs there.
                     ["Media:Program"] = "",
                     ["Media:ControlPort"] = $"{Ports.Free(3)}",

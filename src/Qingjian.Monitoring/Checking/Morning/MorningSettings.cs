@@ -14,7 +14,7 @@ internal static class MorningSettings
 
     internal sealed record Request(long Version, bool AskAboutTampering);
 
-    public static bool AsksAboutTampering(IConfiguration now) => now.GetValue(Key, true);
+    public static bool AsksAboutTampering(IConfiguration now) => now.GetValue<bool>(Key);
 
     public static void Map(RouteGroupBuilder settings)
     {

@@ -154,7 +154,7 @@ internal static class ChannelActs
             ChangedBy = "",
         };
         db.Channels.Add(channel);
-        return await Write(channel, request, db, box, tooLong, guarded: false, "message.channel.create", "新增消息通道", stop);
+        return await Write(channel, request, db, box, tooLong, "message.channel.create", "新增消息通道", stop);
     }
 
     private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Edit(
@@ -162,7 +162,6 @@ internal static class ChannelActs
         Request request,
         PlatformDb db,
         SecretBox box,
-        IOptions<MessageOptions> options,
         IEnumerable<MessageKind> kinds,
         CancellationToken stop
     )
@@ -178,7 +177,7 @@ internal static class ChannelActs
         if (tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds) && db.CheckNow([ShortEnough], tooLong) is { } longer)
             return longer.ToProblem();
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
-        return await Write(channel, request, db, box, tooLong, options.Value.Guarded, "message.channel.edit", "修改消息通道", stop);
+        return await Write(channel, request, db, box, tooLong, "message.channel.edit", "修改消息通道", stop);
     }
 
     private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Write(
@@ -187,7 +186,6 @@ internal static class ChannelActs
         PlatformDb db,
         SecretBox box,
         string? tooLong,
-        bool guarded,
         string kind,
         string title,
         CancellationToken stop
@@ -200,7 +198,7 @@ internal static class ChannelActs
             request = request with { Token = key, Settings = request.Settings with { Url = url } };
         // Whoever changes where a key goes has to know it: else he could have it sent to himself.
         var dropped = false;
-        if (guarded && channel.WouldMoveKey(request.Settings))
+        if (channel.WouldMoveKey(request.Settings))
         {
             dropped = (channel.SealedToken is not null && request.Token is null) || (channel.SealedSigningKey is not null && request.SigningKey is null);
             (channel.SealedToken, channel.SealedSigningKey) = (null, null);

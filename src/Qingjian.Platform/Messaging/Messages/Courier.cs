@@ -31,8 +31,6 @@ internal sealed partial class Courier : IDisposable
         weCom = new(clock);
         var handler = new SocketsHttpHandler
         {
-            // Redirects could carry a secret elsewhere.
-            AllowAutoRedirect = false,
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
             SslOptions =
             {
@@ -40,7 +38,7 @@ internal sealed partial class Courier : IDisposable
                     certificates.Accept(((SslStream)line).TargetHostName, certificate, errors),
             },
         };
-        options.Value.Line?.Guard(handler, httpsOnly: false);
+        options.Value.Line.Guard(handler, httpsOnly: false);
         http = new(new TextAnswers(handler, 4 << 20)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 

@@ -71,16 +71,8 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
                 EncryptedPorts.Contains(settings.Port) ? SecureSocketOptions.SslOnConnect
                 : settings.StartTls ? SecureSocketOptions.StartTls
                 : SecureSocketOptions.None;
-            if (options.Value.Line is { } line)
-                await server.ConnectAsync(
-                    await line.Connect(settings.Host, settings.Port, listedOnly: false, stop),
-                    settings.Host,
-                    settings.Port,
-                    security,
-                    stop
-                );
-            else
-                await server.ConnectAsync(settings.Host, settings.Port, security, stop);
+            var connection = await options.Value.Line.Connect(settings.Host, settings.Port, listedOnly: false, stop);
+            await server.ConnectAsync(connection, settings.Host, settings.Port, security, stop);
             return server;
         }
         catch

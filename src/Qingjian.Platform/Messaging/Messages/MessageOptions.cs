@@ -19,12 +19,9 @@ public sealed class MessageOptions
     [Range(1, 300)]
     public int AnswerSeconds { get; set; } = 20;
 
-    /// <summary>Channels reach only public addresses and those of <see cref="Networks"/>, use no proxy, and lose their key with their address.
-    /// Off, they reach whatever the administrator types.</summary>
-    public bool Guarded { get; set; }
-
-    /// <summary>Inner addresses and networks of mail servers and gateways, with commas between: 10.5.0.7,10.20.0.0/24.</summary>
+    /// <summary>Inner addresses and networks of mail servers and gateways, with commas between: 10.5.0.7,10.20.0.0/24. Channels reach only these and
+    /// public addresses, and use no proxy.</summary>
     public string Networks { get; set; } = "";
 
-    internal OutwardLine? Line => Guarded ? new(Networks) : null;
+    internal OutwardLine Line => new(Networks);
 }

@@ -15,7 +15,7 @@ internal static class MessagesModule
             .AddOptions<MessageOptions>()
             .Bind(configuration.GetSection("Messages"))
             .ValidateDataAnnotations()
-            .Validate(mine => Networks.AreReadable(mine.Networks), "Messages:Networks takes addresses and networks such as 10.5.0.7,10.20.0.0/24.")
+            .Validate(mine => Networks.AreReadable(mine.Networks), "Messages:Networks 应为地址或者网段，用逗号隔开，例如 10.5.0.7,10.20.0.0/24。")
             .ValidateOnStart();
         services.AddSingleton<Certificates>().AddSingleton<MailServer>().AddSingleton<Courier>().AddSingleton<SendMessages>();
         services.AddRecurring<WatchReceivers>(WatchReceivers.Every).AddScoped<IInboxSource, ReceiverInbox>();

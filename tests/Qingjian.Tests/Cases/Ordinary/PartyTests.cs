@@ -41,6 +41,14 @@ public abstract class PartyTests(HostFixture host)
         await story.ToInvestigation();
         await story.AssessAndReport(150_000);
         await story.ReviewAndNotify();
+        await host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<RegistryDb>();
+            var source = await db.Enterprises.SingleAsync(each => each.Id == story.EnterpriseId);
+            (source.Name, source.CreditCode) = ("丁大山养殖场", null);
+            await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
+            return 0;
+        });
         await story.Rewrite(stored => stored.Party = stored.Party with { Name = "丁大山养殖场", CreditCode = null });
         (await story.Read(story.Leader))["case"]!["notice"]!["hearingOffered"]!.GetValue<bool>().ShouldBeFalse();
         (await story.Leader.GetStringAsync($"/api/cases/{story.Case}/quality")).ShouldContain("当事人的类别没有确认");

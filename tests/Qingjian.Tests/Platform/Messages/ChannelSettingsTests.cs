@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Storage;
@@ -17,7 +16,7 @@ namespace Qingjian.Tests.Platform.Messages;
 public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(host)
 {
     [Fact]
-    public async Task A_key_does_not_follow_its_guarded_channel_to_another_address()
+    public async Task A_key_does_not_follow_its_channel_to_another_address()
     {
         using WebReceiver gateway = new(),
             other = new();
@@ -27,19 +26,9 @@ public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(hos
         var version = 1L;
 
         (await Edit(first, null), gateway.Calls.Last().Url).ShouldBe((false, "/t/very-secret"));
-        (await Edit(second, null), other.Calls.Last().Url).ShouldBe((false, "/t/very-secret"));
-        var options = Host.Services.GetRequiredService<IOptions<MessageOptions>>().Value;
-        (options.Guarded, options.Networks) = (true, "127.0.0.1");
-        try
-        {
-            (await Edit(first, null), gateway.Calls.Last().Url).ShouldBe((true, "/t/"));
-            gateway.Calls.Last().Body.ShouldNotContain("sign");
-            (await Edit(second, "typed-again"), other.Calls.Last().Url).ShouldBe((false, "/t/typed-again"));
-        }
-        finally
-        {
-            (options.Guarded, options.Networks) = (false, "");
-        }
+        (await Edit(second, null), other.Calls.Last().Url).ShouldBe((true, "/t/"));
+        other.Calls.Last().Body.ShouldNotContain("sign");
+        (await Edit(first, "typed-again"), gateway.Calls.Last().Url).ShouldBe((false, "/t/typed-again"));
 
         async Task<bool> Edit(string url, string? token)
         {

@@ -102,6 +102,7 @@ public sealed class MessageKillTests : IDisposable
                     "--Urls=http://127.0.0.1:0",
                     "--Gateway:Address=127.0.0.1",
                     "--Gateway:Port=0",
+                    "--Messages:Networks=127.0.0.1",
                     "--Messages:RetrySeconds:0=1",
                     "--Logging:LogLevel:Default=Error",
                 ]

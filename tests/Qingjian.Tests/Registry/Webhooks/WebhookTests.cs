@@ -473,8 +473,7 @@ public sealed class WebhookSignatureTests
 /// <summary>A house that may call 127.0.0.1 and no other inner address.</summary>
 public abstract class ListingHost(StorageKind kind) : HostFixture(kind)
 {
-    protected override IEnumerable<KeyValuePair<string, string?>> Settings =>
-        [new("Webhooks:Networks", "127.0.0.1"), new("Webhooks:AnswerSeconds", "30"), new("Messages:Guarded", "true"), new("Messages:Networks", "127.0.0.1")];
+    protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Webhooks:Networks", "127.0.0.1"), new("Webhooks:AnswerSeconds", "30")];
 }
 
 public sealed class ListingSqliteHost() : ListingHost(StorageKind.Embedded);

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Matters;
@@ -12,6 +13,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Host.Settings;
 using Qingjian.Tests.Insight.Models;
 using Qingjian.Tests.Matters.Corrections;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
@@ -29,6 +31,7 @@ public abstract class MorningTests(HostFixture host)
     {
         const string firm = "夜排印染";
         using var engineer = await Begin("6101", firm);
+        await AllowQuestions(true);
         using var plant = await host.As(Role.Enterprise, "610102", enterpriseId: firm);
         using var stranger = await host.As(Role.MonitoringEngineer, "619900");
         var hit = await host.Hit(firm, "P23", weighed: false);
@@ -121,6 +124,7 @@ public abstract class MorningTests(HostFixture host)
     {
         string[] firms = [.. Enumerable.Range(0, 13).Select(number => $"砖厂{number}")];
         using var engineer = await Begin("6105", firms);
+        await AllowQuestions(true);
         var ids = new List<string>();
         foreach (var (at, firm) in firms[..12].Index())
             ids.Add(await host.Hit(firm, "P09", 0.6m - at * 0.01m, weighed: false));
@@ -238,16 +242,16 @@ public abstract class MorningTests(HostFixture host)
     }
 
     [Fact]
-    public async Task A_bureau_may_forbid_asking_about_tampering_and_a_question_can_be_withdrawn()
+    public async Task Nobody_asks_about_tampering_unless_the_bureau_allows_it_and_a_question_can_be_withdrawn()
     {
         const string firm = "复制钢铁";
         using var engineer = await Begin("6103", firm);
-        using var administrator = await host.As(Role.SystemAdministrator, "000000");
+        MorningSettings.AsksAboutTampering(new ConfigurationBuilder().Build()).ShouldBeFalse();
         await host.Hit(firm, "P13", weighed: false);
         var which = new { keys = new[] { (await Only(engineer)).Text("key") } };
-        await administrator.PutAsJsonAsync("/api/settings/morning", new { version = 0, askAboutTampering = false }).Done();
+        await AllowQuestions(false);
         (await engineer.PostAsJsonAsync("/api/morning/ask", which).Code()).ShouldBe("morning-tampering");
-        await administrator.PutAsJsonAsync("/api/settings/morning", new { version = 1, askAboutTampering = true }).Done();
+        await AllowQuestions(true);
         await engineer.PostAsJsonAsync("/api/morning/ask", which).Done();
         await engineer.Take($"/api{(await Only(engineer)).GetProperty("question").Text("path")}", "withdraw", new { reason = "问错了企业" }).Done();
         (await Stage(engineer)).ShouldBe("unasked");
@@ -359,6 +363,12 @@ public abstract class MorningTests(HostFixture host)
         await Keep("旧重", Until(12, "P09", 0.7m), version: new DateOnly(2026, 12, 26));
         await Keep("新轻", Until(12, "P09", 0.55m));
         (await Matters(engineer, "clue")).Select(matter => matter.Text("enterpriseId")).ShouldBe(["旧重", "新轻"]);
+    }
+
+    private async Task AllowQuestions(bool askAboutTampering)
+    {
+        using var administrator = await host.As(Role.SystemAdministrator, "000000");
+        await administrator.Set("morning", new { askAboutTampering }).Done();
     }
 
     private static PatternHit Until(int day, string code, decimal score) => new(code, "a34013", new(2027, 1, 8), new(2027, 1, day), 10, 5, score, "连续数日");
