@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Qingjian.Hj212.Fuzz;
 using Qingjian.Tests.Fixtures;
-using Xunit;
 
 namespace Qingjian.Hj212.Tests.SecondOpinion;
 

@@ -13,14 +13,14 @@ internal static class Answers
         using var answer = await call;
         var text = await answer.Content.ReadAsStringAsync();
         answer.IsSuccessStatusCode.ShouldBeTrue(text);
-        return text.Length == 0 ? default : JsonDocument.Parse(text).RootElement;
+        return text.Length == 0 ? default : JsonElement.Parse(text);
     }
 
     public static async Task<(int Status, JsonElement Problem)> Refused(this Task<HttpResponseMessage> call)
     {
         using var answer = await call;
         answer.IsSuccessStatusCode.ShouldBeFalse();
-        return ((int)answer.StatusCode, JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement);
+        return ((int)answer.StatusCode, JsonElement.Parse(await answer.Content.ReadAsStringAsync()));
     }
 
     /// <summary>The code with which a call was refused.</summary>

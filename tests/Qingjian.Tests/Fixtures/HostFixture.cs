@@ -11,7 +11,6 @@ using Microsoft.Extensions.Logging;
 using Qingjian.Host;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Xunit;

@@ -349,7 +349,7 @@ public sealed class MattersScene
         var answer = await client.PostAsJsonAsync(path, body);
         await Ok(answer);
         var text = await answer.Content.ReadAsStringAsync();
-        return text.Length == 0 ? default : JsonDocument.Parse(text).RootElement;
+        return text.Length == 0 ? default : JsonElement.Parse(text);
     }
 
     /// <summary>The problem code of a refusal.</summary>

@@ -289,7 +289,7 @@ public abstract class SignInTests(HostFixture host)
     private static async Task<string> Code(HttpResponseMessage answer)
     {
         var text = await answer.Content.ReadAsStringAsync();
-        var code = text.StartsWith('{') && JsonDocument.Parse(text).RootElement.TryGetProperty("code", out var found) ? found.GetString() : "";
+        var code = text.StartsWith('{') && JsonElement.Parse(text).TryGetProperty("code", out var found) ? found.GetString() : "";
         return $"{(int)answer.StatusCode} {code}";
     }
 }

@@ -7,7 +7,6 @@ using Qingjian.Host.Backup;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry;
 using Qingjian.Registry.Contract;

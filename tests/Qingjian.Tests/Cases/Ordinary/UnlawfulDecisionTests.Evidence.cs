@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;
 using Xunit;

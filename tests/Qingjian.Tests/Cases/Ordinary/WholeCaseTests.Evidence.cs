@@ -12,7 +12,6 @@ using Qingjian.Registry;
 using Qingjian.Registry.Cameras;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.People;
-using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;
 using Xunit;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Qingjian.Platform.Access;
-using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 

@@ -56,7 +56,7 @@ public sealed class CanonicalJsonTests
     public void Members_are_sorted_by_utf16_code_unit()
     {
         const string given = """{"\u20ac":1,"\r":2,"\ufb33":3,"1":4,"\ud83d\ude00":5,"\u0080":6,"\u00f6":7}""";
-        JsonDocument.Parse(Of(given)).RootElement.EnumerateObject().Select(m => m.Value.GetInt32()).ShouldBe([2, 4, 6, 7, 1, 5, 3]);
+        JsonElement.Parse(Of(given)).EnumerateObject().Select(m => m.Value.GetInt32()).ShouldBe([2, 4, 6, 7, 1, 5, 3]);
     }
 
     [Theory]

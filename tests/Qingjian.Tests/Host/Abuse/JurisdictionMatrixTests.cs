@@ -149,7 +149,7 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
                 .Where(door => door is { Writes: false, Duty: not null, Shelf: null, Pattern: not "/api/live" } && Campaign.Asks(door.Pattern))
                 .Select(door => (door.Pattern, door.Duty)),
             .. layers.Select(layer => ($"/api/sources/map/layers/{layer.Key}", (Duty?)layer.Duty)),
-            .. Keys(JsonDocument.Parse(sets).RootElement).Where(Campaign.Asks).Select(key => ($"/api/datasets/{key}/rows", (Duty?)Duty.ReadReports)),
+            .. Keys(JsonElement.Parse(sets)).Where(Campaign.Asks).Select(key => ($"/api/datasets/{key}/rows", (Duty?)Duty.ReadReports)),
             .. names.Select(name => ($"/api/search?q={Uri.EscapeDataString(name)}", (Duty?)Duty.ReadSources)),
         ];
         var (surprises, telling) = (new List<string>(), 0);

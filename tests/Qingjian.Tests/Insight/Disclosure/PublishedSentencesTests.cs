@@ -32,7 +32,7 @@ public sealed partial class PublishedSentencesTests
     {
         foreach (var line in File.ReadLines(Path.Combine(Data, "published-facts.jsonl")))
         {
-            var reported = JsonDocument.Parse(line).RootElement;
+            var reported = JsonElement.Parse(line);
             var after = Mask.Text(reported.GetProperty("facts").GetString()!, new([], [])).After;
             foreach (var secret in reported.GetProperty("hide").EnumerateArray())
                 after.ShouldNotContain(secret.GetString()!);

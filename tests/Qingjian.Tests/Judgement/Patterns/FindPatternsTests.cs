@@ -39,7 +39,7 @@ public class FindPatternsTests
     public void P01_zero_while_running_for_three_hours(int hours, int oxygen, bool hit)
     {
         var series = Series(100, (n, hour) => n >= 50 && n < 50 + hours ? hour with { Value = 0m, Oxygen = oxygen } : hour);
-        Hits("P01", series).Any().ShouldBe(hit);
+        (Hits("P01", series).Count > 0).ShouldBe(hit);
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public class FindPatternsTests
     public void P02_constant_by_medium(Medium medium, int hours, bool hit)
     {
         var series = Series(100, (n, hour) => n >= 50 && n < 50 + hours ? hour with { Value = 60m } : hour, medium: medium);
-        Hits("P02", series).Any().ShouldBe(hit);
+        (Hits("P02", series).Count > 0).ShouldBe(hit);
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public class FindPatternsTests
     [InlineData(98, true)]
     [InlineData(60, false)]
     public void P05_pinned_under_the_limit(int level, bool hit) =>
-        Hits("P05", Series(100, (n, hour) => hour with { Value = level + n % 13 * 0.1m })).Any().ShouldBe(hit);
+        (Hits("P05", Series(100, (n, hour) => hour with { Value = level + n % 13 * 0.1m })).Count > 0).ShouldBe(hit);
 
     [Fact]
     public void P05_values_on_both_sides_of_the_limit_are_not_pinned() =>
@@ -100,7 +100,7 @@ public class FindPatternsTests
     public void P06_a_converted_value_that_does_not_follow_from_the_oxygen(decimal converted, bool hit)
     {
         var series = Series(24, (n, hour) => hour with { Measured = 48m, Oxygen = 9m, Converted = n == 5 ? converted : 40m }) with { ReferenceOxygen = 11m };
-        Hits("P06", series).Any().ShouldBe(hit);
+        (Hits("P06", series).Count > 0).ShouldBe(hit);
     }
 
     [Theory]
@@ -118,21 +118,21 @@ public class FindPatternsTests
                     )
             )
             .ToArray();
-        Hits("P07", factors).Any().ShouldBe(hit);
+        (Hits("P07", factors).Count > 0).ShouldBe(hit);
     }
 
     [Theory]
     [InlineData(30, false)]
     [InlineData(31, true)]
     public void P10_more_than_a_tenth_of_a_month_in_calibration(int hours, bool hit) =>
-        Hits("P10", Series(300, (n, hour) => n < hours ? hour with { Flag = n % 2 == 0 ? 'C' : 'M', Value = null } : hour)).Any().ShouldBe(hit);
+        (Hits("P10", Series(300, (n, hour) => n < hours ? hour with { Flag = n % 2 == 0 ? 'C' : 'M', Value = null } : hour)).Count > 0).ShouldBe(hit);
 
     [Theory]
     [InlineData(52, 60, false)]
     [InlineData(54, 60, true)]
     [InlineData(54, 44, false)]
     public void P11_an_hour_that_is_not_the_mean_of_its_minutes(decimal mean, int minutes, bool hit) =>
-        Hits("P11", Series(24, (n, hour) => n == 5 ? hour with { Measured = 50m, MinuteMean = mean, Minutes = minutes } : hour)).Any().ShouldBe(hit);
+        (Hits("P11", Series(24, (n, hour) => n == 5 ? hour with { Measured = 50m, MinuteMean = mean, Minutes = minutes } : hour)).Count > 0).ShouldBe(hit);
 
     [Theory]
     [InlineData(11, false)]
@@ -141,7 +141,7 @@ public class FindPatternsTests
     public void P13_a_copied_stretch_of_hours(int length, bool hit)
     {
         var hits = Hits("P13", Series(400, (n, hour) => n >= 300 && n < 300 + length ? hour with { Value = Natural(n - 200) } : hour));
-        hits.Any().ShouldBe(hit);
+        (hits.Count > 0).ShouldBe(hit);
         if (hit)
             hits.ShouldHaveSingleItem().Statistic.ShouldBe(length);
     }
@@ -170,14 +170,14 @@ public class FindPatternsTests
         {
             LastDecimal = 0.01m,
         };
-        Hits("P20", series).Any().ShouldBe(hit);
+        (Hits("P20", series).Count > 0).ShouldBe(hit);
     }
 
     [Theory]
     [InlineData(3.0, false)]
     [InlineData(3.1, true)]
     public void P22_velocity_while_marked_stopped(double velocity, bool hit) =>
-        Hits("P22", Series(24, (n, hour) => n == 3 ? hour with { MarkedStopped = true, Velocity = velocity.ToDecimal() } : hour)).Any().ShouldBe(hit);
+        (Hits("P22", Series(24, (n, hour) => n == 3 ? hour with { MarkedStopped = true, Velocity = velocity.ToDecimal() } : hour)).Count > 0).ShouldBe(hit);
 
     [Fact]
     public void Scores_combine_and_every_hit_names_its_numbers()

@@ -8,7 +8,6 @@ using Qingjian.Matters.Rectification;
 using Qingjian.Platform.Corrections;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Lives;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;

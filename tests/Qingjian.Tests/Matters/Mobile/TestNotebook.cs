@@ -25,7 +25,7 @@ internal sealed class TestNotebook
     public TestNotebook(TestPhone phone, JsonElement job, string form, bool writes, string? id = null)
     {
         Id = id ?? NewId.Make();
-        (this.phone, this.job, this.form, Head, begun) = (phone, job, JsonDocument.Parse(form).RootElement, Id, phone.Clock.GetUtcNow());
+        (this.phone, this.job, this.form, Head, begun) = (phone, job, JsonElement.Parse(form), Id, phone.Clock.GetUtcNow());
         var (wrapped, seal) = (phone.Wrap(key), job.Text("orderSeal"));
         Cover = new()
         {

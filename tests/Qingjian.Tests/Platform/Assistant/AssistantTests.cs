@@ -111,7 +111,7 @@ public abstract partial class AssistantTests(HostFixture host)
         using (var waiting = await clerk.SendAsync(request, HttpCompletionOption.ResponseHeadersRead))
         {
             using var lines = new StreamReader(await waiting.Content.ReadAsStreamAsync());
-            while (JsonDocument.Parse((await lines.ReadLineAsync(patience.Token))!).RootElement.Text("stage") != "thinking") { }
+            while (JsonElement.Parse((await lines.ReadLineAsync(patience.Token))!).Text("stage") != "thinking") { }
             (await clerk.Read(Calls)).Each("items", "result").ShouldBe(["sent"]);
             (await clerk.PostAsJsonAsync(Suggest, new { text = "砖厂冒黑烟" }).Code()).ShouldBe("assistant-busy");
         }
@@ -131,7 +131,7 @@ public abstract partial class AssistantTests(HostFixture host)
         var row = (await clerk.Read(Calls)).GetProperty("items")[0];
         (row.Text("result"), row.GetProperty("outputTokens").GetInt32()).ShouldBe(("answered", 30));
         var texts = await clerk.Read($"{Calls}/{row.Id()}/texts");
-        JsonDocument.Parse(mock.Received.Single()).RootElement.Each("messages", "content").ShouldBe([texts.Text("instruction"), texts.Text("sent")]);
+        JsonElement.Parse(mock.Received.Single()).Each("messages", "content").ShouldBe([texts.Text("instruction"), texts.Text("sent")]);
         (Role, string, int, int)[] readers =
         [
             (Role.SystemAdministrator, "611000", 1, 403),
@@ -184,9 +184,9 @@ public abstract partial class AssistantTests(HostFixture host)
         return answer;
     }
 
-    private static string UserMessage(string body) => JsonDocument.Parse(body).RootElement.Each("messages", "content")[1];
+    private static string UserMessage(string body) => JsonElement.Parse(body).Each("messages", "content")[1];
 
-    private static List<string> Contents(string message) => [.. JsonDocument.Parse(message).RootElement.EnumerateArray().Select(each => each.Text("内容"))];
+    private static List<string> Contents(string message) => [.. JsonElement.Parse(message).EnumerateArray().Select(each => each.Text("内容"))];
 }
 
 [Trait("run", "full")]

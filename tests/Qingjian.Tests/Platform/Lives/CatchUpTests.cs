@@ -25,7 +25,7 @@ public abstract class CatchUpTests(HostFixture host)
 
         var entry = (await Entries(task)).ShouldHaveSingleItem();
         entry.Type.ShouldBe("case.step");
-        var content = JsonDocument.Parse(entry.Content!).RootElement;
+        var content = JsonElement.Parse(entry.Content!);
         content.GetProperty("id").GetString().ShouldBe(step);
         content.GetProperty("enteredLate").GetBoolean().ShouldBeTrue();
         (await EntryOf(host, step)).ShouldBe(entry.Id);

@@ -255,7 +255,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             request.Content = JsonContent.Create(Body(route.Asks, version, reason));
             using var answer = await person.SendAsync(request);
             var said = await answer.Content.ReadAsStringAsync();
-            var code = said.StartsWith('{') && JsonDocument.Parse(said).RootElement.TryGetProperty("code", out var word) ? word.GetString() : null;
+            var code = said.StartsWith('{') && JsonElement.Parse(said).TryGetProperty("code", out var word) ? word.GetString() : null;
             if ((int)answer.StatusCode != expected.Status || (expected.Code is not null && code != expected.Code))
                 surprises.Add($"{route.Act} ({situation}): {(int)answer.StatusCode} {said[..Math.Min(300, said.Length)]}");
             // A step of the law that is taken out of its order names its article.

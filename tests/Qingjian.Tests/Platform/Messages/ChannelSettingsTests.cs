@@ -70,7 +70,7 @@ public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(hos
             await Host.InScope(services => Task.FromResult(services.GetRequiredService<PlatformDb>().Channels.Single(c => c.Id == id).SealedToken))
         )!.ShouldNotContain("very-secret");
 
-        var view = JsonDocument.Parse(shown).RootElement.EnumerateArray().Single(c => c.GetProperty("id").GetString() == id);
+        var view = JsonElement.Parse(shown).EnumerateArray().Single(c => c.GetProperty("id").GetString() == id);
         var edited = await administrator.PutAsJsonAsync(
             $"/api/messages/channels/{id}",
             new
@@ -156,7 +156,7 @@ public abstract class ChannelSettingsTests(HostFixture host) : MessageScenes(hos
         var id = await Channel(administrator, "weCom", new { url = "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=whole-secret" }, enabled: false);
         var shown = await administrator.GetStringAsync("/api/messages/channels");
         shown.ShouldNotContain("whole-secret");
-        var channel = JsonDocument.Parse(shown).RootElement.EnumerateArray().Single(each => each.GetProperty("id").GetString() == id);
+        var channel = JsonElement.Parse(shown).EnumerateArray().Single(each => each.GetProperty("id").GetString() == id);
         channel.GetProperty("settings").GetProperty("url").GetString().ShouldBe("https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key={密钥}");
         channel.GetProperty("hasToken").GetBoolean().ShouldBeTrue();
     }

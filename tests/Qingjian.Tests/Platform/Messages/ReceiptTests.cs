@@ -44,9 +44,9 @@ public abstract class ReceiptTests(HostFixture host) : MessageScenes(host)
             row => row.GetProperty("fault").GetString().ShouldBe("手机没有收到：空号（MK:0001）")
         );
         using var administrator = await Host.As(Role.SystemAdministrator);
-        JsonDocument
+        JsonElement
             .Parse(await administrator.GetStringAsync("/api/messages/channels"))
-            .RootElement.EnumerateArray()
+            .EnumerateArray()
             .Single(each => each.GetProperty("receiptPath").GetString() == path)
             .ShouldSatisfyAllConditions(
                 channel => channel.GetProperty("undelivered").GetInt32().ShouldBe(1),
@@ -139,7 +139,7 @@ public abstract class ReceiptTests(HostFixture host) : MessageScenes(host)
             await Tell(new OutsideNotice("order.issued", "blue", number, division, null, ["county"]));
             (await Record(number)).GetProperty("state").GetString().ShouldBe("sent");
         }
-        var channels = JsonDocument.Parse(await administrator.GetStringAsync("/api/messages/channels")).RootElement;
+        var channels = JsonElement.Parse(await administrator.GetStringAsync("/api/messages/channels"));
         return channels.EnumerateArray().Single(each => each.GetProperty("id").GetString() == id).GetProperty("receiptPath").GetString()!;
     }
 
@@ -150,7 +150,7 @@ public abstract class ReceiptTests(HostFixture host) : MessageScenes(host)
         gateway.DefaultRequestHeaders.Remove("X-Requested-With");
         var answer = await gateway.PostAsync(path, new StringContent(body, Encoding.UTF8, "application/json"));
         answer.StatusCode.ShouldBe(HttpStatusCode.OK, await answer.Content.ReadAsStringAsync());
-        return JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement;
+        return JsonElement.Parse(await answer.Content.ReadAsStringAsync());
     }
 }
 

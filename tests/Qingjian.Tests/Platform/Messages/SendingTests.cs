@@ -91,12 +91,12 @@ public abstract class SendingTests(HostFixture host) : MessageScenes(host)
             .Single(call => call.Url.StartsWith("/sms", StringComparison.Ordinal))
             .ShouldSatisfyAllConditions(
                 call => call.Url.ShouldBe("/sms?key=k%2F1"),
-                call => JsonDocument.Parse(call.Body).RootElement.GetProperty("to").GetString().ShouldBe("13800000000")
+                call => JsonElement.Parse(call.Body).GetProperty("to").GetString().ShouldBe("13800000000")
             );
         calls.Single(call => call.Url == "/wecom?key=w1").Body.ShouldContain("msgtype");
         var ding = HttpUtility.ParseQueryString(new Uri(web.Address + calls.Single(call => call.Url.StartsWith("/ding", StringComparison.Ordinal)).Url).Query);
         ding["sign"].ShouldBe(RobotSignature.DingTalk(long.Parse(ding["timestamp"]!, System.Globalization.CultureInfo.InvariantCulture), "SECabc"));
-        var bird = JsonDocument.Parse(calls.Single(call => call.Url == "/feishu/f1").Body).RootElement;
+        var bird = JsonElement.Parse(calls.Single(call => call.Url == "/feishu/f1").Body);
         bird.GetProperty("sign")
             .GetString()
             .ShouldBe(RobotSignature.Feishu(long.Parse(bird.GetProperty("timestamp").GetString()!, System.Globalization.CultureInfo.InvariantCulture), "fkey"));

@@ -114,7 +114,7 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         );
         await Tell(new OutsideNotice("order.issued", "red", "督〔2026〕00088号", "611040", null, []));
         (await Record("督〔2026〕00088号")).GetProperty("state").GetString().ShouldBe("sent");
-        var body = JsonDocument.Parse(web.Calls.ShouldHaveSingleItem().Body).RootElement;
+        var body = JsonElement.Parse(web.Calls.ShouldHaveSingleItem().Body);
         body.GetProperty("PhoneNumberSet")[0].GetString().ShouldBe("+8613800000000");
         body.GetProperty("SmsSdkAppId").GetString().ShouldBe("1400006666");
         body.GetProperty("TemplateParamSet").EnumerateArray().Select(each => each.GetString()).ShouldBe(["督〔2026〕00088号", "红色"]);
@@ -163,7 +163,7 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         await page.PostAsync($"{path}/resend", null).Done();
         await Send();
         await page.PostAsJsonAsync($"{path}/test", new { address = "13800000000" }).Done();
-        web.Calls.Select(call => string.Join(' ', JsonDocument.Parse(call.Body).RootElement.GetProperty("TemplateParamSet").EnumerateArray()))
+        web.Calls.Select(call => string.Join(' ', JsonElement.Parse(call.Body).GetProperty("TemplateParamSet").EnumerateArray()))
             .ShouldBe(["督办单逾期升级 督〔2026〕00023号", "督办逾期升级 00023", "督办逾期升级 00023"]);
 
         async Task<JsonElement> Shown() => (await page.Read("/api/messages/channels")).EnumerateArray().Single(each => each.Text("name") == "通道611042");

@@ -64,7 +64,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         List<string> Told() =>
             [
                 .. web
-                    .Calls.Select(call => JsonDocument.Parse(call.Body).RootElement)
+                    .Calls.Select(call => JsonElement.Parse(call.Body))
                     .Select(body => body.Text("to") + body.Text("say"))
                     .Where(text => text.Contains("存证核验", StringComparison.Ordinal)),
             ];

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Edge;
-using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Papers;

@@ -43,7 +43,7 @@ public abstract class MarkTests(HostFixture host)
     {
         var text = await answer.Content.ReadAsStringAsync();
         answer.StatusCode.ShouldBe(status, text);
-        return JsonDocument.Parse(text).RootElement;
+        return JsonElement.Parse(text);
     }
 
     private static async Task<JsonElement> Make(HttpClient client, object mark) =>
