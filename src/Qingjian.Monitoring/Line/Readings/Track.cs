@@ -93,7 +93,7 @@ internal ref struct BitReader(ReadOnlySpan<byte> bytes)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong Read(int bits) => bits <= Sure ? Take(bits) : Take(Sure) | (Take(bits - Sure) << Sure);
 
-    public void Read(ReadOnlySpan<byte> text)
+    public void Read(Span<byte> text)
     {
         foreach (ref var each in text)
             each = (byte)Take(8);
