@@ -89,7 +89,7 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
     {
         using HttpClient head = await house.As(Role.BureauLeader),
             legal = await house.As(Role.LegalReviewer);
-        await Pay(150_000, "NO.1");
+        await Pay(150_000, $"NO.{Guid.NewGuid():N}");
         JsonNode? prepared;
         bool IsOwn(JsonNode? row) => $"{row!["caseId"]}" == Id;
         while ((prepared = (await Read(await legal.GetAsync("/api/publications?state=prepared")))["items"]!.AsArray().FirstOrDefault(IsOwn)) is null)

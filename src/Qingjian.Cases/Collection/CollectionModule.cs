@@ -38,6 +38,7 @@ internal static class CollectionModule
     {
         services.AddRows(Map);
         services.AddScoped<FineLedger>().AddScoped<IFineLedger>(all => all.GetRequiredService<FineLedger>());
+        services.AddScoped<Receipts>().AddScoped<IReceipts>(all => all.GetRequiredService<Receipts>());
         services.AddScoped<IImportKind, ImportPayments>().AddScoped<IPayable, PayableCases>();
         return services.AddRecurring<CatchUpLedger>(TimeSpan.FromHours(1));
     }
@@ -53,5 +54,6 @@ internal static class CollectionModule
     {
         model.Entity<FineStretch>();
         model.Entity<FineReceipt>();
+        model.Entity<ReceiptClaim>().Property(claim => claim.AccountId).IsConcurrencyToken();
     }
 }

@@ -46,6 +46,8 @@ internal static class CorrectPayment
             var asked = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
             if (PaymentGuard.Fault(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, asked, work.Today) is { } why)
                 return why;
+            if (now.ReceiptNo != was.ReceiptNo && await slip.Get<IReceipts>().Claim(now.ReceiptNo, file.Id, "receiptNo", work.Stop) is { } twice)
+                return twice;
         }
         return null;
     }

@@ -61,4 +61,7 @@ internal sealed class MeasureLaw(IOptions<HouseOptions> house)
     private readonly LawTable<MeasureRules> table = new(house.Value, "measures");
 
     public MeasureRules On(DateOnly day) => table.On(day).Body;
+
+    /// <summary>The digest of the file that holds on a day, by which the legal desk confirms it.</summary>
+    public string Digest(DateOnly day) => table.On(day).Sha256;
 }

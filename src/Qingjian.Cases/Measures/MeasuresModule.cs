@@ -15,7 +15,13 @@ internal static class MeasuresModule
 {
     public static IServiceCollection AddMeasures(this IServiceCollection services)
     {
-        services.AddRows(Map).AddSingleton<MeasureLaw>().AddScoped<DailyReckoning>().AddSingleton<CountedKinds>().AddScoped<IBriefs, Seizures.SeizureBriefs>();
+        services
+            .AddRows(Map)
+            .AddSingleton<MeasureLaw>()
+            .AddScoped<CurbTrust>()
+            .AddScoped<DailyReckoning>()
+            .AddSingleton<CountedKinds>()
+            .AddScoped<IBriefs, Seizures.SeizureBriefs>();
         services
             .AddTrack<Preservation, PreservationServed>(PreservationLife.Table)
             .Corrects<Preservation>(it =>

@@ -131,7 +131,7 @@ internal static class CaseLife
             .Act<RequestVisit, RequestVisit.Request>("request-visit", "申请再次检查", Duty.InvestigateCases, From(Underway))
             .House<TakeVisit, TakeVisit.Back>("take-visit", "笔录入卷", From(Underway))
             .Act<SuspendInvestigation, Reasoned>("suspend", "中止调查", Duty.DecideCases, From(Investigating).To(Suspended))
-            .Act<ResumeInvestigation, Reasoned>("resume", "恢复调查", Duty.DecideCases, From(Suspended).To(Investigating))
+            .Act<ResumeInvestigation, ResumeInvestigation.Request>("resume", "恢复调查", Duty.DecideCases, From(Suspended).To(Investigating))
             .Act<TerminateInvestigation, Reasoned>("terminate", "终止调查", Duty.DecideCases, From(Investigating).To(Terminated))
             .Act<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Duty.InvestigateCases, From(Investigating).To(UnderReview))
             .Act<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Duty.InvestigateCases, From(Underway))

@@ -54,7 +54,7 @@ internal sealed class FollowOutcome(CaseOffice office, Undoing undoing) : ActOnC
             var again = remedy.Outcome == RemedyOutcome.Remanded && !file.OnTheSpot;
             file.State = again ? CaseState.Investigating : CaseState.Revoked;
             if (again)
-                await Reinvestigate.Begin(work);
+                await Reinvestigate.Begin(work, on);
         }
         return null;
     }

@@ -1,4 +1,5 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Choosing;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Ordinary.Proving;
@@ -21,7 +22,8 @@ internal sealed class DecideOnSpot(
     CaseOffice office,
     Rulebook book,
     Statutes statutes,
-    OneFine once
+    OneFine once,
+    IReceipts receipts
 ) : ICaseStep
 {
     // A visit late in the evening may be decided after midnight. This project set the number.
@@ -62,6 +64,9 @@ internal sealed class DecideOnSpot(
     {
         /// <summary>The party as the officer enters it; it goes before <see cref="Person"/>.</summary>
         public PartyInput? Party { get; init; }
+
+        /// <summary>What the typed <see cref="Basis"/> provides for; required with it.</summary>
+        public TypedPenalty? Provides { get; init; }
 
         /// <summary>Last Beijing day of the act, which chooses the law; null takes the clue's.</summary>
         public DateOnly? ActTo { get; init; }
@@ -279,6 +284,8 @@ internal sealed class DecideOnSpot(
 
     private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request ask, Work work)
     {
+        if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Stop) is { } twice)
+            return twice;
         var receiver = ask.Receiver.Trim();
         var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Stop), ask.ActTo, work.Stop);
         var choice = ask.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == ask.BasisKey), draft, clue.Division);
@@ -319,8 +326,13 @@ internal sealed class DecideOnSpot(
         if (await effect.Do(spot, new(spot.Version), work) is { } why)
             return why;
         work.Say($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").Fixed(decision.DocxSha256);
-        if (Typed.Optional(ask.AnotherAct) is { } another)
-            work.Because($"{OneFine.Label}：{another}");
+        string?[] reasons =
+        [
+            choice is null ? $"自填依据规定的处罚：{ask.Provides!.InWords()}" : null,
+            Typed.Optional(ask.AnotherAct) is { } another ? $"{OneFine.Label}：{another}" : null,
+        ];
+        if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } because)
+            work.Because(because);
         // One act is fined once (处罚法 art 29), however many clues spoke of it.
         foreach (var each in (await db.VisitedWith(clue, work.Stop)).Prepend(clue))
             if (await work.Along<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
@@ -357,8 +369,10 @@ internal sealed class DecideOnSpot(
         var check = new FormCheck();
         var duty = TypedBasis.Cited(check, "basis", "违反的条款", ask.Violated ?? "", actDay, statutes);
         var penalty = TypedBasis.CitedPenalty(check, "basis", ask.Basis ?? "", actDay, book.Causes(db.Today), statutes);
+        var tier = (ask.Provides ?? new()).Read(check, "provides");
         if (!check.IsGood)
             return check.ToRefusal() with { Code = "no-basis" };
-        return (TypedBasis.Written(duty), TypedBasis.Written(penalty));
+        var basis = TypedBasis.Candidate("", duty, penalty, tier);
+        return db.CheckNow(SpotRules.OfPenalty, (basis, ask.Fine, ask.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
     }
 }

@@ -123,6 +123,33 @@ internal static class SpotRules
         },
     ];
 
+    /// <summary>Of the kind and amount under any basis, from the catalogue or typed.</summary>
+    public static readonly Rule<(LawCandidate Basis, Money? Fine, bool Warns)>[] OfPenalty =
+    [
+        new("ordered-by-law", "条文没有规定应当没收非法财物，或者给予其他不能当场作出的处罚", "行政处罚法第五十一条", it =>
+            it
+                .Basis.Terms()
+                .Further.Where(each => each is { Order: Ordered.Shall, If: null })
+                .SelectMany(each => each.Kinds)
+                .FirstOrDefault(kind => kind is not (PenaltyKinds.Warning or PenaltyKinds.Confiscation))
+                is { } ordered
+                ? $"这一档规定应当{ordered}，不能当场作出。请提请立案。"
+                : null
+        )
+        {
+            Field = "basisKey",
+        },
+        new("ordered-by-law", "条文规定应当警告的，一并警告", "", it =>
+            !it.Warns && Warning(it.Basis) is { Order: Ordered.Shall, If: null }
+                ? $"{CaseText.Article(it.Basis.PenaltyLaw)}规定应当给予警告，请一并勾选。"
+                : null
+        )
+        {
+            Field = "warning",
+        },
+        new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis, it.Fine, it.Warns)) { Field = "fine" },
+    ];
+
     /// <summary>Of a basis from the catalogue. The form takes neither a reason for keeping the old law nor a confiscation.</summary>
     public static readonly Rule<(AppliedBasis Basis, bool Warns)>[] OfBasis =
     [
@@ -145,28 +172,7 @@ internal static class SpotRules
         {
             Field = "basisKey",
         },
-        new(
-            "ordered-by-law",
-            "条文没有规定应当没收非法财物",
-            "行政处罚法第五十一条",
-            it => it.Basis.Chosen.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Goods)),
-            "这一档规定应当没收非法财物，不能当场作出。请提请立案。"
-        )
-        {
-            Field = "basisKey",
-        },
-        new("ordered-by-law", "条文规定应当警告的，一并警告", "", it =>
-            !it.Warns && Warning(it.Basis.Chosen) is { Order: Ordered.Shall, If: null }
-                ? $"{CaseText.Article(it.Basis.Chosen.PenaltyLaw)}规定应当给予警告，请一并勾选。"
-                : null
-        )
-        {
-            Field = "warning",
-        },
-        new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis.Chosen, it.Basis.Fine, it.Warns))
-        {
-            Field = "fine",
-        },
+        .. OfPenalty.Select(rule => rule.For<(AppliedBasis Basis, bool Warns)>(it => (it.Basis.Chosen, it.Basis.Fine, it.Warns))),
         new(
             "duty-later",
             BasisRules.DutyOfActDay.Condition,

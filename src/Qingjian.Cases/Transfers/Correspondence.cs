@@ -22,10 +22,10 @@ internal abstract class Correspondence : SideTrack, IHandedOut, IHoldsFiles
     public IEnumerable<string> Files() => Enclosed().Where(each => each.Kind == EnclosureKind.Upload).Select(each => each.Id);
 
     /// <summary>Adds what the agency itself wrote to the other side today.</summary>
-    public void Wrote(CaseWork work, string text, IEnumerable<Enclosure> files) =>
+    public void Wrote(CaseWork work, string text, IEnumerable<Enclosure> files, DateOnly? on = null) =>
         Replies = [
             .. Replies,
-            new(work.Act.Title, text.Trim(), work.Paper?.Number, work.Today, work.Today, $"{work.Caller.Name}（{Sender}）", false, [.. files]),
+            new(work.Act.Title, text.Trim(), work.Paper?.Number, on ?? work.Today, on ?? work.Today, $"{work.Caller.Name}（{Sender}）", false, [.. files]),
         ];
 }
 

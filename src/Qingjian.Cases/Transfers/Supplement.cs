@@ -6,7 +6,8 @@ namespace Qingjian.Cases.Transfers;
 internal sealed record Completion(
     long Version,
     [Asks("补充情况", Most = 2000, Hint = "因客观条件无法补正的，写明原因")] string Text,
-    [Asks("补充的材料", Optional = true)] IReadOnlyList<string>? FileIds
+    [Asks("补充的材料", Optional = true)] IReadOnlyList<string>? FileIds,
+    [Asks("送交公安机关的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
 ) : IAsk;
 
 /// <summary>补正 what the police asked for, or say in writing why it cannot be done (衔接办法 art 8, 拘留办法 art 13).</summary>
@@ -17,8 +18,11 @@ internal sealed class Supplement<T>(CaseOffice office, FileStore files) : ByHand
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
-        track.Wrote(work, request.Text, found.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)));
-        await work.End("crime_complete", "已补正");
+        var on = request.On ?? work.Today;
+        if (EventDay.TooEarly(on, track.Replies is [.., var asked] ? asked.ToldOn : null, "收到公安机关通知的日期") is { } early)
+            return early;
+        track.Wrote(work, request.Text, found.Select(file => Enclosure.Of(TransferMaterial.Evidence, file)), on);
+        await work.End("crime_complete", "已补正", on);
         work.Say(found.Count > 0 ? $"补正材料{found.Count}件" : "书面说明补正情况", request.Text);
         return null;
     }

@@ -9,6 +9,7 @@ using Qingjian.Cases.Transfers.Demands;
 using Qingjian.Cases.Transfers.Detention;
 using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Cases.Transfers.Referrals;
+using Qingjian.Platform.Inbox;
 using static Qingjian.Platform.Lives.Way;
 
 namespace Qingjian.Cases.Transfers;
@@ -25,6 +26,8 @@ internal static class TransfersModule
             .AddSingleton<TransferLaw>()
             .AddScoped<Materials>()
             .AddScoped<HintsOfCase>()
+            .AddScoped<ICrimeHints>(all => all.GetRequiredService<HintsOfCase>())
+            .AddScoped<IInboxSource, DismissalInbox>()
             .AddScoped<IMandate, DetentionMandate>()
             .AddScoped<IMandate, ReferralMandate>()
             .AddSingleton(
@@ -113,6 +116,8 @@ internal static class TransfersModule
             undecided = [.. CaseLife.Undecided, CaseState.Suspended];
         life.Act<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Duty.InvestigateCases, From(open))
             .Act<DismissCrimeHints, Reasoned>("dismiss-crime-hints", "认定不涉嫌犯罪", Duty.InvestigateCases, From(open))
+            .Act<ApproveNoCrime, Reasoned>("approve-no-crime", "批准不移送涉嫌犯罪", Duty.DecideCases, From(open))
+            .Act<RejectNoCrime, Reasoned>("reject-no-crime", "退回不涉嫌犯罪的认定", Duty.DecideCases, From(open))
             .Act<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Duty.InvestigateCases, From(any))
             .Act<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Duty.InvestigateCases, From(any))
             .Act<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Duty.InvestigateCases, From(open))

@@ -13,7 +13,8 @@ internal static class BeginEmergency
         [Asks<Emergency>(Optional = true)] string? Place = null,
         [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
         [Asks("纬度", Optional = true, To = 90)] double? Latitude = null,
-        [Asks<Emergency>(Optional = true)] bool Drill = false
+        [Asks<Emergency>(Optional = true)] bool Drill = false,
+        [Asks("接报时间", Optional = true, Hint = "事后补登的，请填写实际接报的时间，报告时限从此起算；不填为现在")] DateTimeOffset? ReportedAt = null
     );
 
     internal sealed record Begun(string Id);
@@ -34,6 +35,9 @@ internal static class BeginEmergency
             return fault.ToProblem();
         if (request.HappenedAt > db.Now)
             return Refusal.OfField("emergency-time", "happenedAt", "发生时间不能晚于现在。").ToProblem();
+        var reported = request.ReportedAt?.ToUniversalTime() ?? db.Now;
+        if (reported < request.HappenedAt || reported > db.Now)
+            return Refusal.OfField("emergency-time", "reportedAt", "接报时间不得早于发生时间，不得晚于现在。").ToProblem();
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("emergency-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
@@ -53,9 +57,9 @@ internal static class BeginEmergency
             EnterpriseId = firm?.Id,
             Matter = request.Matter.Trim(),
             HappenedAt = request.HappenedAt,
-            ReportedAt = db.Now,
+            ReportedAt = reported,
             ReportedBy = db.Caller.Name,
-            Steps = law.For(request.Level, db.Now, db.Today),
+            Steps = law.For(request.Level, reported, BeijingTime.DayOf(reported)),
         };
         await desk.Commit(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", stop));
         return TypedResults.Ok(new Begun(emergency.Id));

@@ -156,7 +156,7 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             on = Today,
             principal = offence.Fine,
             lateFee = 0,
-            receiptNo = "DEMO-0001",
+            receiptNo = $"DEMO-{caseId[..8]}",
             channel = "银行",
         };
         await officer.Take(File, "payments", payment, stop);

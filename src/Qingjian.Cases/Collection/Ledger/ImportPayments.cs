@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract.Imports;
 namespace Qingjian.Cases.Collection.Ledger;
 
 /// <summary>缴款明细 as banks and finance offices send it: a row for each payment. A row is booked only where one decision, and no other, fits it.</summary>
-internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable> kinds) : IImportKind
+internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable> kinds, Receipts receipts) : IImportKind
 {
     private const string Day = "缴款日期",
         Amount = "缴款金额（元）",
@@ -147,8 +147,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
         var key = FineReceipt.KeyOf(receipt);
         return key.Length is 0 or > 60 ? "请填写票据号，不超过60个字。"
             : seen.TryGetValue(key, out var place) ? $"与{place}是同一张票据。"
-            : await db.Set<FineReceipt>().Where(each => each.ReceiptKey == key).AsNoTracking().FirstOrDefaultAsync(stop) is { } booked
-                ? $"{Booked}{(await db.IsSealedFrom(booked.AccountId, db.Caller.PersonId, stop) ? "另一份决定" : booked.Number)}。"
+            : await receipts.BookedOn(key, null, stop) is { } decision ? $"{Booked}{decision}。"
             : null;
     }
 

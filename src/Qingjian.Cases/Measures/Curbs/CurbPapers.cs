@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 /// <summary>责令限制生产、停产整治决定书 (DOC34, DOC35; 限停办法 art 13), the extension and the request to the government.</summary>
 internal static class CurbPapers
 {
-    private const string Rules = "环境保护主管部门实施限制生产、停产整治办法";
+    public const string Rules = "环境保护主管部门实施限制生产、停产整治办法";
 
     public static IReadOnlyList<Block> Order(CaseWork work, Curb track, IReadOnlyList<CaseEvidence> evidence, PaperHead head)
     {

@@ -6,19 +6,17 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>延长限制生产 (DOC34E, 限停办法 art 15): by the head, in time, once.</summary>
 [Issues("DOC34E")]
-internal sealed class ExtendCurb(CaseOffice office) : ActOnTrack<Curb, Ticked>(office)
+internal sealed class ExtendCurb(CaseOffice office, CurbTrust trust) : ActOnTrack<Curb, Ticked>(office)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.Kind == CurbKind.Limit);
 
-    protected override Task<Refusal?> Not(Curb track, CaseWork work) =>
-        Task.FromResult(
-            track.Kind == CurbKind.Stop ? Refusal.Of("no-term", "停产整治至解除之日止，没有可延长的期限（限制生产停产整治办法第十五条）。")
-            : track.ExtendedOn is not null ? Refusal.Of("extended-once", "限制生产期限已经延长过一次，不得再次延长（限制生产停产整治办法第十五条）。")
-            : track.EndsOn < work.Today ? Refusal.Of("extension-late", "限制生产期限已经届满，不能延长（限制生产停产整治办法第十五条）。")
-            : null
-        );
+    protected override async Task<Refusal?> Not(Curb track, CaseWork work) =>
+        track.Kind == CurbKind.Stop ? Refusal.Of("no-term", "停产整治至解除之日止，没有可延长的期限（限制生产停产整治办法第十五条）。")
+        : track.ExtendedOn is not null ? Refusal.Of("extended-once", "限制生产期限已经延长过一次，不得再次延长（限制生产停产整治办法第十五条）。")
+        : track.EndsOn < work.Today ? Refusal.Of("extension-late", "限制生产期限已经届满，不能延长（限制生产停产整治办法第十五条）。")
+        : await trust.Confirmed.Why(work);
 
     protected override async Task<Refusal?> Do(Curb track, Ticked request, CaseWork work)
     {

@@ -10,7 +10,8 @@ internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : A
         [Asks("批准停业、关闭", Optional = true)] bool Approved,
         [Asks("批复文号和内容", Most = 1000)] string Reason,
         [Asks("批复文件")] IReadOnlyList<string> FileIds,
-        long Version
+        long Version,
+        [Asks("批复日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IAsk, IReasoned;
 
     protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Uncertified();
@@ -19,8 +20,11 @@ internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : A
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var stored, out var why))
             return why;
+        var on = request.On ?? work.Today;
+        if (EventDay.TooEarly(on, BeijingTime.DayOf(track.BegunAt), "责令限产、停产的日期") is { } early)
+            return early;
         var answer = request.Approved ? "政府批准停业、关闭" : "政府未批准停业、关闭";
-        track.Filings = [.. track.Filings, new(answer, work.Today, request.Reason.Trim(), [.. stored.Select(one => one.Id)])];
+        track.Filings = [.. track.Filings, new(answer, on, request.Reason.Trim(), [.. stored.Select(one => one.Id)])];
         track.State =
             request.Approved ? CurbState.ShutDown
             : track.EndedOn is null ? CurbState.InForce
@@ -28,8 +32,8 @@ internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : A
             : CurbState.FollowedUp;
         if (request.Approved)
         {
-            track.EndedOn ??= work.Today;
-            await work.Clocks.EndAll(track.Id, work.Today, "停业、关闭", work.Stop);
+            track.EndedOn ??= on;
+            await work.Clocks.EndAll(track.Id, on, "停业、关闭", work.Stop);
         }
 
         work.Say(answer);

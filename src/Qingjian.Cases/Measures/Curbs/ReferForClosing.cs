@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>报请停业关闭 (DOC35G, 限停办法 art 8): only a government closes a plant.</summary>
 [Issues("DOC35G")]
-internal sealed class ReferForClosing(CaseOffice office, MeasureLaw law) : ActOnTrack<Curb, ReferForClosing.Request>(office)
+internal sealed class ReferForClosing(CaseOffice office, MeasureLaw law, CurbTrust trust) : ActOnTrack<Curb, ReferForClosing.Request>(office)
 {
     /// <param name="GroundId">A ground of <c>law/measures</c>.</param>
     /// <param name="Government">The government that may approve.</param>
@@ -22,6 +22,8 @@ internal sealed class ReferForClosing(CaseOffice office, MeasureLaw law) : ActOn
     ) : ITicked, IReasoned;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Check([trust.Confirmed]);
 
     protected override async Task<Refusal?> Do(Curb track, Request request, CaseWork work)
     {

@@ -15,8 +15,6 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
     /// <summary>What lists and forms put behind its name.</summary>
     public const string Mark = "（自填依据）";
 
-    private const decimal MostFine = 1_000_000_000;
-
     /// <summary>Yuan; null where the article names no lowest fine.</summary>
     public decimal? FineMin { get; init; }
 
@@ -40,19 +38,16 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
         var name = check.Required("typedBasis.name", "违法行为的名称", Typed.Line(Name).TrimEnd('案', '。'), 40);
         var duty = Cited(check, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
         var penalty = CitedPenalty(check, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
-        List<FurtherPenalty> further =
-        [
-            .. (Shall ?? []).Distinct().Select(kind => new FurtherPenalty([kind], Ordered.Shall)),
-            .. (May ?? []).Except(Shall ?? []).Select(kind => new FurtherPenalty([kind], Ordered.May)),
-        ];
-        if (further.Exists(each => !FurtherPenalty.Known.Contains(each.Kinds[0])))
-            check.Fault("typedBasis.shall", "其他处罚请从列出的种类中选择。");
-        if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is <= 0 or > MostFine || FineMin < 0 || FineMin > FineMax)
-            check.Fault("typedBasis.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
+        var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(check, "typedBasis");
         if (!check.IsGood)
             return check.ToRefusal() with { Code = "typed-basis" };
-        var fine = FineMax is null ? null : new StatutoryFine { Min = FineMin > 0 ? FineMin : null, Max = FineMax };
-        var tier = new FineTier { Fine = fine, Further = further };
+        return Candidate(name, duty, penalty, tier);
+    }
+
+    /// <summary>The basis of articles and a tier that were checked.</summary>
+    public static LawCandidate Candidate(string name, List<Citation> duty, List<Citation> penalty, FineTier tier)
+    {
+        var fine = tier.Fine;
         var (violated, punished, beside) = (Written(duty), Written(penalty), string.Join('；', tier.BesideTheFine()));
         return new LawCandidate(Code, name, Code, null, null, violated, punished, fine?.Min, fine?.Max, fine?.Basis ?? "", beside, true, true, Code)
         {

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>登记缴款 with the late fee of 处罚法 art 72; also after a closing that left the debt to the court.</summary>
-internal sealed class RecordPayment(CaseOffice office, Debts debts) : ActOnCase<RecordPayment.Request>(office)
+internal sealed class RecordPayment(CaseOffice office, Debts debts, IReceipts receipts) : ActOnCase<RecordPayment.Request>(office)
 {
     /// <param name="On">Beijing day of the payment.</param>
     /// <param name="Principal">Of the fine, in yuan.</param>
@@ -38,6 +38,8 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts) : ActOnCase<
         };
         if (PaymentGuard.Fault((await debts.Account(file, work.Stop))!, payment, work.Today) is { } why)
             return why;
+        if (await receipts.Claim(payment.ReceiptNo, file.Id, "receiptNo", work.Stop) is { } twice)
+            return twice;
         file.Execution = (file.Execution ?? new([])) with { Payments = [.. file.Execution?.Payments ?? [], payment] };
         if (file.State == CaseState.Served)
             file.State = CaseState.InExecution;

@@ -5,8 +5,15 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>作出处罚决定 (DOC25), after every wait and review the case needs.</summary>
 [Issues("DOC25", "DOC28")]
-internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trust, PenaltyRules penalties, UnitHeads heads, DiscussionLaw discussion)
-    : ActOnCase<DecideCase.Request>(office)
+internal sealed class DecideCase(
+    CaseOffice office,
+    CaseLaw law,
+    PaperTrust trust,
+    PenaltyRules penalties,
+    UnitHeads heads,
+    DiscussionLaw discussion,
+    ICrimeHints hints
+) : ActOnCase<DecideCase.Request>(office)
 {
     /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
     /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>
@@ -51,6 +58,7 @@ internal sealed class DecideCase(CaseOffice office, CaseLaw law, PaperTrust trus
             },
             new("law-changed", "选定依据以后没有较轻的新法施行", "行政处罚法第三十七条", it => law.Overtaken(it.Case, it.Today)),
             new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(it.Case.Notice!.Penalty)),
+            CaseRules.NoOpenHint(hints),
             .. trust.Rules().Select(rule => rule.For<CaseWork>(it => it.Case)),
             CaseRules.BasisCurrent,
             .. AskedAgain,

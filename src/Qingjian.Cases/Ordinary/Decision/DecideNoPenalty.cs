@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>作出不予处罚决定 (DOC26, 办法30 art 42): the party is taught instead. Where a notice was served, it is heard first all the same.</summary>
 [Issues("DOC26")]
-internal sealed class DecideNoPenalty(CaseOffice office) : ActOnCase<DecideNoPenalty.Request>(office)
+internal sealed class DecideNoPenalty(CaseOffice office, ICrimeHints hints) : ActOnCase<DecideNoPenalty.Request>(office)
 {
     /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
@@ -31,6 +31,7 @@ internal sealed class DecideNoPenalty(CaseOffice office) : ActOnCase<DecideNoPen
             .. HearingRules.Waited.Select(rule => rule.For<CaseWork>(PartyWait.Of).When(it => it.Case.Notice?.ReceivedOn is not null)),
             .. HearingRules.Heard.Select(rule => rule.For<CaseWork>(it => it.Case) with { Lasts = false }),
             new("track-open", "没有移送等事项要求先等待", "", it => it.HeldBack(null)),
+            CaseRules.NoOpenHint(hints),
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>

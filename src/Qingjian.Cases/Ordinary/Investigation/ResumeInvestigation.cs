@@ -1,11 +1,20 @@
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>恢复调查: the time to decide runs on.</summary>
-internal sealed class ResumeInvestigation(CaseOffice office) : ActOnCase<Reasoned>(office)
+/// <summary>恢复调查: the time to decide runs on from the day on which the ground of the suspension fell away.</summary>
+internal sealed class ResumeInvestigation(CaseOffice office) : ActOnCase<ResumeInvestigation.Request>(office)
 {
-    protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
+    internal sealed record Request(
+        long Version,
+        [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason,
+        [Asks("中止情形消除的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+    ) : IAsk, IReasoned;
+
+    protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        work.Case.Suspension = work.Case.Suspension! with { Until = work.Today };
-        return work.Clocks.Resume(work.Case.Id, "decision", work.Today, "suspension", work.Stop);
+        var (suspension, on) = (work.Case.Suspension!, request.On ?? work.Today);
+        if (EventDay.TooEarly(on, suspension.From, "中止调查的日期") is { } why)
+            return why;
+        work.Case.Suspension = suspension with { Until = on };
+        return await work.Clocks.Resume(work.Case.Id, "decision", on, "suspension", work.Stop);
     }
 }

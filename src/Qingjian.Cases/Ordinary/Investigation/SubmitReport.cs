@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提交调查报告 (DOC16, 办法30 art 38): facts, evidence, basis and the confirmed amount go to review together.</summary>
 [Issues("DOC16")]
-internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once)
+internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mandates, PenaltyRules penalties, OneFine once, ICrimeHints hints)
     : ActOnCase<SubmitReport.Request>(office)
 {
     /// <param name="Warning">Whether a warning is proposed.</param>
@@ -87,6 +87,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
                     : null
             ),
             PenaltyRules.MonitorReviewed,
+            CaseRules.NoOpenHint(hints),
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>

@@ -149,6 +149,19 @@ internal sealed class CaseLaw(Rulebook book)
             ? one.Law is not null
             : Candidates(one.CauseCode, one.ActTo, today).Any(c => (c.Key, c.InForceOnActDay) == (one.Law?.Chosen.Key, one.Law?.Chosen.InForceOnActDay));
 
+    /// <summary>Whether the catalogue has learned since the choice that the chosen wording did not hold for the act: its row had ended by then, or does not
+    /// have a penalty that the stored tier orders.</summary>
+    public bool Superseded(Violation one, DateOnly today)
+    {
+        if (one.Law?.Chosen is not { } chosen || Listed(chosen, today) is not { } row || OwnLaw.Has(row.Rule.Path))
+            return false;
+        if (chosen is { InForceOnActDay: true, ValidTo: null } && row.ValidTo < one.ActTo)
+            return true;
+        var listed = row.Basis.Tiers.SelectMany(tier => tier.Further).SelectMany(each => each.Kinds);
+        return chosen is { Responsible: null, Tier: { } stored }
+            && stored.Further.Any(each => each.Order == Ordered.Shall && !each.Kinds.Intersect(listed).Any());
+    }
+
     /// <summary>The chosen basis with its articles as the catalogue names them now: what was once copied wrongly goes into no further paper.</summary>
     public LawChoice? Basis(Violation one)
     {

@@ -8,6 +8,8 @@ internal static class ChangedLaw
     {
         if (!MayPunish(file) || one.Law is not { } basis)
             return null;
+        if (law.Superseded(one, today))
+            return Refusal.Of("law-changed", $"{basis.Chosen.PenaltyLaw}已经修改，本案选定的是修改前的罚则。请在调查阶段重新选定法律依据。");
         var ended = basis.Chosen.ValidTo < today && basis.Chosen.ValidTo >= BeijingTime.DayOf(basis.At);
         return law.Overtaken(one, today)
             ?? (

@@ -24,6 +24,9 @@ internal sealed record HearingRecord(DateTimeOffset At, string Place, string Cha
     public string? ReportPaperId { get; init; }
     public DateTimeOffset? RecordedAt { get; init; }
 
+    /// <summary>The Beijing day from which the time to decide is counted again, whenever the record is typed.</summary>
+    public DateOnly DayAfter() => BeijingTime.DayOf(At).AddDays(1);
+
     /// <summary>Whether the recorder, who is typed and may bear unit and title, is the person of this name.</summary>
     public bool RecordedBy(string name)
     {

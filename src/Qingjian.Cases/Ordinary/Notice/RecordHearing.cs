@@ -41,6 +41,6 @@ internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing
         var held = hearing with { Course = request.Course.Trim(), Opinion = request.Opinion.Trim(), PartyAbsent = request.PartyAbsent, RecordedAt = work.Now };
         file.Hearing = held with { RecordPaperId = (await work.Issue("DOC21", _ => HearingPapers.Minutes(file, held))).Id };
         work.Say(request.PartyAbsent ? "登记听证笔录（当事人无正当理由未到场，视为放弃，听证终止）" : "登记听证笔录");
-        return await work.Clocks.Resume(file.Id, "decision", work.Today.AddDays(1), "hearing", work.Stop);
+        return await work.Clocks.Resume(file.Id, "decision", hearing.DayAfter(), "hearing", work.Stop);
     }
 }

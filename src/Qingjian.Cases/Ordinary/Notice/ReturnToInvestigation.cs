@@ -18,12 +18,13 @@ internal sealed class ReturnToInvestigation(CaseOffice office) : ActOnCase<Reaso
     public static async Task<Refusal?> SendBack(CaseWork work)
     {
         var file = work.Case;
+        var resumes = file.Hearing?.DayAfter() is { } after && after < work.Today ? after : work.Today;
         file.Defence = file.Defence?.Open(file.Hearing);
         file.ReturnedReport = file.Report;
         (file.Report, file.Review, file.Notice, file.Hearing, file.LegalReview, file.Discussion) = (null, null, null, null, null, null);
         file.SentBack = true;
         await work.EndWindow("退回补充调查");
         return await work.VoidUnserved("案件退回补充调查", "DOC18", "DOC18H", "DOC20")
-            ?? await work.Clocks.Resume(file.Id, "decision", work.Today, "hearing", work.Stop);
+            ?? await work.Clocks.Resume(file.Id, "decision", resumes, "hearing", work.Stop);
     }
 }

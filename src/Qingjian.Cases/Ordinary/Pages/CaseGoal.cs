@@ -73,6 +73,15 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         : Act is "issueNotice" or "decide" ? this with { Warning = $"{gaps}没有证据。证据不足的不得处罚（行政处罚法第四十条），可以退回补充调查。" }
         : this;
 
+    /// <summary>The same with the hint of a crime for which report and decision wait.</summary>
+    public CaseGoal Hinted(OpenHint? hint, Case file, string reader) =>
+        hint is not null && Act is "submitReport" or "issueNotice" or "decide" or "decideNoPenalty"
+            ? this with
+            {
+                Lacks = [.. Lacks, new(hint.Step, hint.Act, hint.ByHead ? Heads : Officers(file, reader)) { Why = hint.Why }],
+            }
+            : this;
+
     /// <summary>The same with the side track that the decision will have to wait for, said before the decision is the goal.</summary>
     public CaseGoal Awaiting(IReadOnlyList<SideTrack> tracks) =>
         Act is "submitReport" or "issueNotice" && tracks.Any(track => track.BeforeDeciding(null)?.Code == "crime-pending")
@@ -119,7 +128,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         DateOnly today
     )
     {
-        var officers = file.IsHandledBy(reader) ? "您" : string.Join("、", file.Investigators.Select(each => each.Name));
+        var officers = Officers(file, reader);
         if (Convicted(file, tracks) is { } ending)
             return ending;
         var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
@@ -174,6 +183,9 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             _ => null,
         };
     }
+
+    private static string Officers(Case file, string reader) =>
+        file.IsHandledBy(reader) ? "您" : string.Join("、", file.Investigators.Select(each => each.Name));
 
     private static CaseGoal? Convicted(Case file, IReadOnlyList<SideTrack> tracks) =>
         file.EndsByTransfer() && tracks.Select(track => track.BarsFine()).OfType<Refusal>().FirstOrDefault() is { } barred

@@ -55,7 +55,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
             yield return new("陈述申辩", Heard(file, heardUntil, today));
         }
         if (file.Defence?.HearingAskedAt is not null || file.Hearing is not null)
-            yield return new("听证", Day(file.Hearing?.RecordedAt));
+            yield return new("听证", Day(file.Hearing is { RecordedAt: not null } held ? held.At : null));
         if (needs.LegalReview || file.State == CaseState.LegalReview || file.LegalReviewStands())
             yield return new("法制审核", file.LegalReviewStands() ? Day(file.LegalReview!.At) : null);
         if (needs.Discussion || file.State == CaseState.Collective || file.DiscussionStands())

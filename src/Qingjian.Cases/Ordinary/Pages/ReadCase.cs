@@ -243,6 +243,7 @@ internal static partial class ReadCase
         DiscussionLaw discussions,
         CaseDesks desks,
         LaterSteps later,
+        ICrimeHints hints,
         CancellationToken stop
     )
     {
@@ -306,6 +307,7 @@ internal static partial class ReadCase
             ?.After(await office.Incomplete(file, stop))
             .Unsampled(elementLaw.Measured(file, elements, evidence, samplings))
             .Unproven(gaps)
+            .Hinted(CaseLife.Undecided.Contains(file.State) ? await hints.Open(file, stop) : null, file, db.Caller.PersonId)
             .Awaiting(tracks)
             .Chaired(file.Hearing, staff, db.Caller.PersonId)
             .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, stop));

@@ -1,6 +1,7 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
 using Qingjian.Cases.Transfers.Demands;
+using Qingjian.Cases.Transfers.Hints;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
@@ -28,10 +29,18 @@ internal abstract class ChiefDecides(CaseOffice office, IOfficers officers) : By
     }
 }
 
-internal sealed class RefuseCrimeTransfer(CaseOffice office, IOfficers officers) : ChiefDecides(office, officers)
+internal sealed class RefuseCrimeTransfer(CaseOffice office, IOfficers officers, HintsOfCase hints) : ChiefDecides(office, officers)
 {
     protected override async Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
         await base.Not(track, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
+
+    // His reason answers the hints that show now, and no later one.
+    protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
+    {
+        var found = HintDismissal.Of((await hints.Of(work.Case, work.Stop)).Hints, request.Reason, work.Caller.Name, work.Today);
+        (await hints.Check(work.Case, work.Stop)).Dismissal = found with { ApprovedByName = work.Caller.Name };
+        return await base.Do(track, request, work);
+    }
 }
 
 internal sealed class ApproveCrimeTransfer(CaseOffice office, IOfficers officers) : ChiefDecides(office, officers)

@@ -6,7 +6,11 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// <summary>录入衔接平台 (衔接办法 art 34): an officer says under which number he entered the agency's decision there.</summary>
 internal sealed class EnterOnPlatform(CaseOffice office) : ActOnTrack<CrimeTransfer, EnterOnPlatform.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("平台编号或者通报方式", Hint = "尚未建成平台的，写明何时以何种方式通报")] string Entry) : IAsk;
+    internal sealed record Request(
+        long Version,
+        [Asks("平台编号或者通报方式", Hint = "尚未建成平台的，写明何时以何种方式通报")] string Entry,
+        [Asks("录入或通报的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
+    ) : IAsk;
 
     protected override Task<bool> Useful(CrimeTransfer track, CaseWork work) => Task.FromResult(track.ToEnter);
 
@@ -15,8 +19,9 @@ internal sealed class EnterOnPlatform(CaseOffice office) : ActOnTrack<CrimeTrans
 
     protected override async Task<Refusal?> Do(CrimeTransfer track, Request request, CaseWork work)
     {
+        if (await work.DoneOn("crime_platform", "已录入", request.On ?? work.Today) is { } early)
+            return early;
         track.ToEnter = false;
-        await work.End("crime_platform", "已录入");
         work.Say($"录入衔接平台：{request.Entry.Trim()}");
         return null;
     }

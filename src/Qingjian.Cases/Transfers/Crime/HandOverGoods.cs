@@ -10,7 +10,8 @@ internal sealed class HandOverGoods(CaseOffice office, FileStore files) : ByHand
         long Version,
         [Asks("移交的物品和材料", Most = 2000, Hint = "名称、数量、存放地；没有涉案物品的写明")] string Goods,
         [Asks("公安机关接收人", Most = 60)] string Receiver,
-        [Asks("交接手续（衔接办法第十条）")] IReadOnlyList<string> FileIds
+        [Asks("交接手续（衔接办法第十条）")] IReadOnlyList<string> FileIds,
+        [Asks("移交日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IAsk;
 
     public override Refusal? Closed(CrimeTransfer thing) =>
@@ -20,12 +21,14 @@ internal sealed class HandOverGoods(CaseOffice office, FileStore files) : ByHand
     {
         if (!(await files.Uploaded(request.FileIds, work)).Try(out var found, out var why))
             return why;
+        if (await work.DoneOn("crime_handover", "已移交", request.On ?? work.Today) is { } early)
+            return early;
         track.Wrote(
             work,
             $"{Passages.Ended(request.Goods)}接收人：{request.Receiver.Trim()}",
-            found.Select(file => Enclosure.Of(TransferMaterial.Goods, file))
+            found.Select(file => Enclosure.Of(TransferMaterial.Goods, file)),
+            request.On
         );
-        await work.End("crime_handover", "已移交");
         work.Say($"向{request.Receiver.Trim()}移交涉案物品和材料", request.Goods);
         return null;
     }

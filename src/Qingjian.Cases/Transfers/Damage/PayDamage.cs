@@ -1,9 +1,10 @@
 using Qingjian.Cases.Ordinary;
+using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>A payment on what is owed.</summary>
-internal sealed class PayDamage(CaseOffice office, FileStore files) : ActOnDamage<PayDamage.Request>(office, files, DamageStep.Payment)
+internal sealed class PayDamage(CaseOffice office, FileStore files, IReceipts receipts) : ActOnDamage<PayDamage.Request>(office, files, DamageStep.Payment)
 {
     internal sealed record Request(
         long Version,
@@ -18,7 +19,7 @@ internal sealed class PayDamage(CaseOffice office, FileStore files) : ActOnDamag
 
     protected override Task<bool> Useful(DamageClaim track, CaseWork work) => Task.FromResult(track.Unpaid() > Money.Zero);
 
-    protected override Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
+    protected override async Task<Refusal?> Follow(DamageClaim claim, Request request, CaseWork work)
     {
         var why = NoAmount(request.Amount)
             ?? (
@@ -26,8 +27,9 @@ internal sealed class PayDamage(CaseOffice office, FileStore files) : ActOnDamag
                     ? null
                     : Refusal.OfField("damage-amount", "amount", $"金额应大于零，且不超过未缴的{PaperWords.Figures(claim.Unpaid())}元。")
             );
+        why ??= await receipts.Book(request.Receipt, claim.Id, claim.Division, $"{claim.CaseNumber}的损害赔偿", work.Stop);
         if (why is null)
             claim.Paid += request.Amount;
-        return Task.FromResult(why);
+        return why;
     }
 }

@@ -2,12 +2,11 @@ using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Transfers.Crime;
 using Qingjian.Cases.Transfers.Demands;
-using Qingjian.Cases.Transfers.Hints;
 
 namespace Qingjian.Cases.Transfers.Detention;
 
 /// <summary>提请移送行政拘留: on a ground of the law of the act's day, where it is no crime, as a rule after the decision (拘留办法 art 2).</summary>
-internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseLaw causes, HintsOfCase hints) : ActOnCase<ProposeDetention.Request>(office)
+internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseLaw causes, ICrimeHints hints) : ActOnCase<ProposeDetention.Request>(office)
 {
     /// <param name="Ground">Code of one of the case's grounds.</param>
     internal sealed record Request(
@@ -44,13 +43,10 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             new("transfer-demanded", "检察院没有建议移送涉嫌犯罪", TransferDemand.Article, async it =>
                 (await TransferDemand.OpenOn(it))?.Forbids("以行政拘留代替")
             ),
-            new(
-                "crime-hint-open",
-                "涉嫌犯罪的提示已经处理",
-                $"{TransferLaw.Detention}第二条",
-                async it => (await hints.Of(it.Case, it.Stop)).Open.Count > 0,
-                "本案有涉嫌犯罪的提示，请先移送涉嫌犯罪，或者写明理由认定不涉嫌犯罪。"
-            ),
+            CaseRules.NoOpenHint(hints) with
+            {
+                Article = $"{TransferLaw.Detention}第二条",
+            },
         ];
 
     protected override Rule<Sent<Request>>[] RequestRules =>

@@ -80,12 +80,34 @@ internal sealed record CrimeFigures
 
     /// <summary>Over the limit during an alert for heavy pollution.</summary>
     public bool InAlert { get; init; }
+
+    /// <summary>A large number of false certificates within a year.</summary>
+    public bool ManyCertificates { get; init; }
+
+    /// <summary>Programs or tools for cheating vehicle tests were supplied.</summary>
+    public bool CheatingTools { get; init; }
 }
 
 /// <summary>Somebody found that hints point to no crime.</summary>
-/// <param name="Codes">The triggers that showed then.</param>
+/// <param name="Codes">The triggers that were reached then.</param>
 /// <param name="On">Beijing day.</param>
-internal sealed record HintDismissal(IReadOnlyList<string> Codes, string Reason, string ByName, DateOnly On);
+internal sealed record HintDismissal(IReadOnlyList<string> Codes, string Reason, string ByName, DateOnly On)
+{
+    /// <summary>The triggers that were still to be found out then. One that is reached later is open again.</summary>
+    public IReadOnlyList<string> Unclear { get; init; } = [];
+
+    /// <summary>The head who approved it; null while none has.</summary>
+    public string? ApprovedByName { get; init; }
+
+    /// <summary>A finding on all hints that show.</summary>
+    public static HintDismissal Of(IReadOnlyList<CrimeHint> hints, string reason, string byName, DateOnly on) =>
+        new([.. hints.Where(hint => hint.Reached).Select(hint => hint.Code)], reason.Trim(), byName, on)
+        {
+            Unclear = [.. hints.Where(hint => hint.Standing == HintStanding.Unknown).Select(hint => hint.Code)],
+        };
+
+    public bool Covers(CrimeHint hint) => Codes.Contains(hint.Code) || (!hint.Reached && Unclear.Contains(hint.Code));
+}
 
 /// <summary>What was entered on a case about whether it is a crime. It changes only with an act on the case.</summary>
 internal sealed class CrimeCheck

@@ -12,7 +12,11 @@ internal sealed record CrimeFacts(
     decimal? Limit,
     bool KeyUnit,
     IReadOnlyList<DateOnly> Penalised
-);
+)
+{
+    /// <summary>The class of the party's permit on the day of the act, e.g. 重点管理; null where its file has none.</summary>
+    public string? PermitClass { get; init; }
+}
 
 internal enum HintStanding
 {
@@ -36,7 +40,7 @@ internal sealed record CrimeHint(string Code, string Name, string Clause, HintSt
     public bool Reached => Standing is HintStanding.Reached or HintStanding.Serious;
 }
 
-/// <summary>Holds facts and figures against the triggers of 法释〔2023〕7号. Pure. A trigger to which nothing points is left out.</summary>
+/// <summary>Holds facts and figures against the triggers of a crime. Pure. A trigger to which nothing points is left out.</summary>
 internal static class CrimeHints
 {
     private sealed record Found(HintStanding Standing, string Working);
@@ -49,6 +53,8 @@ internal static class CrimeHints
         if (figures is { Metal: { } entered, Value: { } found, Limit: > 0 and { } allowed })
             measured.Add((entered, found, allowed));
         var toxic = figures.Toxic || figures.Tonnes > 0 || measured.Count > 0;
+        // The gains of an intermediary are those of false certificates, and not of pollution.
+        var certifies = law.Triggers.Any(each => each.Measure == CrimeMeasure.CertificateGain && each.Causes!.Contains(facts.Cause));
         return
         [
             .. from trigger in law.Triggers
@@ -60,11 +66,20 @@ internal static class CrimeHints
                 CrimeMeasure.Tonnes when figures.Tonnes is { } tonnes => Against(trigger, tonnes, "吨", $"危险废物{Shown(tonnes)}吨"),
                 CrimeMeasure.Tonnes when pointed => new Found(HintStanding.Unknown, $"案由涉及危险废物，数量尚未录入；起点为{Shown(trigger.Least)}吨"),
                 CrimeMeasure.Times => Times(trigger, measured),
-                CrimeMeasure.Tampering when pointed || figures.Tampered => Tampering(facts.KeyUnit, figures.Tampered),
+                CrimeMeasure.Tampering when pointed || figures.Tampered => Tampering(trigger, facts, figures.Tampered),
                 CrimeMeasure.AgainInAlert when figures.InAlert => Again(trigger, facts),
                 CrimeMeasure.AgainToxic when toxic => Again(trigger, facts),
-                CrimeMeasure.Yuan => Yuan(trigger, figures),
+                CrimeMeasure.Yuan => Yuan(trigger, certifies ? figures with { Gain = null } : figures),
                 CrimeMeasure.IntakeHours when figures.IntakeHours is { } hours => Intake(trigger, hours, figures.CountyIntake),
+                CrimeMeasure.CertificateGain when pointed || figures.ManyCertificates => Gain(trigger, figures.Gain, ""),
+                CrimeMeasure.AgainCertified when pointed => Again(trigger, facts),
+                CrimeMeasure.ManyCertificates when figures.ManyCertificates => Gain(trigger, figures.Gain, "一年内虚假证明文件数量较大，"),
+                CrimeMeasure.ManyCertificates when pointed && figures.Gain >= trigger.Least => new Found(
+                    HintStanding.Unknown,
+                    $"违法所得不少于{Shown(trigger.Least)}元；一年内虚假证明文件的数量是否较大须查明"
+                ),
+                CrimeMeasure.CheatingTools when figures.CheatingTools => new Found(HintStanding.Reached, "提供了专门用于机动车排放检验作弊的程序、工具"),
+                CrimeMeasure.CheatingTools when pointed => new Found(HintStanding.Unknown, "案由涉及检验作弊装置；是否专门用于机动车排放检验作弊须查明"),
                 _ => null,
             }
             where hint is not null
@@ -91,10 +106,25 @@ internal static class CrimeHints
             )
         ).FirstOrDefault();
 
-    private static Found Tampering(bool keyUnit, bool tampered) =>
-        !keyUnit ? new(HintStanding.Unknown, "不在重点排污单位名录中；是否实行排污许可重点管理须查明")
-        : tampered ? new(HintStanding.Reached, "是重点排污单位，且篡改、伪造自动监测数据或者干扰自动监测设施")
-        : new(HintStanding.Unknown, "是重点排污单位，案由为监测数据弄虚作假；造假的是否为自动监测须查明");
+    private static Found Tampering(CrimeTrigger trigger, CrimeFacts facts, bool tampered)
+    {
+        var subject =
+            facts.PermitClass == "重点管理" ? "实行排污许可重点管理"
+            : trigger.KeyUnits && facts.KeyUnit ? "是重点排污单位"
+            : null;
+        if (subject is null)
+            return facts.PermitClass is { } other
+                ? new(HintStanding.Below, $"企业档案记载的排污许可管理类别为{other}{(trigger.KeyUnits ? "，且不在重点排污单位名录中" : "")}")
+                : new(HintStanding.Unknown, "企业档案未记载排污许可管理类别；是否实行重点管理须查明");
+        return tampered
+            ? new(HintStanding.Reached, $"{subject}，且篡改、伪造自动监测数据或者干扰自动监测设施")
+            : new(HintStanding.Unknown, $"{subject}，案由为监测数据弄虚作假；造假的是否为自动监测须查明");
+    }
+
+    private static Found Gain(CrimeTrigger trigger, decimal? gain, string since) =>
+        gain is { } yuan
+            ? Against(trigger, yuan, "元", $"{since}违法所得{Shown(yuan)}元")
+            : new(HintStanding.Unknown, $"{since}违法所得尚未录入；起点为{Shown(trigger.Least)}元");
 
     private static Found Again(CrimeTrigger trigger, CrimeFacts facts)
     {

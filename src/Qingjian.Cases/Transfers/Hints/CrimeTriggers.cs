@@ -18,7 +18,17 @@ internal sealed record CrimeTrigger(
     int Years,
     IReadOnlyList<HeavyMetal>? Metals,
     IReadOnlyList<string>? Causes
-);
+)
+{
+    /// <summary>涉嫌罪名.</summary>
+    public string Charge { get; init; } = "污染环境罪";
+
+    /// <summary>The article of the criminal law, as a paper cites it.</summary>
+    public string Article { get; init; } = "《刑法》第三百三十八条";
+
+    /// <summary>Of tampering: a 重点排污单位 is a subject whatever the class of its permit.</summary>
+    public bool KeyUnits { get; init; }
+}
 
 internal enum CrimeMeasure
 {
@@ -31,4 +41,8 @@ internal enum CrimeMeasure
     AgainToxic,
     Yuan,
     IntakeHours,
+    CertificateGain,
+    AgainCertified,
+    ManyCertificates,
+    CheatingTools,
 }

@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Hints;
 
-/// <summary>认定不涉嫌犯罪: an officer says why the hints that show point to no crime.</summary>
+/// <summary>认定不涉嫌犯罪: an officer says why the hints that show point to no crime. They stay open until a head approves.</summary>
 internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : ActOnCase<Reasoned>(office)
 {
     protected override Rule<CaseWork>[] Rules =>
@@ -11,7 +11,13 @@ internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : 
             {
                 OfCaller = true,
             },
-            new("no-crime-hint", "有待认定的涉嫌犯罪提示", "", async it => (await hints.Of(it.Case, it.Stop)).Open.Count == 0, "没有待认定的涉嫌犯罪提示。")
+            new(
+                "no-crime-hint",
+                "有待认定的涉嫌犯罪提示",
+                "",
+                async it => await hints.Of(it.Case, it.Stop) is { Open.Count: 0 } or { AwaitsApproval: true },
+                "没有待认定的涉嫌犯罪提示。"
+            )
             {
                 Hides = true,
             },
@@ -19,9 +25,9 @@ internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : 
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {
-        var reached = (await hints.Of(work.Case, work.Stop)).Hints.Where(hint => hint.Reached).ToList();
-        (await hints.Check(work.Case, work.Stop)).Dismissal = new([.. reached.Select(hint => hint.Code)], request.Reason.Trim(), work.Caller.Name, work.Today);
-        work.Say($"认定不涉嫌犯罪（提示：{string.Join("；", reached.Select(hint => hint.Working))}）");
+        var found = await hints.Of(work.Case, work.Stop);
+        (await hints.Check(work.Case, work.Stop)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);
+        work.Say($"认定不涉嫌犯罪，报负责人批准（提示：{string.Join("；", found.OpenHints().Select(hint => hint.Working))}）");
         return null;
     }
 }

@@ -21,7 +21,9 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
         [Asks("涉及放射性、传染性或者有毒物质", Optional = true)] bool Toxic = false,
         [Asks("位于饮用水水源保护区等重点保护区域", Optional = true)] bool ProtectedArea = false,
         [Asks("篡改、伪造自动监测数据或者干扰自动监测设施", Optional = true)] bool Tampered = false,
-        [Asks("重污染天气预警期间超标排放", Optional = true)] bool InAlert = false
+        [Asks("重污染天气预警期间超标排放", Optional = true)] bool InAlert = false,
+        [Asks("一年内提供虚假证明文件数量较大", Optional = true)] bool ManyCertificates = false,
+        [Asks("提供专门用于机动车排放检验作弊的程序、工具", Optional = true)] bool CheatingTools = false
     ) : IAsk;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];
@@ -67,6 +69,8 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
             ProtectedArea = request.ProtectedArea,
             Tampered = request.Tampered,
             InAlert = request.InAlert,
+            ManyCertificates = request.ManyCertificates,
+            CheatingTools = request.CheatingTools,
         };
         var check = await hints.Check(work.Case, work.Stop);
         if (check.Figures != figures)

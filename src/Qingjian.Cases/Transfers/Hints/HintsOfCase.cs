@@ -5,28 +5,31 @@ namespace Qingjian.Cases.Transfers.Hints;
 
 /// <param name="Source">The document behind the triggers.</param>
 /// <param name="Figures">What an officer entered; null while nobody did.</param>
-/// <param name="Open">Codes of the triggers that are reached, and on which nobody has decided.</param>
-internal sealed record CaseHints(string Source, IReadOnlyList<CrimeHint> Hints, CrimeFigures? Figures, HintDismissal? Dismissal, IReadOnlyList<string> Open)
+/// <param name="Open">Codes of the triggers that are reached or still to be found out, without a transfer and without an approved reason.</param>
+/// <param name="Charge">What a transfer would rest on: the triggers that are reached, else those still to be found out. Null without either.</param>
+internal sealed record CaseHints(
+    string Source,
+    IReadOnlyList<CrimeHint> Hints,
+    CrimeFigures? Figures,
+    HintDismissal? Dismissal,
+    IReadOnlyList<string> Open,
+    CrimeCharge? Charge
+)
 {
-    /// <summary>What a transfer would rest on: the triggers that are reached, else those still to be found out. Null without either.</summary>
-    public CrimeCharge? Charge =>
-        Hints
-            .Where(hint => Hints.Any(any => any.Reached) ? hint.Reached : hint.Standing == HintStanding.Unknown)
-            .Select(hint => hint.Clause)
-            .Where(clause => clause.Length > 0)
-            .Distinct()
-            .ToList()
-            is [_, ..] clauses
-            ? new("污染环境罪", $"《刑法》第三百三十八条、{Source.Split('（')[^1].TrimEnd('）')}{string.Join('、', clauses)}")
-            : null;
+    /// <summary>A reason is given for all that is open, and no head has answered yet.</summary>
+    public bool AwaitsApproval => Open.Count > 0 && Dismissal is { ApprovedByName: null } given && OpenHints().All(given.Covers);
+
+    public IEnumerable<CrimeHint> OpenHints() => Hints.Where(hint => Open.Contains(hint.Code));
 }
 
 /// <param name="Name">涉嫌罪名.</param>
 internal sealed record CrimeCharge(string Name, string Basis);
 
 /// <summary>Gathers what a case knows and asks <see cref="CrimeHints"/>.</summary>
-internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes, ISources sources)
+internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes, ISources sources, IEntries entries) : ICrimeHints
 {
+    private const string General = "cause";
+
     private (string Id, CaseHints Hints)? known;
 
     /// <summary>Worked out once in a request, for the page asks it for several of its buttons.</summary>
@@ -45,15 +48,53 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 .Prepend(first)
                 .SelectMany(facts => CrimeHints.Of(rules.Body, facts, figures))
                 .GroupBy(hint => hint.Code)
-                .Select(same => same.MaxBy(hint => hint.Reached)!),
+                .Select(same => same.MaxBy(hint => (hint.Reached, hint.Standing == HintStanding.Unknown))!),
         ];
         // A measured value that comes near no trigger has answered the question.
         if (hints.Count == 0 && file.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
-            hints.Add(new("cause", risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
-        var proposed = file.Tracks.Exists(track => track.Type == CrimeTransfer.Type);
-        List<string> open = [.. hints.Where(hint => hint.Reached && !proposed).Select(hint => hint.Code).Except(check?.Dismissal?.Codes ?? [])];
-        known = (file.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, open));
+            hints.Add(new(General, risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
+        var transferred =
+            file.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
+            && await db.Set<CrimeTransfer>().AnyAsync(each => each.CaseId == file.Id && each.State != CrimeState.Refused, stop);
+        var approved = check?.Dismissal is { ApprovedByName: not null } given ? given : null;
+        // What nobody has looked into is open as well, or leaving the figures out would pass. The general remark on a cause names no trigger.
+        var open = hints
+            .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not General } && file.Decision is null))
+            .Where(hint => !transferred && approved?.Covers(hint) != true)
+            .Select(hint => hint.Code);
+        known = (file.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. open], ChargeOf(hints, rules.Body, rules.Document)));
         return known.Value.Hints;
+    }
+
+    public async Task<OpenHint?> Open(Case file, CancellationToken stop)
+    {
+        var found = await Of(file, stop);
+        if (found.Open.Count == 0)
+            return null;
+        var working = string.Join("；", found.OpenHints().Select(hint => hint.Working));
+        if (found.AwaitsApproval)
+            return new(
+                "批准不移送涉嫌犯罪",
+                "approveNoCrime",
+                true,
+                $"本案有涉嫌犯罪的提示：{working}。承办人认定不涉嫌犯罪，尚未经局领导批准。理由：{Passages.Ended(found.Dismissal!.Reason)}"
+            );
+        var said = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
+        const string ways = "涉嫌犯罪的，请“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
+        return found.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", false, said + ways)
+            : found.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", false, $"{said}请先“核对是否涉嫌犯罪”。{ways}")
+            : new("认定是否涉嫌犯罪", "dismissCrimeHints", false, said + ways);
+    }
+
+    // Where hints point to several crimes, the form begins with the first.
+    private static CrimeCharge? ChargeOf(List<CrimeHint> hints, CrimeTriggers rules, string document)
+    {
+        var pointing = hints.FindAll(hint => hints.Exists(any => any.Reached) ? hint.Reached : hint.Standing == HintStanding.Unknown);
+        var crimes = rules.Triggers.Where(trigger => pointing.Exists(hint => hint.Code == trigger.Code)).GroupBy(trigger => (trigger.Charge, trigger.Article));
+        if (crimes.FirstOrDefault() is not { } crime)
+            return null;
+        var clauses = string.Join('、', crime.Select(trigger => trigger.Clause).Distinct());
+        return new(crime.Key.Charge, $"{crime.Key.Article}、{document.Split('（')[^1].TrimEnd('）')}{clauses}");
     }
 
     /// <summary>The row of a case, to be changed.</summary>
@@ -89,6 +130,12 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
             clue?.FactLimit,
             asked && file.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, stop),
             [.. others.Select(other => other.FirstDecision()).Where(decision => decision is { NoPenalty: false }).Select(decision => decision!.On)]
-        );
+        )
+        {
+            PermitClass =
+                asked && file.EnterpriseId is { } id && await entries.Of("permit", null, id, file.ActTo, stop) is [var permit, ..]
+                    ? Typed.Optional(permit.Answers.GetValueOrDefault("level"))
+                    : null,
+        };
     }
 }

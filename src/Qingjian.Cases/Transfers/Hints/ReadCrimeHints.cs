@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Hints;
 
-/// <summary>The hints of a case with their working. They advise; a person decides.</summary>
+/// <summary>The hints of a case with their working.</summary>
 internal static class ReadCrimeHints
 {
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/crime-hints", Handle).Requires(Duty.ReadCases).WithSummary("案件涉嫌犯罪的提示");

@@ -153,6 +153,7 @@ public sealed partial class WeighingTests
         var officer = story.Officer;
         await story.Facts("V014", "2026-09-01", "2026-09-08", "未如实保存监测记录");
         await story.Act(officer, "add-violation", Further("V005", "通过暗管排放渗滤液"));
+        await Transfers.TransferStory.NoCrime(story);
         foreach (var (violation, key, fine) in new[] { (1, "V014/code", 30000), (2, "V005/code", 300000) })
         {
             await story.Act(

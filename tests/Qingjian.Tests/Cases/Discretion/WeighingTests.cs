@@ -119,6 +119,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
     {
         var story = await Investigating(host);
         await story.Facts("V039", "2026-07-01", "2026-07-31", "将废矿物油倾倒于厂区北侧沟内。");
+        await story.Act(story.Officer, "enter-crime-figures", new { tonnes = 0.5 });
         story.Day(8, 10);
         await story.RefusedBy(story.Officer, "basis", new { key = "V039/pre_code", reason = "行为时的法律" }, "base-missing", "固体废物污染环境防治法第112条");
         await story.Basis("V039/pre_code", 500000);

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Measures;
+using Qingjian.Monitoring.Contract;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
@@ -85,6 +86,14 @@ internal static class MeasureSteps
         var story = await CaseStory.Begin(host);
         await story.ToInvestigation();
         return story;
+    }
+
+    /// <summary>The legal desk confirms, once for the host, that the order on limiting production still holds.</summary>
+    public static async Task ConfirmCurbRules(this CaseStory story)
+    {
+        var digest = Judgement.Law.Book.Rules.Single(rule => rule.Path == "measures/2026-08-15.json").Digest;
+        if (!await story.Host.InScope(services => services.GetRequiredService<IRuleConfirmations>().IsConfirmed(digest, default)))
+            await story.Legal.PostAsJsonAsync($"/api/rules/{digest}/confirm", new { source = "生态环境部网站", note = "仍然有效" }).Done();
     }
 
     /// <summary>Takes an act by which a side track begins.</summary>

@@ -15,6 +15,7 @@ public sealed partial class MeasureTests
     public async Task Complete_case_with_a_stop_of_production_that_is_lifted_on_the_day_of_filing_and_followed_up()
     {
         var story = await Investigating(host);
+        await story.ConfirmCurbRules();
         var asked = new { groundId = "evading-over-standard", manner = "全厂停产，改造生化池" };
         await story.Refused(story.Leader, "order-curb", asked, "curb-not-decided", "整治办法第十一条");
         await story.Fined("责令停产整治");
@@ -63,6 +64,7 @@ public sealed partial class MeasureTests
     public async Task An_order_to_limit_production_is_not_served_before_the_decision_that_it_carries_out()
     {
         var story = await Investigating(host);
+        await story.ConfirmCurbRules();
         await story.Assessed("限制开展生产经营活动");
         await story.ReviewAndNotify();
         await story.Discuss();
@@ -90,6 +92,7 @@ public sealed partial class MeasureTests
     public async Task A_limit_runs_three_months_and_three_more_and_a_relapse_after_a_stop_goes_to_the_government()
     {
         var story = await Investigating(host);
+        await story.ConfirmCurbRules();
         await story.Fined("限制开展生产经营活动", "责令停产整治");
         var dropped = await story.Begins(story.Leader, "order-curb", new { groundId = "over-standard", manner = "写错了" }, "curbs");
         await dropped.Act(story.Leader, "end", Why);
@@ -119,7 +122,35 @@ public sealed partial class MeasureTests
         var refer = Why.With(new { groundId = "relapse", government = "演示市人民政府" });
         await stop.Refused(story.Leader, "refer", refer.With(new { groundId = "toxic" }), "no-ground", "整治办法第八条");
         await stop.Act(story.Leader, "refer", refer);
-        await stop.Act(story.Officer, "record-reply", Why.With(new { approved = true, fileIds }));
+        await stop.Refused(
+            story.Officer,
+            "record-reply",
+            Why.With(
+                new
+                {
+                    approved = true,
+                    fileIds,
+                    on = "2026-09-01",
+                }
+            ),
+            "event-day",
+            "不得早于"
+        );
+        var replied = story.Today();
+        host.Clock.SetBeijing(replied.AddDays(2).Year, replied.AddDays(2).Month, replied.AddDays(2).Day);
+        await stop.Act(
+            story.Officer,
+            "record-reply",
+            Why.With(
+                new
+                {
+                    approved = true,
+                    fileIds,
+                    on = replied,
+                }
+            )
+        );
+        (await story.Officer.GetStringAsync($"/api/curbs/{stop.Id}")).ShouldContain($"政府批准停业、关闭\",\"on\":\"{replied:yyyy-MM-dd}");
         (await stop.Says("state")).ShouldBe("shutDown");
 
         host.Clock.SetBeijing(2027, 4, 24);

@@ -47,7 +47,12 @@ public abstract class SideRoadTests(HostFixture host)
         await story.Act(story.Leader, "suspend", new { reason = "等待监测机构出具结论" });
         (await State(story)).ShouldBe("suspended");
         story.Day(9, 20);
-        await story.Act(story.Leader, "resume", new { reason = "监测结论已出具" });
+        var resume = new { reason = "监测结论已出具", on = "2026-09-19" };
+        await story.Refused(story.Leader, "resume", resume with { on = "2026-09-01" }, "event-day");
+        using (var ahead = await story.Try(story.Leader, "resume", resume with { on = "2026-09-21" }))
+            ((int)ahead.StatusCode).ShouldBe(422);
+        await story.Act(story.Leader, "resume", resume);
+        $"{(await story.Clock("decision"))["pauses"]![0]!["until"]}".ShouldBe("2026-09-19");
         await story.Act(
             story.Officer,
             "facts",
@@ -139,7 +144,7 @@ public abstract class SideRoadTests(HostFixture host)
             }
         );
         await story.Serve(story.Officer, await story.Paper("DOC20"), story.Today());
-        story.Day(10, 27, 17);
+        story.Day(10, 30, 17);
         await story.Act(
             chair,
             "hearing/record",
@@ -151,6 +156,7 @@ public abstract class SideRoadTests(HostFixture host)
             }
         );
         (await story.Read(story.Leader))["case"]!["hearing"]!["recordedAt"].ShouldNotBeNull();
+        $"{(await story.Clock("decision"))["pauses"]![0]!["until"]}".ShouldBe("2026-10-28", "the day after the hearing, though the record came later");
     }
 
     [Fact]

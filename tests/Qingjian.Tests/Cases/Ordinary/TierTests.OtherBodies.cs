@@ -81,6 +81,7 @@ public sealed partial class TierTests
     public async Task Referral_and_detention_are_forgone_before_the_decision_which_then_announces_neither()
     {
         var story = await Under("V005", "2026-09-08", "通过暗管排放废水。");
+        await Transfers.TransferStory.NoCrime(story);
         var basis = new
         {
             key = "V005/code",

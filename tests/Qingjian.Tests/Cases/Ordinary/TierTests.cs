@@ -119,6 +119,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
     public async Task A_serious_false_report_is_fined_in_its_tier_with_all_that_the_article_orders()
     {
         var story = await Under("V055", "2026-09-08", "为三十辆冒黑烟的货车出具合格报告，收费9000元。");
+        await Transfers.TransferStory.NoCrime(story);
         await story.Basis("V055/code/vehicle");
         await story.Refused(story.Officer, "assess", await story.ByTable(null, 800_000), "fine-over");
         var basis = new

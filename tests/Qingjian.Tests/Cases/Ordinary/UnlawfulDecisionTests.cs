@@ -185,6 +185,7 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
     public async Task The_laws_are_compared_again_once_the_fine_is_known(string old, string newer, int fine, int lighter, int? counted)
     {
         var story = await Under(old[..4], Earlier);
+        await story.Act(story.Officer, "enter-crime-figures", new { tonnes = 0.5 });
         var facts = new { counted, condition = "现场检查笔录记载了这一情形" };
         await story.Act(story.Officer, "basis", With(With(Basis(old), facts), new { compared = newer }));
         await Weigh(story, fine);

@@ -215,6 +215,7 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
             ["fine"] = null,
             ["basisKey"] = null,
             ["violated"] = "演示市某条例第10条",
+            ["provides"] = new JsonObject { ["shall"] = new JsonArray("警告") },
         };
         await Decide(story, warning).Barred("no-basis", "请填写处罚的条款");
         warning["basis"] = "演示市某条例第30条";

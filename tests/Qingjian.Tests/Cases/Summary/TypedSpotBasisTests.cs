@@ -1,6 +1,7 @@
 using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
+using Shouldly;
 using Xunit;
 
 namespace Qingjian.Tests.Cases.Summary;
@@ -26,6 +27,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
             basisKey = (string?)null,
             violated = "某条例第10条",
             basis = "某条例第30条",
+            provides = (object?)new { fineMin = 50, fineMax = 150 },
         };
         await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1106条" }).Barred("no-basis", "已在案由目录中");
         await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1132条" }).Barred("no-basis", "款、项已在案由目录中");
@@ -53,6 +55,31 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
                 }
             )
             .Barred("days-differ", "适用的法律不同");
-        await SummaryTests.Decide(story, ask).Taken();
+        await SummaryTests.Decide(story, ask with { provides = null }).Barred("no-basis", "罚款的最高额");
+        await SummaryTests.Decide(story, ask with { provides = new { fineMin = 150, fineMax = 50 } }).Barred("no-basis", "最低额不能高于它");
+        await SummaryTests.Decide(story, ask with { fine = 49 }).Barred("spot-range", "没有规定这样的处罚");
+        await SummaryTests.Decide(story, ask with { fine = 151 }).Barred("spot-range", "没有规定这样的处罚");
+        string[] warning = ["警告"],
+            licence = ["吊销许可证件"];
+        await SummaryTests.Decide(story, ask with { provides = new { may = warning } }).Barred("spot-range", "没有罚款");
+        await SummaryTests.Decide(story, ask with { provides = new { fineMax = 150, shall = warning } }).Barred("ordered-by-law", "应当给予警告");
+        await SummaryTests.Decide(story, ask with { provides = new { fineMax = 150, shall = licence } }).Barred("ordered-by-law", "不能当场作出");
+        await SummaryTests
+            .Decide(
+                story,
+                new
+                {
+                    ask.person,
+                    ask.fine,
+                    ask.basisKey,
+                    ask.violated,
+                    ask.basis,
+                    ask.provides,
+                    warning = true,
+                }
+            )
+            .Barred("spot-range", "没有规定这样的处罚");
+        var decided = await SummaryTests.Decide(story, ask).Taken();
+        (await story.Officer.GetStringAsync($"/api/spot-penalties/{decided!["id"]}")).ShouldContain("自填依据规定的处罚：罚款");
     }
 }

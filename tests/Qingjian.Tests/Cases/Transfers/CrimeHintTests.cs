@@ -9,25 +9,36 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Transfers;
 
-/// <summary>The triggers of 法释〔2023〕7号 against what a file knows.</summary>
+/// <summary>The triggers of the interpretation on environmental crime against what a file knows.</summary>
 public sealed class CrimeHintTests
 {
     private static readonly string Folder = Path.Combine(HostFixture.Repository, "law");
     private static readonly DateOnly Day = new(2026, 9, 8);
-    private static readonly LawVersion<CrimeTriggers> Rules = new LawTable<CrimeTriggers>(new HouseOptions { LawFolder = Folder }, "crime-triggers").On(Day);
+    private static readonly LawTable<CrimeTriggers> Table = new(new HouseOptions { LawFolder = Folder }, "crime-triggers");
+    private static readonly LawVersion<CrimeTriggers> Rules = Table.On(Day);
     private static readonly CrimeFacts Oxygen = new("V003", Day, "w01018", 880, 50, false, []);
 
     private static string Found(CrimeFacts facts, CrimeFigures? figures = null) =>
-        string.Join(' ', CrimeHints.Of(Rules.Body, facts, figures ?? new()).Select(hint => $"{hint.Code}:{hint.Standing}"));
+        string.Join(' ', CrimeHints.Of(Table.On(facts.ActDay).Body, facts, figures ?? new()).Select(hint => $"{hint.Code}:{hint.Standing}"));
 
-    [Fact]
-    public void The_examples_of_the_law_file_hold()
+    [Theory]
+    [InlineData(29)]
+    [InlineData(30)]
+    public void The_examples_of_the_law_files_hold(int dayOfMarch)
     {
-        var examples = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, Rules.Path)))!["examples"]!.AsArray();
+        var rules = Table.On(new(2026, 3, dayOfMarch));
+        var examples = JsonNode.Parse(File.ReadAllText(Path.Combine(Folder, rules.Path)))!["examples"]!.AsArray();
         examples.ShouldNotBeEmpty();
         foreach (var example in examples)
             CrimeHints
-                .Of(Rules.Body, Oxygen, example!["figures"].Deserialize<CrimeFigures>(HouseJson.Options)!)
+                .Of(
+                    rules.Body,
+                    Oxygen with
+                    {
+                        Cause = $"{example!["cause"] ?? Oxygen.Cause}",
+                    },
+                    example["figures"].Deserialize<CrimeFigures>(HouseJson.Options)!
+                )
                 .Where(hint => hint.Reached)
                 .Select(hint => hint.Code)
                 .ShouldBe(example["reached"]!.AsArray().Select(code => $"{code}"), $"{example["say"]}");
@@ -47,8 +58,22 @@ public sealed class CrimeHintTests
         Found(Oxygen with { Cause = "V039" }).ShouldBe("waste:Unknown");
         Found(Oxygen with { Cause = "V005" }).ShouldBe("evasion:Unknown");
         Found(Oxygen with { Cause = "V011" }, new() { Tampered = true }).ShouldBe("tampering:Unknown");
-        Found(Oxygen with { Cause = "V011", KeyUnit = true }, new() { Tampered = true }).ShouldBe("tampering:Reached");
+        Found(Oxygen with { Cause = "V012" }).ShouldBe("false-gain:Unknown false-again:Below");
+        Found(Oxygen with { Cause = "V055" }, new() { Gain = 100_000 }).ShouldBe("false-gain:Below false-again:Below false-many:Unknown");
+        Found(Oxygen with { Cause = "V214" }).ShouldBe("cheating-tools:Unknown");
     }
+
+    [Theory]
+    [InlineData(29, true, null, "Reached")]
+    [InlineData(29, true, "简化管理", "Reached")]
+    [InlineData(29, false, "重点管理", "Reached")]
+    [InlineData(29, false, "简化管理", "Below")]
+    [InlineData(30, true, null, "Unknown")]
+    [InlineData(30, true, "简化管理", "Below")]
+    [InlineData(30, false, "重点管理", "Reached")]
+    public void Since_the_amendment_only_the_class_of_the_permit_makes_tampering_a_crime(int dayOfMarch, bool keyUnit, string? permit, string standing) =>
+        Found(Oxygen with { Cause = "V011", ActDay = new(2026, 3, dayOfMarch), KeyUnit = keyUnit, PermitClass = permit }, new() { Tampered = true })
+            .ShouldBe($"tampering:{standing}");
 
     [Fact]
     public void Article_2_makes_it_serious() =>

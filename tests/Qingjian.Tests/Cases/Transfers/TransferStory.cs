@@ -153,6 +153,13 @@ internal static class TransferStory
         await story.Serve(story.Officer, notice["paperId"]!.GetValue<string>(), story.Today());
     }
 
+    /// <summary>The officer finds that the open hints point to no crime, and the head approves.</summary>
+    public static async Task NoCrime(this CaseStory story)
+    {
+        await story.Does(story.Officer, "dismiss-crime-hints", new { reason = "经监测，排放的不是有毒物质" });
+        await story.Does(story.Leader, "approve-no-crime", new { reason = "同意" });
+    }
+
     public static Task Cause(this CaseStory story, string code, string day = "2026-09-08") =>
         story.Does(
             story.Officer,

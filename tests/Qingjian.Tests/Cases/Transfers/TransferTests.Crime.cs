@@ -100,6 +100,7 @@ public sealed partial class TransferTests
         await story.MayNot(story.Officer, "propose-closing", Closing, "track-open", "待移交");
         await prosecutor.MayNot(track, "result", new { result = "fined", text = "判决" }, "goods-first", $"{Link}第十条");
         await story.HandOver(track);
+        await story.Officer.MayNot(track, "enter", new { entry = "LF2026-0032", on = "2026-09-01" }, "event-day");
         await story.Officer.Does(track, "enter", new { entry = "LF2026-0032" });
         await story.Does(story.Officer, "propose-closing", Closing);
         (await story.Does(story.Leader, "close", new { })).ShouldBe("closed");

@@ -47,6 +47,18 @@ public sealed partial class TransferTests
                 receipt = "A1",
             }
         );
+        await story.Officer.MayNot(
+            claim,
+            "pay",
+            new
+            {
+                on = story.Today(),
+                amount = 1,
+                receipt = "A1",
+            },
+            "payment-twice",
+            "的损害赔偿"
+        );
         await story.Officer.MayNot(claim, "perform", Note(story), "unpaid", "199999.50元");
         await story.Officer.MayNot(
             claim,

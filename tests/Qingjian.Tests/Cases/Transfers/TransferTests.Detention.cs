@@ -19,6 +19,7 @@ public sealed partial class TransferTests
         var toCounty = new { police = "演示市公安局商州分局", toCounty = true };
         await story.MayNot(story.Officer, "propose-detention", Ground("code-1108"), "no-ground", "第十七条");
         await story.Cause("V005");
+        await story.NoCrime();
         await story.MayNot(story.Officer, "propose-detention", Ground("code-1108"), "before-decision", $"{Detention}第二条");
         await story.ToNotified(9, 17, "V005");
         story.Day(9, 29);
@@ -125,6 +126,7 @@ public sealed partial class TransferTests
         const string article = "《生态环境法典》第一千一百零八条";
         var story = await Investigating();
         await story.Cause("V005");
+        await story.NoCrime();
         await story.ToNotified(9, 17, "V005");
         story.Day(9, 29);
         (await Lacks(story)).ShouldBeEmpty();
@@ -149,6 +151,7 @@ public sealed partial class TransferTests
         await story.Cause("V005");
         await story.Does(story.Officer, "basis", new { key = "V005/code", reason = "违法行为发生在法典施行之后" });
         (await Lacks(story)).ShouldContain("责令限产停产");
+        await story.NoCrime();
         await story.ReviewMonitor();
         string[] ban = ["禁止从业"];
         var report = new
@@ -222,10 +225,12 @@ public sealed partial class TransferTests
         var hints = await story.Leader.Said($"/api/cases/{story.Case}/crime-hints");
         hints.ShouldContain("铅 0.35 ÷ 限值 0.1 = 3.5倍（超标2.5倍） ≥ 3倍");
         hints.ShouldContain("\"open\":[\"metals-3\",\"evasion\"]");
-        hints.ShouldContain("第三百三十八条、法释〔2023〕7号第一条第三项、第一条第五项");
+        hints.ShouldContain("第三百三十八条、经法释〔2026〕4号修正的法释〔2023〕7号第一条第三项、第一条第五项");
         var early = Ground("law-63-3", early: "责任人即将离开本市");
         await story.MayNot(story.Officer, "propose-detention", early, "crime-hint-open", $"{Detention}第二条");
         await story.Does(story.Officer, "dismiss-crime-hints", new { reason = "复测未检出，原样品被污染" });
+        await story.MayNot(story.Officer, "propose-detention", early, "crime-hint-open", $"{Detention}第二条");
+        await story.Does(story.Leader, "approve-no-crime", Why);
 
         var refused = await story.Begins("propose-detention", early);
         await story.Legal.Does(refused, "check", Why);

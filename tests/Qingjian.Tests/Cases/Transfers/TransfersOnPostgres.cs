@@ -19,6 +19,7 @@ public sealed class TransfersOnPostgres(PostgresHost host) : IClassFixture<Postg
         using var police = await host.As(Role.Police);
         await story.Cause("V005");
         await story.Does(story.Officer, "enter-crime-figures", new { tonnes = 0 });
+        await story.NoCrime();
         string[] tracks =
         [
             await story.Begins(

@@ -224,6 +224,7 @@ public abstract class CluePoolTests(HostFixture host)
             warning = true,
             violated = "某条例第10条",
             basis = "某条例第40条",
+            provides = new { shall = new List<string> { "警告" } },
             certificatesShown = true,
             rightsTold = true,
             statement = "无异议",

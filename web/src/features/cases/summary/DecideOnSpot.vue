@@ -12,6 +12,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { dayOfCell, plainText, today } from '@/ui/words'
 import CausePicker from '../choosing/CausePicker.vue'
+import PenaltyFields from '../choosing/PenaltyFields.vue'
 import { pickedOf, TYPED } from '../choosing/pick'
 import { yuan } from '../ordinary/case'
 import { partyFaults, partyTyped } from '../ordinary/party'
@@ -25,6 +26,7 @@ const model = ref({
   secondOfficerId: '', certificatesShown: false, facts: '', party: partyTyped(), cause: pickedOf(), violated: '',
   basis: '', warning: false, fine: undefined as number | undefined, rightsTold: false, statement: '', finding: '', receiver: '', refusedToSign: false,
   anotherAct: '', ground: '' as Schemas['CashGround'] | '', receiptNo: '', note: '', landsOn: null as string | null, actTo: null as string | null,
+  provides: { fineMin: null as number | null, fineMax: null as number | null, shall: [] as string[], may: [] as string[] },
 })
 const load = useLoad(() => get(path, model.value.actTo ? { actTo: model.value.actTo } : {}))
 watch(() => model.value.actTo, day => { if (day && (day !== load.data.value?.clue.actTo || load.loading.value)) void load.reload() })
@@ -87,13 +89,13 @@ async function show() {
           <CausePicker :id="id" v-model="model.cause" :facts="model.facts" :act-day="data.clue.actTo" :element="data.clue.element"
             :suggested="data.clue.suggestedCauses" :form="model.party.form" :only="data.bases.map(one => one.key)" with-tiers>
             <template #typed>
-              <FormField v-slot="{ id: typedId }" field="basis" label="其他依据" required
-                hint="系统不核对自填条款的处罚种类、罚款幅度和行为发生时是否已经施行，也不比较新旧法；没有导入原文的，不核对条号。请对照原文填写">
+              <FormField v-slot="{ id: typedId }" field="basis" label="其他依据" required hint="请对照行为发生时施行的原文，填写条款及其规定的罚款幅度和处罚种类（含警告）">
                 <div class="more">
                   <el-input :id="typedId" v-model="model.violated" placeholder="违反的条款，例如：某条例第10条" />
                   <el-input v-model="model.basis" placeholder="处罚的条款，例如：某条例第30条" aria-label="处罚的条款" />
                 </div>
               </FormField>
+              <PenaltyFields v-model="model.provides" field="provides" />
             </template>
           </CausePicker>
         </FormField>

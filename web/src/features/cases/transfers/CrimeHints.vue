@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import type { CaseFileView } from '../ordinary/case'
 
-/** What in the case points to a crime, with the working. It advises; the officers decide. */
+/** What in the case points to a crime, with the working. Report and decision wait while a hint is open. */
 const props = defineProps<{ file: CaseFileView }>()
 const load = useLoad(() => get(`/api/cases/${props.file.case.id}/crime-hints`))
 watch(() => props.file.case.version, () => void load.reload())
@@ -16,13 +16,17 @@ const found = computed(() => load.data.value)
 
 <template>
   <section v-if="found && (found.hints.length || found.figures)" id="case-crime-hints" class="card hints" :class="{ open: found.open.length }">
-    <h2>涉嫌犯罪提示 <small class="hint">{{ found.source }} · 仅供参考</small></h2>
+    <h2>涉嫌犯罪提示 <small class="hint">{{ found.source }}</small></h2>
     <p v-if="!found.hints.length" class="hint">已录入的情况不涉及任何一项入罪标准。</p>
     <p v-for="hint in found.hints" :key="hint.code">
       <StateTag v-bind="words.HintStanding[hint.standing]" /> <b>{{ hint.name }}</b>{{ hint.clause && `（${hint.clause}）` }}：{{ plainText(hint.working) }}
     </p>
-    <p v-if="found.open.length" class="ask">请承办人决定：移送涉嫌犯罪，或者写明理由认定不涉嫌犯罪。</p>
-    <p v-else-if="found.dismissal">{{ plainText(`${found.dismissal.byName} ${found.dismissal.on} 认定不涉嫌犯罪：${found.dismissal.reason}`) }}</p>
+    <p v-if="found.dismissal && (found.awaitsApproval || found.dismissal.approvedByName)">
+      {{ plainText(`${found.dismissal.byName} ${found.dismissal.on} 认定不涉嫌犯罪：${found.dismissal.reason}`) }}
+      <template v-if="found.dismissal.approvedByName">（{{ found.dismissal.approvedByName }}已批准）</template>
+    </p>
+    <p v-if="found.awaitsApproval" class="ask">等待局领导批准。批准前不能提交调查报告或作出决定。</p>
+    <p v-else-if="found.open.length" class="ask">请承办人提请移送涉嫌犯罪，或认定不涉嫌犯罪并报局领导批准。处理前不能提交调查报告或作出决定。</p>
   </section>
 </template>
 

@@ -89,6 +89,7 @@ const byField: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   measure: {
     absolute: '绝对误差', relative: '相对误差', relative_error: '相对误差', span_drift: '量程漂移', zero_drift: '零点漂移', again_in_alert: '预警期间再次违法',
     again_toxic: '再次排放有毒物质', intake_hours: '取水中断的小时数', protected_area: '重点保护区域', closing: '停业关闭', exemption: '可以不予实施', limit: '限制生产', stop: '停产整治',
+    certificate_gain: '虚假证明文件的违法所得', again_certified: '再次提供虚假证明文件', many_certificates: '虚假证明文件数量较大', cheating_tools: '检验作弊的程序、工具',
   },
   value: {
     agency_code: '处罚机关代码', cause: '案由', confiscated: '没收金额', credit_code: '统一社会信用代码', decided_on: '决定日期', fine: '罚款金额', identity_kind: '证件类型',

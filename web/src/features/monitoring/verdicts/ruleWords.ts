@@ -118,7 +118,7 @@ export const ruleWords: Readonly<Record<string, string>> = {
   groups: '档案内容', has_outlets: '有排放口', key_unit: '重点排污单位（次/年）', other: '其他企业（次/年）', branch_powers: '派出机构可以实施',
   acts: '同意时的操作', refusals: '不同意时的操作', otherwise: '有一项不符合时', job_titles: '负责人的职务称谓',
   discussed_from: '须集体讨论的数额（元）', discussed_kinds: '须集体讨论的处罚种类',
-  years: '回看年数', after_order: '须经责令而拒不执行', materials: '材料', material: '材料', need: '是否必备', metals: '重金属',
+  years: '回看年数', after_order: '须经责令而拒不执行', materials: '材料', material: '材料', need: '是否必备', metals: '重金属', charge: '涉嫌罪名',
   team: '每家检查人员（名）', load_factor: '每人次数的上浮系数', city: '市级', county: '县级', quarter_percent: '每季度比例（%）', per_inspector_year: '每名检查人员每年（家）',
   factor_alert: '预警期间的倍数', begun_before_arrival_hours: '笔录可早于到场（小时）', warn_shares: '提醒比例', check_hours_a_day: '核查的每日小时', check_factors: '核查的因子',
   check_flag: '核查的标记', target: '目标', in_time_hour: '次日几时前', missing_after_minutes: '多少分钟后算缺失', ask_again_after_hours: '多少小时后再补', verdicts: '判定',

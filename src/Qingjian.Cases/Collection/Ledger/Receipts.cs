@@ -1,0 +1,63 @@
+using Qingjian.Cases.Ordinary.Accounts;
+
+namespace Qingjian.Cases.Collection.Ledger;
+
+/// <summary>Who took a receipt last. Of two who book one receipt at once only one can write this row; whether it is still booked says the ledger.</summary>
+internal sealed class ReceiptClaim
+{
+    /// <summary>As <see cref="FineReceipt.KeyOf"/> gives it.</summary>
+    public required string Id { get; init; }
+    public required string AccountId { get; set; }
+}
+
+internal sealed class Receipts(MattersDb db) : IReceipts
+{
+    public Task<Refusal?> Claim(string receiptNo, string accountId, string field, CancellationToken stop) =>
+        Claim(receiptNo, accountId, accountId, field, stop);
+
+    public async Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken stop)
+    {
+        if (await Claim(receiptNo, accountId, null, "receipt", stop) is { } why)
+            return why;
+        db.Add(
+            new FineReceipt
+            {
+                Id = NewId.Make(),
+                AccountId = accountId,
+                Division = division,
+                ReceiptKey = FineReceipt.KeyOf(receiptNo),
+                Number = name,
+            }
+        );
+        return null;
+    }
+
+    private async Task<Refusal?> Claim(string receiptNo, string accountId, string? exceptId, string field, CancellationToken stop)
+    {
+        var key = FineReceipt.KeyOf(receiptNo);
+        // The claim is read first: a booking that commits later then either shows in the ledger or makes this commit fail.
+        var claim = await db.Set<ReceiptClaim>().FindAsync([key], stop);
+        if (await BookedOn(key, exceptId, stop) is { } other)
+            return Refusal.OfField(
+                "payment-twice",
+                field,
+                $"该票据已经记入{other}，不能重复登记。请核对票据号；如一张票据同时缴纳几笔款项，请在票据号后加“-2”等序号，并只登记本案的数额。"
+            );
+        if (claim is null)
+            db.Add(new ReceiptClaim { Id = key, AccountId = accountId });
+        else
+            claim.AccountId = accountId;
+        return null;
+    }
+
+    /// <summary>The decision that a receipt has paid, named only to somebody who may see it; null where it has paid none but the one excepted.</summary>
+    public async Task<string?> BookedOn(string key, string? exceptId, CancellationToken stop)
+    {
+        var booked = db.Set<FineReceipt>().AsNoTracking().Where(each => each.ReceiptKey == key && each.AccountId != exceptId).OrderBy(each => each.Id);
+        if (!await booked.IgnoreQueryFilters().AnyAsync(stop))
+            return null;
+        return await booked.FirstOrDefaultAsync(stop) is { } seen && !await db.IsSealedFrom(seen.AccountId, db.Caller.PersonId, stop)
+            ? seen.Number
+            : "另一份决定";
+    }
+}

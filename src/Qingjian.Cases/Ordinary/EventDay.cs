@@ -1,0 +1,20 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>The day of something that happened outside the program and is entered later. Terms count from it, and not from the day of typing.</summary>
+internal static class EventDay
+{
+    public const string Hint = "按实际日期填写，期限据此计算；不填为今天";
+
+    /// <summary>Refuses a day before the one on which it first could happen. The request's field <c>on</c> is marked as past.</summary>
+    public static Refusal? TooEarly(DateOnly on, DateOnly? first, string since) =>
+        first is { } day && on < day ? Refusal.OfField("event-day", "on", $"日期不得早于{since}（{BeijingTime.InChinese(day)}），请核对。") : null;
+
+    /// <summary>Ends a term of the case or side track on the day on which the work was done, which is not before the term began.</summary>
+    public static async Task<Refusal?> DoneOn(this CaseWork work, string key, string result, DateOnly on)
+    {
+        if (TooEarly(on, (await work.Clocks.Running(work.Act.ObjectId, key, work.Stop))?.StartOn, "期限的起算日") is { } why)
+            return why;
+        await work.End(key, result, on);
+        return null;
+    }
+}

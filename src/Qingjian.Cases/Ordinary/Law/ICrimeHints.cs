@@ -1,0 +1,15 @@
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>What has to be done next about a hint of a crime.</summary>
+/// <param name="Step">In Chinese.</param>
+/// <param name="Act">Name in camelCase of the act that takes the step.</param>
+/// <param name="ByHead">A head takes it; else an officer of the case.</param>
+/// <param name="Why">What is open and what to do, Chinese.</param>
+internal sealed record OpenHint(string Step, string Act, bool ByHead, string Why);
+
+/// <summary>The hints of a crime, as the ordinary procedure sees them.</summary>
+internal interface ICrimeHints
+{
+    /// <summary>Null where the case has no hint, is transferred, or a head has approved the reason why it is not.</summary>
+    Task<OpenHint?> Open(Case file, CancellationToken stop);
+}

@@ -1,0 +1,34 @@
+using Qingjian.Cases.Ordinary;
+
+namespace Qingjian.Cases.Transfers.Hints;
+
+/// <summary>A head who does not handle the case answers the officer's finding that the hints point to no crime (移送规定 art 5).</summary>
+internal abstract class ReviewDismissal(CaseOffice office, HintsOfCase hints, bool approves) : ActOnCase<Reasoned>(office)
+{
+    protected override CaseRoleKind? Role => CaseRoleKind.Decider;
+
+    protected override Rule<CaseWork>[] Rules =>
+        [
+            new(
+                "no-dismissal",
+                "承办人已经写明不涉嫌犯罪的理由，尚未审批",
+                "",
+                async it => !(await hints.Of(it.Case, it.Stop)).AwaitsApproval,
+                "没有待审批的不涉嫌犯罪认定。请承办人先“认定不涉嫌犯罪”。"
+            )
+            {
+                Hides = true,
+            },
+        ];
+
+    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    {
+        var check = await hints.Check(work.Case, work.Stop);
+        check.Dismissal = approves ? check.Dismissal! with { ApprovedByName = work.Caller.Name } : null;
+        return null;
+    }
+}
+
+internal sealed class ApproveNoCrime(CaseOffice office, HintsOfCase hints) : ReviewDismissal(office, hints, approves: true);
+
+internal sealed class RejectNoCrime(CaseOffice office, HintsOfCase hints) : ReviewDismissal(office, hints, approves: false);
