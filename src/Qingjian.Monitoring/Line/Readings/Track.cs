@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using Qingjian.Monitoring.Line.Storage;
@@ -93,6 +94,7 @@ internal ref struct BitReader(ReadOnlySpan<byte> bytes)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong Read(int bits) => bits <= Sure ? Take(bits) : Take(Sure) | (Take(bits - Sure) << Sure);
 
+    [SuppressMessage("Maintainability", "CA1517", Justification = "The text is written through a reference.")]
     public void Read(Span<byte> text)
     {
         foreach (ref var each in text)
