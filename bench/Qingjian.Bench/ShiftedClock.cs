@@ -1,11 +1,15 @@
+using Qingjian.Platform.Clocks;
+
 namespace Qingjian.Bench;
 
 /// <summary>Goes as fast as the real clock, some hours behind it: so that hours of a load end one after the other while minutes pass.</summary>
 /// <param name="earlier">The time from which <see cref="Behind"/> counts is so much before the real one.</param>
-internal sealed class ShiftedClock(TimeSpan earlier = default) : TimeProvider
+internal sealed class ShiftedClock(TimeSpan earlier = default) : TimeProvider, ISimulatedClock
 {
     private long behind,
         standing;
+
+    public bool IsSimulated => true;
 
     /// <summary>How far behind the real clock it is.</summary>
     public TimeSpan Behind

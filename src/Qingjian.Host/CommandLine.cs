@@ -30,6 +30,12 @@ internal static class CommandLine
             ("drill", [var folder, .. var settings]) when !IsOption(folder) => Startup.Guard("演练", () => Drill.Run(folder, settings)),
             ("drill", _) => Startup.Guard("演练", () => Drill.Run(null, rest)),
             ("can-undo", _) => Startup.Guard("判断", () => CanUndo.Run(rest)),
+            ("confirm-date", [var day, .. var settings])
+                when DateOnly.TryParseExact(day, "yyyy-M-d", CultureInfo.InvariantCulture, DateTimeStyles.None, out var today) => Startup.Guard(
+                "确认日期",
+                () => ConfirmDate.Run(today, settings)
+            ),
+            ("confirm-date", _) => Refuse("confirm-date 后面要写今天的日期，例如：confirm-date 2027-01-05"),
             ("move", _) => Startup.Guard("迁移", () => MoveHouse.Run(rest, Console.Out)),
             ("backup" or "restore", _) => Refuse($"{command} 后面要写备份目录，例如：{command} /srv/backup/2026-12-23"),
             _ => Refuse($"没有“{command}”这个命令。--help 列出全部命令。"),
@@ -62,6 +68,7 @@ internal static class CommandLine
             new-backup-key FILE         makes the key that encrypts backups, for --Backup:Key
             new-key FILE                makes the master key of a new cluster
             can-undo [settings]         says whether the version before can still open the data (exit code 0) or not (1)
+            confirm-date YYYY-MM-DD     says which day it is today, and so ends the hold after a jump of the clock (exit code 1: the clock differs)
             move --to CONNECTION        carries a SQLite house to an empty PostgreSQL database: first beside the running house (exit code 2),
                                         then once more with the house stopped (0)
 

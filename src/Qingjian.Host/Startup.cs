@@ -8,6 +8,7 @@ using Qingjian.Host.Demo;
 using Qingjian.Host.Phones;
 using Qingjian.Monitoring;
 using Qingjian.Platform;
+using Qingjian.Platform.Clocks;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Joining;
 using Qingjian.Platform.Secrets;
@@ -133,6 +134,9 @@ internal static class Startup
         }
         ProgramVersions.Note(house.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
         await migrations.Run(CancellationToken.None);
+        var wrongClock = await app.Services.CheckClock(CancellationToken.None);
+        if (wrongClock is not null)
+            Console.WriteLine($"{wrongClock}。办理和定时任务已暂停。请校正时钟；如时间无误，请在页面上确认日期，或执行 qingjian confirm-date 年-月-日。");
         await app.Services.JoinHouse(Console.WriteLine, CancellationToken.None);
         await KeyRotation.Begin(app.Services, Console.WriteLine, CancellationToken.None);
         await app.Services.RecallSettings(CancellationToken.None);
@@ -140,7 +144,7 @@ internal static class Startup
         // The demo's loggers must be registered before the gateway listens, and a gateway of a cluster must not listen on what it read minutes ago.
         if (demo.Enabled || app.Services.GetRequiredService<Node>().Clustered)
             await app.Services.GetRequiredService<Preparation>().StartingAsync(CancellationToken.None);
-        if (demo.Enabled)
+        if (demo.Enabled && wrongClock is null)
             await DemoSeed.Run(app);
         app.ListenForPhones();
         await StartOrEnd(app);

@@ -78,7 +78,7 @@ public static class PlatformModule
         });
         services.AddSingleton<PhotoDecoders>().AddScoped<MarkedCopies>().AddRecurring<ForgetAbandonedParts>(ForgetAbandonedParts.Every);
         services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Every);
-        services.AddSingleton<HouseClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every);
+        services.AddSingleton<HouseClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every).AddClockHold();
         services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>();
         services.AddScoped<WholeInbox>().AddSetting(Menu.MenuModule.Parts);
         services.AddSingleton<Dispatcher>();
@@ -182,6 +182,7 @@ public static class PlatformModule
         app.MapOfficialSeals();
         app.MapCorrections();
         app.MapRunning();
+        app.MapClockHold();
         app.MapMedia();
     }
 }

@@ -4,7 +4,7 @@ using Qingjian.Platform.Masking;
 namespace Qingjian.Matters.Past;
 
 /// <summary>Reads what <see cref="FindStoredInformants"/> noted. It recurs because in a cluster the program that is upgraded last may find more.</summary>
-[Job("读取需要隐去的举报人信息", InEach = Node.AnyRole)]
+[Job("读取需要隐去的举报人信息", InEach = Node.AnyRole, StoresNothing = true)]
 internal sealed class RecallStoredQuotes(HouseStore house) : IRecurring
 {
     public async Task Run(CancellationToken stop) =>

@@ -5,7 +5,8 @@ namespace Qingjian.Registry.Webhooks;
 
 /// <summary>Serves all subscriptions beside each other, so that a slow receiver holds up nobody else; one worker of the house does it. A delivery that was
 /// under way when its program died is sent again: a receiver may get one twice, under the same id.</summary>
-internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node node, Leases leases, ILogger<ServeWebhooks> log) : BackgroundService
+internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node node, Leases leases, ClockHold hold, ILogger<ServeWebhooks> log)
+    : BackgroundService
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(2);
     private readonly Dictionary<string, Task> underWay = [];
@@ -17,7 +18,8 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
     {
         while (!stop.IsCancellationRequested)
         {
-            await Logged(() => Begin(stop), stop);
+            if (!hold.IsHeld)
+                await Logged(() => Begin(stop), stop);
             await Task.Delay(LookAgain, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         await UnderWay();

@@ -1,9 +1,14 @@
+using Qingjian.Platform.Clocks;
+
 namespace Qingjian.Tests.Fixtures;
 
 /// <summary>A clock that tests set: 90 statutory days pass in a second. Timers still run in real time.</summary>
-public sealed class SettableClock(DateTimeOffset start) : TimeProvider
+public sealed class SettableClock(DateTimeOffset start) : TimeProvider, ISimulatedClock
 {
     private long ticks = start.UtcTicks;
+
+    /// <summary>Set it to false before a start to have the program take it for the clock of its machine, and hold it after a jump.</summary>
+    public bool IsSimulated { get; set; } = true;
 
     public override DateTimeOffset GetUtcNow() => new(Interlocked.Read(ref ticks), TimeSpan.Zero);
 

@@ -11,6 +11,7 @@ import { useLive } from '@/ui/useLive'
 import WhyDrawer from '@/ui/WhyDrawer.vue'
 import AllFunctions from './AllFunctions.vue'
 import Bell from './Bell.vue'
+import ClockHold from './ClockHold.vue'
 import DivisionPicker from './DivisionPicker.vue'
 import IncomingCalls from '@/features/matters/calls/IncomingCalls.vue'
 import { useInbox } from '@/features/platform/inbox/boxes'
@@ -105,6 +106,7 @@ useLive('inbox', () => void inbox.ask())
         <Bell />
         <PostSwitcher />
       </header>
+      <ClockHold v-if="session.post" />
       <div class="below">
         <aside class="menu no-print" :class="{ folded, narrow, overlay }">
           <SideMenu v-model:all="showsAll" :folded="folded && !narrow" @went="overlay = showsAll = false" />

@@ -104,7 +104,14 @@ internal sealed class PreparePack(
             .Requires(Duty.Inspect)
             .WithSummary("手机离线办理任务所需的全部资料");
         // Open: a phone whose sign-in has expired still has to know whether it is online, and how wrong its clock is.
-        field.MapGet("/now", (TimeProvider clock) => TypedResults.Ok(new Clock(clock.GetUtcNow()))).Open().WithSummary("服务器时间，供手机对时");
+        field.MapGet("/now", Now).Open().WithSummary("服务器时间，供手机对时");
+    }
+
+    // A phone dates its evidence by this answer.
+    private static Ok<Clock> Now(ClockHold hold, TimeProvider clock)
+    {
+        hold.Demand();
+        return TypedResults.Ok(new Clock(clock.GetUtcNow()));
     }
 
     private async Task<Pack> Make(CancellationToken stop)

@@ -67,6 +67,8 @@ internal abstract partial class FollowArrivals(
         if (own.Mine is not { IsEmpty: false } lanes)
             return false;
         await using var scope = scopes.AsHouse();
+        if (scope.ServiceProvider.GetRequiredService<ClockHold>().IsHeld)
+            return false;
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
         await using var mine = await turn.Take(db, lanes, stop);
         var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);

@@ -26,7 +26,8 @@ internal sealed class GatewayService(
     LiveSignals live,
     Node node,
     TimeProvider clock,
-    ILogger<GatewayService> log
+    ILogger<GatewayService> log,
+    ClockHold? hold = null
 ) : IStartsEarly, IDisposable
 {
     private CommitPackets? commits;
@@ -68,7 +69,7 @@ internal sealed class GatewayService(
         commits = new CommitPackets(raw, options.Value, health, clock, log, Committed);
         filling = node.Clustered ? null : new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log);
         filling?.Start();
-        desk = new SessionDesk(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, log);
+        desk = new SessionDesk(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, hold, log);
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);
         pulse = clock.CreateTimer(_ => Pulse(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
         if (options.Value.Listen && node.Plays(NodeRoles.Gateway))

@@ -18,6 +18,7 @@ internal sealed class SessionDesk(
     CommitPackets commits,
     IHearStations hears,
     TimeProvider clock,
+    ClockHold? hold,
     ILogger log
 ) : IDisposable
 {
@@ -37,7 +38,18 @@ internal sealed class SessionDesk(
     /// <summary>Set at the end: nothing more is read, what was read is committed and answered.</summary>
     public bool Stopping { get; set; }
 
-    public DateTimeOffset Now => clock.GetUtcNow();
+    /// <summary>A clock that is held for being behind dates no packet: retention would delete it once the clock is right.</summary>
+    public DateTimeOffset Now => hold?.Jump is { } jump && jump.Shown < jump.Expected ? jump.Expected : clock.GetUtcNow();
+
+    /// <summary>The rulings by which packets are admitted. While the clock is held, a data time may fit the clock or the stored time.</summary>
+    public Rulings Admitting =>
+        hold?.Jump is { } jump
+            ? rules.Rulings with
+            {
+                OldestDataTime = Now - rules.Rulings.OldestAt(jump.Expected),
+                NewestDataTime = ClockHold.MostAhead,
+            }
+            : rules.Rulings;
 
     /// <summary>The answer a packet asks for, empty when it asks for none. Good until the next call on this thread.</summary>
     public ReadOnlySpan<byte> AnswerTo(in Packet packet)

@@ -217,7 +217,7 @@ internal sealed class StationSession : IDisposable
         if (packet.Mn.IsEmpty)
             return WithoutMn(frame, packet, now);
         FindStation(packet.Mn);
-        var admission = AdmitPacket.Decide(frame, packet, station, desk.Rules.Rulings, now);
+        var admission = AdmitPacket.Decide(frame, packet, station, desk.Admitting, now);
         if (!admission.IsAdmitted)
         {
             if (admission.Reason == RefusalReasons.OutsideTimeWindow)

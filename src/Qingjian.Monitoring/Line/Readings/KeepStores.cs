@@ -20,6 +20,7 @@ internal sealed class KeepStores(
     IServiceScopeFactory scopes,
     Node node,
     Leases leases,
+    ClockHold hold,
     TimeProvider clock,
     ILogger<KeepStores> log
 ) : BackgroundService
@@ -49,6 +50,8 @@ internal sealed class KeepStores(
 
     public async Task Run(DateTimeOffset now, CancellationToken stop)
     {
+        if (hold.IsHeld)
+            return;
         var packed = raw.Repack((now - gateway.Value.RepackAfter).ToUnixTimeMilliseconds(), stop);
         if (packed > 0)
             log.LogInformation("{Count} commits of raw packets were packed into blocks.", packed);

@@ -6,7 +6,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Clocks;
 
 /// <summary>Asks a database on another machine what time it is.</summary>
-[Job("与数据库对时", InEach = Node.AnyRole)]
+[Job("与数据库对时", InEach = Node.AnyRole, StoresNothing = true)]
 internal sealed class AskDatabaseClock(HouseStore house, HouseClock clock) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);

@@ -14,12 +14,11 @@ internal sealed class JumpInbox(PlatformDb db, CallerContext caller) : IInboxSou
     {
         if (box != InboxBox.Todo || !caller.Current.May(Duty.ManageSettings))
             return InboxSlice.Empty;
-        var since = db.Now.AddDays(-1);
         var jump = await db
-            .Audit.Where(row => row.ObjectId == ClockJumps.Subject && row.ObjectType == ClockJumps.Subject)
+            .Audit.Where(row => row.ObjectId == ClockJumps.Subject && row.ObjectType == ClockJumps.Subject && row.Kind == "clock.jump")
             .OrderByDescending(row => row.Position)
             .FirstOrDefaultAsync(stop);
-        if (jump is null || jump.At <= since)
+        if (jump is null || (db.Now - jump.At).Duration() >= TimeSpan.FromDays(1))
             return InboxSlice.Empty;
         var id = string.Create(CultureInfo.InvariantCulture, $"clock-jump-{jump.Position}");
         var line = new InboxItem("系统", id, jump.Title, "核对时间，查明原因", "系统自检", jump.At, null, "待核对", "/system-health");

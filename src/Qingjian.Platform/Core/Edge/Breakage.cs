@@ -30,6 +30,8 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             // The second: a text from a place that the guard does not see was searched for.
             _ when exception.GetBaseException() is UnfitTextException or PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire } =>
                 Problems.Make(400, "bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。"),
+            // No refusal of what was sent: a phone or another program sends it again later.
+            ClockHeldException => Problems.Make(503, "clock-held", exception.Message),
             RefusedException refused => refused.Refusal.ToProblem(),
             BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(),
             BadHttpRequestException bad when Where(bad) is { } field => Problems.Make(
@@ -67,7 +69,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             ),
             _ => Problems.Make(500, "broken", $"系统出错，已记录（编号 {httpContext.TraceIdentifier}）。请稍后再试；反复出现请告诉系统管理员。"),
         };
-        if (answer.StatusCode >= 500)
+        if (answer.StatusCode >= 500 && exception is not ClockHeldException)
             log.LogError(exception, "Request {TraceIdentifier} broke.", httpContext.TraceIdentifier);
         // The framework has cleared the answer, with its headers.
         SecurityHeaders.Put(httpContext);

@@ -17,6 +17,7 @@ internal sealed class Dispatcher(
     Node node,
     Leases leases,
     LiveSignals live,
+    ClockHold hold,
     TimeProvider clock,
     ILogger<Dispatcher> log
 ) : BackgroundService
@@ -44,7 +45,7 @@ internal sealed class Dispatcher(
         {
             try
             {
-                if (await TellPending(stop) == 0)
+                if (hold.IsHeld || await TellPending(stop) == 0)
                     await house.Committed.Facts.Wait(LookAgain, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -190,7 +190,6 @@ public static class TimeLine
     public static IQueryable<StepView> Of(this IQueryable<Step> steps, IReadOnlyCollection<string> objectIds) =>
         steps
             .Where(s => objectIds.Contains(s.ObjectId))
-            .OrderByDescending(s => s.At)
-            .ThenByDescending(s => s.Position)
+            .OrderByDescending(s => s.Position)
             .Select(s => new StepView(s.ObjectType, s.ObjectId, s.At, s.PersonName, s.Post, s.Kind, s.Title, s.Reason, s.FromState, s.ToState, s.Sha256));
 }

@@ -1,3 +1,4 @@
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Storage;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Secrets;
@@ -66,8 +67,11 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken stop) =>
         TakeNumber(used, series, division, year, stop);
 
+    private void DemandTrustedClock() => this.GetService<ClockHold>().Demand();
+
     private async Task<int> TakeNumber(int? used, string series, string division, int year, CancellationToken stop)
     {
+        DemandTrustedClock();
         await BeginAct(stop);
         return (
             await Database

@@ -26,6 +26,7 @@ public static class LiveTopics
         "case-labels",
         "case-tallies",
         "cases",
+        "clock",
         "complaints",
         "controls",
         "conversations",

@@ -16,6 +16,7 @@ internal sealed class SendMessages(
     Courier courier,
     IOptions<MessageOptions> options,
     LiveSignals live,
+    ClockHold hold,
     TimeProvider clock,
     ILogger<SendMessages> log
 ) : BackgroundService
@@ -37,7 +38,8 @@ internal sealed class SendMessages(
         {
             try
             {
-                await Begin(stop);
+                if (!hold.IsHeld)
+                    await Begin(stop);
                 await house.Committed.Messages.Wait(LookAgain, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)

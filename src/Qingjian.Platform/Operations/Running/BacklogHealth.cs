@@ -72,8 +72,8 @@ internal sealed class BacklogHealth(PlatformDb db, HouseStore house) : IHealthSo
     // What the check found is for the audit administrator alone.
     private async Task<HealthPart[]> Check(CancellationToken stop)
     {
-        var ended = db.Set<HouseCheck>().AsNoTracking().Where(check => check.EndedAt != null);
-        if (await ended.OrderByDescending(check => check.EndedAt).FirstOrDefaultAsync(stop) is not { EndedAt: { } at, Result.FaultCount: var faults })
+        var ended = HouseCheck.NewestFirst(db).Where(check => check.EndedAt != null);
+        if (await ended.FirstOrDefaultAsync(stop) is not { EndedAt: { } at, Result.FaultCount: var faults })
             return [];
         var detail = $"最近一次全面核验结束于{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}。";
         return

@@ -4,12 +4,14 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Running;
 
 /// <summary>Whether the clock of this machine is right. Only a database on another machine tells it to the second; the other witnesses tell minutes.</summary>
-internal sealed class ClockHealth(HouseStore house, HouseClock witnesses, TimeProvider clock) : IHealthSource
+internal sealed class ClockHealth(HouseStore house, HouseClock witnesses, WatchClockHold hold, TimeProvider clock) : IHealthSource
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
     {
+        if (hold.Notice is { } notice)
+            return [new("时钟", Soundness.Faulty, "日期待确认", $"{notice}。") { Advice = "请校正服务器的时钟；如时间无误，请在页面顶部确认日期。" }];
         var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(house, stop), clock.GetUtcNow());
         return [Part(witnesses.Doubted(), said is { } time ? Ahead(asked, time, answered) : null)];
     }

@@ -66,7 +66,7 @@ internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, StandbyWatc
 }
 
 /// <summary>Reads from the database what the metrics tell of it.</summary>
-[Job("更新运行指标", InEach = Node.AnyRole)]
+[Job("更新运行指标", InEach = Node.AnyRole, StoresNothing = true)]
 internal sealed class MeasureHouse(HouseMeters meters, PlatformDb db, HouseLog log, BackupBook backups, Standbys standbys) : IRecurring
 {
     public async Task Run(CancellationToken stop)

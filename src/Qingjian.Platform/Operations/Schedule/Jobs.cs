@@ -20,6 +20,8 @@ internal sealed record JobKind(Type Type, TimeSpan Every)
     public string Title => Type.GetCustomAttribute<JobAttribute>()?.Title ?? Type.Name;
 
     public NodeRoles InEach => Type.GetCustomAttribute<JobAttribute>()?.InEach ?? 0;
+
+    public bool StoresNothing => Type.GetCustomAttribute<JobAttribute>()?.StoresNothing ?? false;
 }
 
 /// <summary>The job that tells the other programs how the jobs of this one fared.</summary>
@@ -101,6 +103,9 @@ public sealed class Jobs : BackgroundService
     internal void AskAll(IEnumerable<JobKind> jobs) =>
         asked.Writer.TryWrite(async stop => await Task.WhenAll(await OneAfterAnother(jobs, job => Task.Run(() => RunDue(job.Type, null, stop), stop), stop)));
 
+    /// <summary>Has the jobs run that were left out while the clock was held.</summary>
+    internal void AskSkipped() => AskAll([.. slots.Values.Where(slot => slot.Skipped).Select(slot => slot.Kind)]);
+
     /// <summary>Begins jobs, the most frequent first, each when the one before has ended. One that takes long goes on beside the next, so that a backup
     /// holds up no deadline.</summary>
     /// <returns>The runs that were begun; fewer after a stop.</returns>
@@ -147,6 +152,12 @@ public sealed class Jobs : BackgroundService
     {
         var slot = slots[job];
         await slot.Turn.WaitAsync(stop);
+        slot.Skipped = !slot.Kind.StoresNothing && services.GetService<ClockHold>() is { IsHeld: true };
+        if (slot.Skipped)
+        {
+            slot.Turn.Release();
+            return;
+        }
         using var trace = Traces.StartActivity(job.Name);
         var began = Stopwatch.GetTimestamp();
         IRecurring? work = null;
@@ -240,6 +251,8 @@ public sealed class Jobs : BackgroundService
         private readonly Lock gate = new();
 
         public ITimer? EarlyRun { get; set; }
+
+        public bool Skipped { get; set; }
 
         public JobRun Last { get; private set; } = new(Kind.Key);
 

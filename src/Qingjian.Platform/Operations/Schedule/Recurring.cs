@@ -22,6 +22,9 @@ public sealed class JobAttribute(string title) : Attribute
     /// <summary>For work on a program's own machine or memory: in a cluster it runs in each program of these roles. Without any it is work of the house, which
     /// one worker does for all.</summary>
     public NodeRoles InEach { get; init; }
+
+    /// <summary>It only fills the memory of its program, so it need not wait while the clock is held.</summary>
+    public bool StoresNothing { get; init; }
 }
 
 /// <summary>Registration of recurring work.</summary>

@@ -169,7 +169,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
         Host.InScope(async all =>
         {
             var db = all.GetRequiredService<PlatformDb>();
-            db.Add(
+            var check = db.Add(
                 new HouseCheck
                 {
                     Id = NewId.Make(),
@@ -178,7 +178,7 @@ public abstract class SystemAlarmTests(HostFixture host) : MessageScenes(host)
                     Result = new(0, 0, 0, faults, []),
                 }
             );
-            await db.Commit(new Act("test.check", "log", "test", "测试"), default);
+            await db.Commit(new Act("test.check", "log", check.Entity.Id, "测试"), default);
             return 0;
         });
 

@@ -11,17 +11,22 @@ export const online = ref(false)
 export const signedOut = ref(false)
 onSignedOut(() => { signedOut.value = true })
 
+/** The date of the server waits for its confirmation. It tells no time then, so the phone keeps its own and works as if offline. */
+export const clockHeld = ref(false)
+
 /** Asks the server for its time. */
 export async function probe() {
   const [asked, limit] = [Date.now(), new AbortController()]
   const timer = setTimeout(() => limit.abort(), 8000)
   try {
     const answer = await fetch('/api/field/now', { headers: { 'X-Unasked': '1' }, signal: limit.signal })
-    const time = toMillis((await answer.json() as Answer<'/api/field/now'>).now)
+    const said = await answer.json() as Answer<'/api/field/now'> & { code?: string }
+    clockHeld.value = said.code === 'clock-held'
+    const time = answer.ok ? toMillis(said.now) : NaN
     if (!Number.isNaN(time)) heard(time, asked)
     online.value = !Number.isNaN(time)
   } catch {
-    online.value = false
+    online.value = clockHeld.value = false
   } finally {
     clearTimeout(timer)
   }

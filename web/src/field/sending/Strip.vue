@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { online, signedOut } from '../link/link'
+import { clockHeld, online, signedOut } from '../link/link'
 import { mediumWords } from '../notebook/notes'
 import { recording } from '../site/recorder'
 import Icon from '../ui/Icon.vue'
@@ -13,6 +13,7 @@ import { going } from './outbox'
 /** On every page: whether there is a line, and what waits for it. Never red: being offline is no fault. */
 const flowing = computed(() => online.value && !signedOut.value)
 const text = computed(() => {
+  if (clockHeld.value) return '服务器日期待系统管理员确认，暂停上传'
   const line = online.value ? signedOut.value ? '登录已过期' : '在线' : '离线'
   if (stage.value === 'leading') return line
   const file = files.value.find(one => one.id === going.value)

@@ -21,6 +21,7 @@ internal sealed class PullBack(
     StopsOfSources stops,
     LiveSignals live,
     IOptions<BackfillOptions> options,
+    ClockHold hold,
     TimeProvider clock,
     ILogger<PullBack> log
 ) : BackgroundService
@@ -48,7 +49,8 @@ internal sealed class PullBack(
                 await Task.Delay(options.Value.LookEvery, clock, stoppingToken);
                 try
                 {
-                    await Look(stoppingToken);
+                    if (!hold.IsHeld)
+                        await Look(stoppingToken);
                 }
                 catch (Exception fault) when (fault is not OperationCanceledException)
                 {

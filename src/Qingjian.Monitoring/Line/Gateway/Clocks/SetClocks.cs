@@ -19,6 +19,7 @@ internal sealed class SetClocks(
     Node node,
     IOptions<GatewayOptions> options,
     HouseClock houseClock,
+    ClockHold hold,
     TimeProvider clock,
     ILogger<SetClocks> log
 ) : BackgroundService
@@ -78,7 +79,7 @@ internal sealed class SetClocks(
         {
             // A wrong clock of ours would be passed on to every logger. Theirs are heard at each look, for after a start nobody has heard them yet.
             loggers.Listen();
-            if (houseClock.Doubted() is not null)
+            if (hold.IsHeld || houseClock.Doubted() is not null)
                 return 0;
             var now = clock.GetUtcNow();
             var due = links.All.SelectMany(link => Due(link, now).Select(polId => (Link: link, PolId: polId))).ToList();

@@ -16,6 +16,10 @@ internal sealed class HouseCheck
     /// <summary>Null while it waits or runs.</summary>
     public DateTimeOffset? EndedAt { get; set; }
     public HouseReport? Result { get; set; }
+
+    /// <summary>By the sequence of their audit records: one that a wrong clock dated ahead must not hide a later result.</summary>
+    public static IQueryable<HouseCheck> NewestFirst(PlatformDb db) =>
+        db.Set<HouseCheck>().AsNoTracking().OrderByDescending(check => db.Audit.Where(row => row.ObjectId == check.Id).Min(row => (long?)row.Position) ?? 0);
 }
 
 /// <summary>全面核验. Its faults name objects of every area, so it is the audit administrator's.</summary>
@@ -37,7 +41,7 @@ internal static class AskHouseCheck
     }
 
     private static async Task<Ok<Newest>> Read(PlatformDb db, CancellationToken stop) =>
-        TypedResults.Ok(Newest.Of(await db.Set<HouseCheck>().AsNoTracking().OrderByDescending(check => check.AskedAt).FirstOrDefaultAsync(stop)));
+        TypedResults.Ok(Newest.Of(await HouseCheck.NewestFirst(db).FirstOrDefaultAsync(stop)));
 
     private static async Task<Results<Ok<Newest>, ProblemHttpResult>> Ask(PlatformDb db, CancellationToken stop)
     {

@@ -1,0 +1,66 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Clocks;
+
+/// <summary>The hold after a jump of the clock: its check at the start, and its confirmation on the page and by a command.</summary>
+public static class ClockHoldModule
+{
+    /// <param name="Notice">What is wrong with the clock of a server; null while all are trusted.</param>
+    internal sealed record ClockState(string? Notice);
+
+    internal sealed record DateConfirmation(DateOnly Today);
+
+    internal static void AddClockHold(this IServiceCollection services)
+    {
+        services.AddSingleton<ClockHold>().AddSingleton<WatchClockHold>();
+        if (Background.Wanted)
+            services.AddHostedService(all => all.GetRequiredService<WatchClockHold>());
+    }
+
+    internal static void MapClockHold(this IEndpointRouteBuilder app)
+    {
+        var clock = app.MapGroup("/api/server-clock").WithTags("running");
+        clock.MapGet("/", Read).Requires(Duty.SignedIn).WithSummary("服务器的日期是否有待确认");
+        clock.MapPost("/confirm", Confirm).Requires(Duty.ManageSettings).ForWholeInstallation().WithSummary("确认服务器的日期");
+    }
+
+    /// <summary>Compares the clock with the stored time, before anything acts on it.</summary>
+    /// <returns>What is wrong, in Chinese; null when the clock is trusted.</returns>
+    public static async Task<string?> CheckClock(this IServiceProvider services, CancellationToken cancellationToken)
+    {
+        var watch = services.GetRequiredService<WatchClockHold>();
+        await watch.Begin(cancellationToken);
+        return watch.Notice;
+    }
+
+    /// <summary>Confirms the date for a command. Programs that run learn of it within a second.</summary>
+    /// <returns>Why not, or null.</returns>
+    public static async Task<Refusal?> ConfirmDate(this IServiceProvider services, DateOnly today, CancellationToken cancellationToken)
+    {
+        await using var scope = services.AsHouse();
+        return await StoredTime.Confirm(scope.ServiceProvider.GetRequiredService<PlatformDb>(), today, "（命令行）", cancellationToken);
+    }
+
+    private static async Task<Ok<ClockState>> Read(WatchClockHold watch, HouseStore house, CancellationToken cancellationToken) =>
+        TypedResults.Ok(new ClockState(watch.Notice ?? (await StoredTime.Read(house, cancellationToken))?.Notice));
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Confirm(
+        DateConfirmation request,
+        PlatformDb db,
+        WatchClockHold watch,
+        LiveSignals live,
+        CancellationToken cancellationToken
+    )
+    {
+        // A hold that began less than a second ago is recorded before its confirmation.
+        await watch.Look(cancellationToken);
+        if (await StoredTime.Confirm(db, request.Today, "", cancellationToken) is { } why)
+            return why.ToProblem();
+        await watch.Look(cancellationToken);
+        live.Raise("clock");
+        return TypedResults.NoContent();
+    }
+}

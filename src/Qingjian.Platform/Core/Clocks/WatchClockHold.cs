@@ -1,0 +1,144 @@
+using Microsoft.Extensions.Hosting;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Audit;
+using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Live;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Clocks;
+
+/// <summary>Keeps the <see cref="ClockHold"/> of this program and the <see cref="StoredTime"/> in step, and records when a hold begins and ends.</summary>
+internal sealed partial class WatchClockHold(
+    ClockHold hold,
+    HouseStore house,
+    Jobs jobs,
+    Node node,
+    LiveSignals live,
+    IServiceScopeFactory scopes,
+    TimeProvider clock,
+    ILogger<WatchClockHold> log,
+    ScheduleHold? demo = null
+) : BackgroundService
+{
+    private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StoreEvery = TimeSpan.FromMinutes(1);
+
+    // Earlier versions stored no time. Their last audit record tells only when somebody last did something, and they may have run long after that.
+    private static readonly TimeSpan MostAfterLastRecord = TimeSpan.FromDays(60);
+
+    private readonly SemaphoreSlim turn = new(1, 1);
+    private long confirmations;
+    private long? storedAt;
+    private bool holdIsRecorded;
+
+    /// <summary>What is wrong with the clock of this program, in Chinese; null while it is trusted.</summary>
+    public string? Notice =>
+        hold.Jump is var (expected, shown)
+            ? $"服务器 {node.Name} 的时间是{Told(shown)}，比系统记录的时间（{Told(expected)}）{(shown > expected ? "晚" : "早")}{HouseClock.Words((shown - expected).Duration())}"
+            : null;
+
+    /// <summary>Reads the time that the clock is compared with, unless that was done. It writes nothing.</summary>
+    public async Task Begin(CancellationToken cancellationToken)
+    {
+        if (hold.HasBegun || clock is ISimulatedClock { IsSimulated: true } || demo is { Released.IsCompleted: false })
+            return;
+        if (await StoredTime.Read(house, cancellationToken) is { } stored)
+        {
+            (confirmations, holdIsRecorded) = (stored.Confirmations, stored.HeldBy == node.Name);
+            hold.Expect(stored.At);
+            return;
+        }
+        var now = clock.GetUtcNow();
+        var records = await house.Rows("SELECT at FROM platform_audit ORDER BY position DESC LIMIT 1", row => row.Instant(0), cancellationToken);
+        hold.Expect(records is [var last] && (last > now || now - last > MostAfterLastRecord) ? last : now);
+    }
+
+    /// <summary>One look. What cannot be written now is written at a later one.</summary>
+    public async Task Look(CancellationToken cancellationToken)
+    {
+        await turn.WaitAsync(cancellationToken);
+        try
+        {
+            await Begin(cancellationToken);
+            if (!hold.HasBegun)
+                return;
+            var time = hold.Follow();
+            if (storedAt is not { } last || clock.GetElapsedTime(last) >= StoreEvery)
+            {
+                storedAt = clock.GetTimestamp();
+                await StoredTime.Advance(house, time, confirmations, cancellationToken);
+            }
+            else if (!hold.IsHeld && !holdIsRecorded)
+                return;
+            if (await StoredTime.Read(house, cancellationToken) is { } stored)
+                await Agree(stored, cancellationToken);
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    private async Task Agree(StoredTime stored, CancellationToken cancellationToken)
+    {
+        var confirmed = stored.Confirmations != confirmations;
+        if (confirmed)
+        {
+            confirmations = stored.Confirmations;
+            hold.Expect(stored.At);
+        }
+        var notice = Notice;
+        if (notice is not null && notice != stored.Notice && (stored.HeldBy ?? node.Name) == node.Name)
+            await StoredTime.Announce(house, node.Name, notice, cancellationToken);
+        if (notice is null && stored.HeldBy == node.Name)
+            await StoredTime.Withdraw(house, node.Name, cancellationToken);
+        if (holdIsRecorded == (notice is not null))
+            return;
+
+        if (notice is not null)
+        {
+            Held(log, notice);
+            await Record("clock.hold", "服务器日期待确认，暂停办理和定时任务", notice, cancellationToken);
+        }
+        else
+        {
+            await Record("clock.release", $"服务器 {node.Name} 恢复办理和定时任务", confirmed ? "日期已确认" : "时钟已校正", cancellationToken);
+            jobs.AskSkipped();
+        }
+        holdIsRecorded = notice is not null;
+        live.Raise("clock");
+    }
+
+    private async Task Record(string kind, string title, string reason, CancellationToken cancellationToken)
+    {
+        await using var scope = scopes.AsHouse();
+        var act = new Act(kind, ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
+        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, cancellationToken);
+    }
+
+    private static string Told(DateTimeOffset time) =>
+        FormattableString.Invariant($"{BeijingTime.InChinese(BeijingTime.DayOf(time))}{BeijingTime.ClockOf(time):HH:mm}");
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Every, clock);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            try
+            {
+                await Look(stoppingToken);
+            }
+            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
+            {
+                Failed(log, fault);
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Jobs and numbering wait until the date is confirmed or the clock is put right: {Notice}")]
+    private static partial void Held(ILogger log, string notice);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The clock could not be compared with the stored time; it is tried again.")]
+    private static partial void Failed(ILogger log, Exception fault);
+}

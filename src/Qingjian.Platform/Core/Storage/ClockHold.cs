@@ -1,0 +1,60 @@
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Whether this program may act on its clock. It compares the clock with the last trusted time plus what a monotonic timer has counted since, so a
+/// jump counts from the instant at which it happens. While it is held, jobs, deletions, numbers and the steps of people wait.</summary>
+public sealed class ClockHold(TimeProvider clock)
+{
+    /// <summary>A machine may be off or asleep for so long, from the eve of the Spring Festival to the Lantern Festival.</summary>
+    public static readonly TimeSpan MostAhead = TimeSpan.FromDays(16);
+
+    /// <summary>No pause explains a step back; up to this it is a correction.</summary>
+    public static readonly TimeSpan MostBack = TimeSpan.FromHours(1);
+
+    private volatile Trusted? trusted;
+
+    private sealed record Trusted(DateTimeOffset Time, long Timer);
+
+    /// <summary>The jump that nobody has confirmed; null while the clock is trusted.</summary>
+    public ClockJump? Jump => trusted is { } last ? Compare(last, new(clock.GetUtcNow(), clock.GetTimestamp())) : null;
+
+    /// <summary>Whether there is such a jump.</summary>
+    public bool IsHeld => Jump is not null;
+
+    internal bool HasBegun => trusted is not null;
+
+    /// <summary>Refuses the request while the clock is held.</summary>
+    /// <exception cref="ClockHeldException">It is held.</exception>
+    public void Demand()
+    {
+        if (IsHeld)
+            throw new ClockHeldException();
+    }
+
+    /// <summary>Compares the clock with this time from now on.</summary>
+    internal void Expect(DateTimeOffset time) => trusted = new(time, clock.GetTimestamp());
+
+    /// <summary>Trusts the present time unless the clock is held.</summary>
+    /// <returns>The time to store: the present one, or the expected one while the clock is held.</returns>
+    internal DateTimeOffset Follow()
+    {
+        var now = new Trusted(clock.GetUtcNow(), clock.GetTimestamp());
+        if (trusted is { } last && Compare(last, now) is { } jump)
+            return jump.Expected;
+        trusted = now;
+        return now.Time;
+    }
+
+    private ClockJump? Compare(Trusted last, Trusted now)
+    {
+        var expected = last.Time + clock.GetElapsedTime(last.Timer, now.Timer);
+        return now.Time - expected > MostAhead || expected - now.Time > MostBack ? new(expected, now.Time) : null;
+    }
+}
+
+/// <summary>A difference between the clock and the stored time that a holiday cannot explain.</summary>
+/// <param name="Expected">The earliest that it can be by the stored time.</param>
+/// <param name="Shown">What the clock shows.</param>
+public sealed record ClockJump(DateTimeOffset Expected, DateTimeOffset Shown);
+
+/// <summary>Something would be numbered or dated by a clock that is held. The message is for people.</summary>
+public sealed class ClockHeldException() : Exception("服务器的日期可能有误，本次操作未保存。请联系系统管理员确认日期或校正服务器时钟，之后再提交。");
