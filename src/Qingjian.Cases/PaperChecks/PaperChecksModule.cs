@@ -32,7 +32,7 @@ internal static class PaperChecksModule
             .MapPost("/files", (IFormFile file, [FromForm] string? batch, BeginPaperCheck begin, CancellationToken stop) => begin.OfFile(file, batch, stop))
             .Requires(Duty.CheckPapers)
             .DisableAntiforgery()
-            .WithMetadata(new RequestSizeLimitAttribute(2 * PaperFileText.Largest))
+            .WithMetadata(new FileSizeLimit(PaperFileText.Largest, Margin: PaperFileText.Largest))
             .WithSummary("核查一份告知书或者决定书的文件（Word、有文字的 PDF、OFD）");
         checks.MapPost("/remove-batch", RemovePaperCheck.All).Requires(Duty.CheckPapers).WithSummary("删除一批文书核查");
         checks.MapGet("/{id}", ReadPaperCheck.Handle).Requires(Duty.CheckPapers).WithSummary("一份文书的原文、读出的内容和核查结果");

@@ -9,6 +9,7 @@ internal sealed class SensorThingsOptions
     [Range(1_000, 1_000_000_000)]
     public int MostValues { get; set; } = 20_000_000;
 
+    /// <summary>A request keeps a core busy for so long at most, whatever its filter.</summary>
     [Range(1, 3_600)]
-    public int MostSeconds { get; set; } = 120;
+    public int MostSeconds { get; set; } = 10;
 }

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Mvc;
 using Qingjian.Matters.Complaints.Rewards;
 using Qingjian.Platform.Strangers;
 
@@ -47,7 +46,7 @@ internal static class FollowComplaint
             .Open()
             .DisableAntiforgery()
             .AtMost(SendComplaint.MostAnHour * MostFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
-            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most + (1 << 20)))
+            .WithMetadata(new FileSizeLimit(FileKinds.Most))
             .WithSummary("凭查询码补充投诉举报的附件");
         complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
     }

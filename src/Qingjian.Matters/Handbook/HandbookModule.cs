@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Microsoft.AspNetCore.Mvc;
 using Qingjian.Matters.Handbook.Loading;
 using Qingjian.Platform;
 using Qingjian.Platform.Guide;
@@ -99,7 +98,7 @@ internal static class HandbookModule
             .MapPost("/files", (IFormFile file, BringStatute bring, CancellationToken stop) => bring.OfFile(file, stop))
             .Requires(Duty.ConfirmRules)
             .DisableAntiforgery()
-            .WithMetadata(new RequestSizeLimitAttribute(2 * StatuteFile.Largest))
+            .WithMetadata(new FileSizeLimit(StatuteFile.Largest, Margin: StatuteFile.Largest))
             .WithSummary("导入一部法规（Word 文档、网页或者文本文件）");
         texts.MapGet("/{id}/articles", ShowStatuteTexts.Read).Requires(Duty.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
         texts.MapRegister(StatuteTextLife.Table, ShowStatuteTexts.Register);

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Mvc;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 
@@ -16,12 +15,7 @@ internal static class FileEndpoints
     {
         var files = app.MapGroup("/api/files").WithTags("files");
         // Beside the file a form has its borders.
-        files
-            .MapPost("/", Save)
-            .Requires(Duty.SignedIn)
-            .DisableAntiforgery()
-            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most + (1 << 20)))
-            .WithSummary("上传文件");
+        files.MapPost("/", Save).Requires(Duty.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Most)).WithSummary("上传文件");
         files.MapGet("/{id}", Open).Requires(Duty.SignedIn).WithSummary("下载文件");
         files.MapGet("/{id}/about", About).Requires(Duty.SignedIn).WithSummary("文件的名称、大小和摘要");
     }

@@ -1,3 +1,4 @@
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Qingjian.Platform.Secrets;
 using Qingjian.Registry.Contract.Imports;
 
@@ -18,6 +19,12 @@ internal sealed class ImportBatch : IScoped, IVersioned
 
     /// <summary>While it is being taken: until when no news means that the work goes on. Null when nothing runs.</summary>
     public DateTimeOffset? WorkingUntil { get; set; }
+
+    /// <summary>The <see cref="TakeImports.Program"/> that claimed it last.</summary>
+    public string? ClaimedBy { get; set; }
+
+    /// <summary>An undo has begun and has not come to its end.</summary>
+    public bool Undoing { get; set; }
     public DateTimeOffset? TakenAt { get; set; }
     public int Taken { get; set; }
     public long Version { get; set; }
@@ -25,9 +32,9 @@ internal sealed class ImportBatch : IScoped, IVersioned
     /// <summary>Marks the batch as being worked on; false while somebody else does.</summary>
     public static async Task<bool> Claim(string id, RegistryDb db, CancellationToken stop)
     {
-        var (now, until) = (db.Now, db.Now + TakeImport.Patience);
+        var (now, until, program) = (db.Now, db.Now + TakeImport.Patience, db.GetService<TakeImports>().Program);
         var idle = db.Imports.Where(b => b.Id == id && (b.WorkingUntil == null || b.WorkingUntil <= now));
-        return await idle.ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), stop) > 0;
+        return await idle.ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until).SetProperty(b => b.ClaimedBy, program), stop) > 0;
     }
 
     public static Task Release(string id, RegistryDb db) =>

@@ -139,7 +139,7 @@ internal static class ImportEndpoints
 
     /// <param name="CanBeUndone">The whole import can still be taken back.</param>
     /// <param name="By">Who imported it.</param>
-    /// <param name="UndoneAt">When it was last taken back; rows may have stayed.</param>
+    /// <param name="UndoneAt">When an undo last came to its end; rows may have stayed.</param>
     /// <param name="UndoneBy">By whom.</param>
     internal sealed record Past(
         string Id,
@@ -156,6 +156,12 @@ internal static class ImportEndpoints
     {
         /// <summary>Of imported measurements; null for any other table.</summary>
         public ImportJudging? Judging { get; init; }
+
+        /// <summary>It still runs or broke off; <see cref="TakenAt"/> is then the time of its upload.</summary>
+        public bool ImportUnfinished { get; init; }
+
+        /// <summary>Its undo still runs or broke off; <see cref="UndoneAt"/> is null then.</summary>
+        public bool UndoUnfinished { get; init; }
     }
 
     // Above this many rows an import takes longer than people wait for an answer.

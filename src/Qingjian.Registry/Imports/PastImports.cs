@@ -24,7 +24,8 @@ internal static class PastImports
     public static async Task<Ok<List<ImportEndpoints.Past>>> Handle(bool? all, string? q, int? page, ImportKinds kinds, RegistryDb db, CancellationToken stop)
     {
         var person = db.Caller.PersonId;
-        var found = OfColleagues(db, kinds).Where(b => b.TakenAt != null && b.Taken > 0);
+        // An import that broke off has rows in use too, perhaps before it has counted any.
+        var found = OfColleagues(db, kinds).Where(b => b.Taken > 0 || (b.TakenAt == null && db.Set<ChangeTrace>().Any(t => t.ImportId == b.Id)));
         if (all != true)
             found = found.Where(b => b.PersonId == person);
         if (q?.Trim() is { Length: > 0 } words)
@@ -33,7 +34,7 @@ internal static class PastImports
             found = found.Where(b => b.FileName.Contains(words) || named.Contains(b.Kind));
         }
         var batches = await found
-            .OrderByDescending(b => b.TakenAt)
+            .OrderByDescending(b => b.TakenAt ?? b.At)
             .ThenBy(b => b.Id)
             .Skip((Math.Clamp(page ?? 1, 1, int.MaxValue / PageSize) - 1) * PageSize)
             .Take(PageSize)
@@ -41,7 +42,7 @@ internal static class PastImports
             .ToListAsync(stop);
         var ids = batches.ConvertAll(each => each.Batch.Id);
         var acts = await db.Set<AuditRow>()
-            .Where(row => ids.Contains(row.ObjectId) && (row.Kind == "import.take" || row.Kind == UndoTraces.ActKind))
+            .Where(row => ids.Contains(row.ObjectId) && (row.Kind == "import.upload" || row.Kind == "import.take" || row.Kind == UndoTraces.ActKind))
             .GroupBy(row => new
             {
                 row.ObjectId,
@@ -54,21 +55,25 @@ internal static class PastImports
                 same.Key.Kind,
                 same.Key.PersonName,
                 At = same.Max(row => row.At),
+                Position = same.Max(row => row.Position),
             })
             .ToListAsync(stop);
         var past = new List<ImportEndpoints.Past>();
         foreach (var (batch, traced) in batches.Select(one => (one.Batch, one.Traced)))
             if (kinds.Named(batch.Kind) is { } kind)
             {
-                var own = acts.Where(act => act.ObjectId == batch.Id).OrderByDescending(act => act.At).ToList();
-                var undone = own.Find(act => act.Kind == UndoTraces.ActKind);
+                var own = acts.Where(act => act.ObjectId == batch.Id).OrderByDescending(act => act.Position).ToList();
+                var undo = own.Find(act => act.Kind == UndoTraces.ActKind);
+                var undone = batch.Undoing ? null : undo;
                 var stands = kind is IUndoingKind undoing ? await undoing.Holds(batch.Id, stop) || (kind is IExportKind && traced) : traced;
                 var judging = kind is IExportKind export ? await export.Judging(batch.Id, stop) : null;
-                var by = own.Find(act => act.Kind != UndoTraces.ActKind)?.PersonName;
+                var by = (own.Find(act => act.Kind == "import.take") ?? own.Find(act => act.Kind == "import.upload"))?.PersonName;
                 past.Add(
-                    new(batch.Id, kind.Name, batch.FileName, batch.Taken, batch.TakenAt!.Value, stands, batch.Kind, by, undone?.At, undone?.PersonName)
+                    new(batch.Id, kind.Name, batch.FileName, batch.Taken, batch.TakenAt ?? batch.At, stands, batch.Kind, by, undone?.At, undone?.PersonName)
                     {
                         Judging = judging,
+                        ImportUnfinished = batch.TakenAt is null,
+                        UndoUnfinished = batch.Undoing && undo is not null,
                     }
                 );
             }

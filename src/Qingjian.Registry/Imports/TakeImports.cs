@@ -1,10 +1,11 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Hosting;
+using Qingjian.Platform.Cluster;
 
 namespace Qingjian.Registry.Imports;
 
 /// <summary>Takes long lists one after the other while people go on. A list whose work broke off is taken again by its owner: what is in stays in.</summary>
-internal sealed class TakeImports(IServiceScopeFactory scopes, ILogger<TakeImports> log) : BackgroundService
+internal sealed class TakeImports(IServiceScopeFactory scopes, HouseStore house, Node node, ILogger<TakeImports> log) : BackgroundService
 {
     /// <summary>Work on a batch, with the services of a scope in which its sender acts.</summary>
     public delegate Task Work(IServiceProvider services, CancellationToken stop);
@@ -13,6 +14,18 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, ILogger<TakeImpor
 
     /// <summary>Puts a list in the line.</summary>
     public void Add(string id, Caller caller, Work work) => waiting.Writer.TryWrite((id, caller, work));
+
+    /// <summary>Names this program among those that share the database, and stays the same over a restart.</summary>
+    public string Program { get; } = $"{node.Name} {Path.GetFullPath(house.Folder)}";
+
+    /// <summary>Gives back what this program had claimed when it ended. A start without such claims writes nothing.</summary>
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        const string own = "WHERE claimed_by = @p0 AND working_until IS NOT NULL";
+        if (await house.Any($"SELECT 1 FROM registry_import {own}", cancellationToken, Program))
+            await house.Execute($"UPDATE registry_import SET working_until = NULL {own}", cancellationToken, Program);
+        await base.StartAsync(cancellationToken);
+    }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

@@ -89,14 +89,21 @@ internal static class UndoImport
             if (kind is IUndoingKind own && !await IsTraced(id, kind, db, stop))
             {
                 if (!await own.Holds(id, stop))
+                {
+                    await MarkUndoing(false);
                     return Nothing(report);
+                }
+                await MarkUndoing(true);
                 await own.Undo(id, Record, report, stop);
+                await MarkUndoing(false);
                 await ImportFile.Many(db, id).Where(file => file.Waits).ExecuteUpdateAsync(set => set.SetProperty(file => file.Waits, false), stop);
             }
             else
             {
+                await MarkUndoing(true);
                 await ImportTrace.Convert(db, id, Record, stop);
                 await undo.Run(id, request.From, Math.Max(1, request.Most ?? int.MaxValue), Record, report, stop);
+                await MarkUndoing(report.Next is not null);
                 if (!undo.Wrote && request.From is null && report.Next is null)
                     return Nothing(report);
             }
@@ -117,6 +124,8 @@ internal static class UndoImport
             }
             live.Raise("imports");
         }
+
+        Task MarkUndoing(bool undoing) => db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.Undoing, undoing), stop);
 
         Act Record() => new(UndoTraces.ActKind, "import", id, $"撤销导入“{batch.FileName}”") { Reason = request.Reason.Trim() };
     }

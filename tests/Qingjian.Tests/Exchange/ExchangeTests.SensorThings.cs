@@ -320,9 +320,13 @@ public abstract partial class ExchangeTests
         (await Counted("result lt 10.00")).ShouldBe(hours / 5);
 
         var limits = Host.Services.GetRequiredService<IOptions<SensorThingsOptions>>().Value;
-        var usual = limits.MostValues;
+        var (usual, seconds) = (limits.MostValues, limits.MostSeconds);
         try
         {
+            limits.MostSeconds = 0;
+            (await Refusal(reader, $"{Sta}/Observations?$filter=result eq -7 or result eq -8")).ShouldBe("400 sta-too-much");
+            limits.MostSeconds = seconds;
+
             // A page ends after 1,000 values: its links lose none and repeat none, also with something left to skip.
             limits.MostValues = 50_000;
             var (found, pages) = (new List<string>(), 0);
@@ -348,7 +352,7 @@ public abstract partial class ExchangeTests
         }
         finally
         {
-            limits.MostValues = usual;
+            (limits.MostValues, limits.MostSeconds) = (usual, seconds);
         }
 
         async Task<string> Results(string options) => Each((await Ask(reader, $"{Sta}/Observations?{options}"))["value"], "result");

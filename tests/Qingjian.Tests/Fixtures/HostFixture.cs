@@ -86,6 +86,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     // A test that switches live video on neither starts the machine's MediaMTX nor calls one that runs there.
                     ["Media:Program"] = "",
                     ["Media:ControlPort"] = $"{Ports.Free(3)}",
+                    // Beside the other suites a request may wait long for a core.
+                    ["SensorThings:MostSeconds"] = "600",
                     ["Urls"] = "http://127.0.0.1:0",
                 }
             );

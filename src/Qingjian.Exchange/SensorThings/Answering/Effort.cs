@@ -11,7 +11,7 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken stop)
 
     // Each keeps a core busy for as long as it runs.
     private static readonly SemaphoreSlim LongRequests = new(Math.Max(1, Environment.ProcessorCount / 2));
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private readonly long began = Stopwatch.GetTimestamp();
     private int series,

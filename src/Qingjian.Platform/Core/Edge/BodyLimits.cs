@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.Metadata;
 
@@ -24,7 +25,15 @@ public static class BodyLimits
     internal static bool IsSmall(Endpoint? endpoint) =>
         endpoint?.Metadata.GetMetadata<AccessRule>()?.Duty is null && endpoint?.Metadata.GetMetadata<IRequestSizeLimitMetadata>() is null;
 
-    internal static ProblemHttpResult TooLarge() => Problems.Make(413, "too-large", "提交的内容超过上限，请减少后再试。");
+    /// <summary>The refusal, which names the limit.</summary>
+    /// <param name="most">The limit, where it is not the one that the server keeps for this request.</param>
+    internal static ProblemHttpResult TooLarge(HttpContext http, long? most = null)
+    {
+        // The exception handler has taken the endpoint away.
+        var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
+        var bytes = endpoint?.Metadata.GetMetadata<FileSizeLimit>()?.Largest ?? most ?? http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
+        return Problems.Make(413, "too-large", $"提交的内容超过上限（{(bytes >= 1 << 20 ? $"{bytes >> 20} MB" : $"{bytes >> 10} KB")}），请压缩或分次提交。");
+    }
 
     /// <summary>Answers without reading the body.</summary>
     internal static Task Refuse(HttpContext http, ProblemHttpResult problem)
@@ -52,13 +61,13 @@ public static class BodyLimits
         var most = small ? Open : http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
         if (http.Request.ContentLength > most || (small && http.Request.ContentLength is null && !await Fits(http)))
         {
-            await Refuse(http, TooLarge());
+            await Refuse(http, TooLarge(http, most));
             return;
         }
         await next(http);
         // Where a body of unknown length outgrows the limit while it is bound, the framework sets the status and says nothing.
         if (http.Response is { StatusCode: StatusCodes.Status413PayloadTooLarge, HasStarted: false })
-            await TooLarge().ExecuteAsync(http);
+            await TooLarge(http, most).ExecuteAsync(http);
     }
 
     private static async Task<bool> Fits(HttpContext http)

@@ -33,7 +33,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             // No refusal of what was sent: a phone or another program sends it again later.
             ClockHeldException => Problems.Make(503, "clock-held", exception.Message),
             RefusedException refused => refused.Refusal.ToProblem(),
-            BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(),
+            BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(httpContext),
             BadHttpRequestException bad when Where(bad) is { } field => Problems.Make(
                 bad.StatusCode,
                 "bad-request",

@@ -5,7 +5,7 @@ internal static class CsvRows
 {
     private const int FirstLines = 20;
 
-    /// <summary>Rows that are not empty, at most one more than <paramref name="most"/>; refused when a quotation mark is never closed.</summary>
+    /// <summary>Rows that are not empty, at most one more than <paramref name="most"/>; refused for an open quotation mark or an overlong cell.</summary>
     public static Outcome<List<SheetRow>> Read(string text, int most)
     {
         var between = Between(text);
@@ -42,6 +42,8 @@ internal static class CsvRows
             }
             else if (c != '\r')
                 cell.Append(c);
+            if (cell.Length > SheetReader.LongestCell)
+                return SheetReader.CellTooLong($"第{start}行");
         }
         if (quoted > 0)
             return Refusal.Of("sheet-quotation", $"第{quoted}行的引号没有成对，后面的内容会读错。请用Excel或WPS打开，另存为xlsx后再上传。");

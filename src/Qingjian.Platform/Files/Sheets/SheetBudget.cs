@@ -23,7 +23,11 @@ internal sealed class SheetBudget(long sent)
 
     /// <summary>Counts the text of one cell and hands it back.</summary>
     /// <exception cref="SpentException">It is one too many.</exception>
-    public string Text(string text) => (letters += text.Length) <= Most ? text : throw new SpentException();
+    /// <exception cref="CellTooLongException">It is too long by itself.</exception>
+    public string Text(string text) =>
+        text.Length > SheetReader.LongestCell ? throw new CellTooLongException()
+        : (letters += text.Length) <= Most ? text
+        : throw new SpentException();
 
     /// <summary>Counts cells that are kept, the empty ones between others too.</summary>
     /// <exception cref="SpentException">They are more than one full table has.</exception>
@@ -34,4 +38,6 @@ internal sealed class SheetBudget(long sent)
     }
 
     internal sealed class SpentException : Exception;
+
+    internal sealed class CellTooLongException : Exception;
 }

@@ -14,6 +14,9 @@ public static class SheetReader
 
     /// <summary>Most columns of one table; others are left out.</summary>
     public const int MostColumns = 200;
+
+    /// <summary>Most characters of one cell. Office programs keep 32,767, but a map program writes a whole border into one.</summary>
+    internal const int LongestCell = 1_000_000;
     private const long MostText = 60L << 20;
 
     /// <summary>The rows of the first visible sheet that holds any.</summary>
@@ -41,6 +44,10 @@ public static class SheetReader
         catch (SheetBudget.SpentException)
         {
             return SheetBudget.Spent;
+        }
+        catch (SheetBudget.CellTooLongException)
+        {
+            return CellTooLong("文件中");
         }
         // The libraries promise no kind of exception for a broken file: a cell outside any row gives a null reference.
         catch (Exception fault) when (fault is not OutOfMemoryException)
@@ -85,6 +92,9 @@ public static class SheetReader
     }
 
     private static Refusal Empty() => Refusal.Of("sheet-empty", "文件是空的，请下载模板填写后再上传。");
+
+    internal static Refusal CellTooLong(string where) =>
+        Refusal.Of("sheet-too-large", $"{where}有单元格超过{LongestCell / 10_000}万个字符。请检查引号是否成对；较长的边界请改用地图文件上传。");
 
     internal static Refusal TooLarge() => Refusal.Of("sheet-too-large", $"表格太大：一次最多{MostRows}行。请分成几个文件上传。");
 }

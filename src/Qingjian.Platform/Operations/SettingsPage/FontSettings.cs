@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Mvc;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Files;
@@ -38,7 +37,7 @@ internal static class FontSettings
             .MapPost("/fonts/files", Upload)
             .Requires(Duty.ManageSettings)
             .DisableAntiforgery()
-            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most))
+            .WithMetadata(new FileSizeLimit(LargestFont, Margin: FileKinds.Most - LargestFont))
             .WithSummary("上传字体文件");
         settings
             .MapGet("/fonts/sample", Sample)

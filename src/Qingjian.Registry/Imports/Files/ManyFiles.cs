@@ -40,7 +40,7 @@ internal static class ManyFiles
             .MapPost("/{kind}/files", Add)
             .Requires(Duty.SignedIn)
             .DisableAntiforgery()
-            .WithMetadata(new RequestSizeLimitAttribute(FileKinds.Most + (1 << 20)))
+            .WithMetadata(new FileSizeLimit(FileKinds.Most))
             .WithSummary("把一个文件或者压缩包加进一批");
         imports.MapGet("/batches/{id}/files", Show).Requires(Duty.SignedIn).WithSummary("一批文件的进度和检查结果");
         imports.MapGet("/batches/{id}/files/{number:int}", Download).Requires(Duty.SignedIn).WithSummary("下载导入的原表");

@@ -1,7 +1,10 @@
+using System.Net.Http.Json;
 using System.Text;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Sheets;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -31,6 +34,34 @@ public sealed class InputLimitsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
         using var engineer = await host.As(Role.MonitoringEngineer);
         var form = Lists.Form(Encoding.UTF8.GetBytes(text.PadRight(31 << 20)), "网格");
         (await engineer.PostAsync("/api/grids/borders/read", form).Code()).ShouldBe("border-too-large");
+    }
+
+    [Theory]
+    [InlineData("/api/files", 102 << 20, "（100 MB）")]
+    [InlineData("/api/imports/enterprises", 33 << 20, "（32 MB）")]
+    [InlineData("/api/session", 17 << 10, "（16 KB）")]
+    public async Task A_refusal_for_size_names_the_limit(string path, int bytes, string limit)
+    {
+        using var engineer = await host.As(Role.MonitoringEngineer);
+        using HttpContent body = path == "/api/session" ? JsonContent.Create(new { name = new string('a', bytes) }) : Lists.Form(new byte[bytes], "表.csv");
+        using var request = new HttpRequestMessage(HttpMethod.Post, path) { Content = body, Headers = { ExpectContinue = true } };
+        var (status, problem) = await engineer.SendAsync(request).Refused();
+        status.ShouldBe(413);
+        problem.Text("title").ShouldContain(limit);
+    }
+
+    [Theory]
+    [InlineData("企业名称,地址\n甲厂,", "", "第2行")]
+    [InlineData("企业名称,地址\n甲厂,\"", "\"", "第2行")]
+    [InlineData("<html><table><tr><td>地址</td></tr><tr><td>", "</td></tr></table></html>", "文件中")]
+    public void A_cell_of_more_than_a_million_characters_is_refused(string before, string after, string where)
+    {
+        Read(1_000_000).Try(out _, out _).ShouldBeTrue();
+        Read(1_000_001).Try(out _, out var why).ShouldBeFalse();
+        why!.Message.ShouldStartWith($"{where}有单元格超过100万个字符");
+
+        Outcome<IReadOnlyList<SheetRow>> Read(int length) =>
+            SheetReader.Read(new MemoryStream(Encoding.UTF8.GetBytes(before + new string('a', length) + after)));
     }
 
     [Fact]

@@ -296,6 +296,8 @@ public abstract class UndoImportTests(HostFixture host)
 
         var step = await colleague.PostAsJsonAsync($"{old}/undo", new { reason = "导错了", most = 1 }).Done();
         (Count(step, "removedRows"), step.GetProperty("left").GetInt32()).ShouldBe((1, 200));
+        found = (await gone.Read("/api/imports/batches?page=2"))[0];
+        (found.GetProperty("undoUnfinished").GetBoolean(), found.GetProperty("undoneAt").ValueKind).ShouldBe((true, JsonValueKind.Null));
         step = await colleague
             .PostAsJsonAsync(
                 $"{old}/undo",

@@ -40,6 +40,8 @@ function undone() {
         <span>{{ fullText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
         <span>{{ plainText(one.fileName) }}，{{ all ? plainText(one.by ?? '') : '' }}导入 {{ one.taken }} 行</span>
         <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ fullText(one.undoneAt) }} 撤销</span>
+        <span v-else-if="one.undoUnfinished" class="unfinished">撤销未完成，其余的行仍在使用</span>
+        <span v-else-if="one.importUnfinished" class="unfinished">导入未完成，已导入的行正在使用</span>
         <span v-else-if="!one.canBeUndone" class="hint">没有可以撤销的内容</span>
         <JudgingProgress v-if="one.judging" :id="one.id" :known="one.judging" />
         <UndoImport v-if="one.canBeUndone" :id="one.id" :kind="one.kind" :again="Boolean(one.undoneAt)" @done="undone" />
@@ -54,6 +56,7 @@ function undone() {
 
 <style scoped>
 header { display: flex; flex-wrap: wrap; gap: var(--gap-4); align-items: center; }
+.unfinished { color: var(--near-text); }
 .words { width: 200px; }
 .past { margin: var(--gap-2) 0 0; padding: 0; list-style: none; }
 .past li { display: flex; flex-wrap: wrap; gap: var(--gap-3); align-items: center; padding: var(--gap-2) 0; border-top: 1px solid var(--line); }
