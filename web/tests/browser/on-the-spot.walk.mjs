@@ -112,6 +112,36 @@ test('phone: a sketch is drawn, changed, read and sealed with the record', async
   await phone.tap('封存笔录')
 })
 
+async function numberComesFromTheServer(path) {
+  await phone.page.goto(wire.base + path)
+  await phone.unlock()
+  phone.page.once('dialog', dialog => dialog.accept())
+  await phone.tap('另作一份')
+  await phone.type('文号', '演环责改[2027]1号')
+  await phone.tap('生成决定书')
+  await phone.see('手填会重号')
+  await phone.picture('order-typed-number')
+  await phone.type('文号', '')
+  await phone.tap('生成决定书')
+  await phone.see(/^演环责改〔\d{4}〕\d+号$/)
+}
+
+async function refusedHandoverIsShown() {
+  await phone.page.goto(`${wire.base}/field/samples/W001`)
+  await phone.unlock()
+  await phone.page.getByLabel('接收人').fill('司机老王')
+  await phone.tap('不在名录里')
+  await phone.tap('登记交接')
+  await phone.tap('有记录未被接收')
+  await phone.see('还没有这个瓶号的样品')
+  await phone.picture('refused')
+  await phone.exactly('更正')
+  await phone.picture('refused-correction')
+  await phone.page.getByLabel('瓶号').fill('W002')
+  await phone.tap('保存并上传')
+  await phone.see('W002')
+}
+
 test('phone: an order is taken for the party, and all of it reaches the office once, by export and by network', async ({ browser }) => {
   await orderOnSite(phone, { cause: '扬尘 密闭', demand: '将露天堆放的石灰石入库或者严密覆盖', fact: '石灰石', clerk: '王川' })
   await phone.picture('sealed')
@@ -119,6 +149,7 @@ test('phone: an order is taken for the party, and all of it reaches the office o
   await phone.see('三、救济途径和期限')
   await phone.see('石灰石露天堆放')
   expect(await phone.page.getByText('除尘器未运行').count()).toBe(0)
+  const orderPath = new URL(phone.page.url()).pathname
   const shown = (await phone.page.locator('article .written').allInnerTexts()).join('\n')
   await phone.page.pdf({ path: join(pictures, 'site-order-printed.pdf'), preferCSSPageSize: true })
   await bringExport(browser)
@@ -144,6 +175,9 @@ test('phone: an order is taken for the party, and all of it reaches the office o
   await save(`${paper}/docx`, 'site-order.docx')
   await save(`/api/files/${left.receiptId}`, 'receipt-left.jpg')
   await save(`/api/files/${order.receiptId}`, 'receipt-signed.jpg')
+
+  await numberComesFromTheServer(orderPath)
+  await refusedHandoverIsShown()
 
   await phone.page.setViewportSize({ width: 1440, height: 900 })
   for (const [name, path, text] of [['orders', '/site-orders', order.number], ['order', `/site-orders/${order.id}`, '登记复查'],

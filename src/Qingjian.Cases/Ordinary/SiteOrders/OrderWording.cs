@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>The sentences of an order to rectify that come from the law and the register. The phone keeps them, and adds only what happened on site.</summary>
-internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotation, IOfficers officers, IRuleConfirmations confirmations)
+internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotation, IOfficers officers, IRuleConfirmations confirmations, NumberBook numbers)
 {
     /// <param name="Content">Null when the caller has it already.</param>
     internal sealed record Edition(string Digest, Content? Content);
@@ -12,7 +12,11 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
     /// <param name="RecheckDays">From the service to the last day of the re-inspection, and the same as papers say it.</param>
     internal sealed record Content(IReadOnlyList<Issuer> Issuers, IReadOnlyList<Ground> Grounds, string Power, int RecheckDays, string Recheck);
 
-    internal sealed record Issuer(string Name, string Prefix, string Address, string Phone, string Remedies);
+    internal sealed record Issuer(string Name, string Prefix, string Address, string Phone, string Remedies)
+    {
+        /// <summary>The 代字 of its series, whose numbers only the server gives.</summary>
+        public IReadOnlyList<string> Leads { get; init; } = [];
+    }
 
     /// <summary>One basis of a cause, without any aggravation.</summary>
     /// <param name="Forms">The kinds of party for which it holds.</param>
@@ -39,8 +43,16 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
         var limits = book.DeadlinesOn(db.Today)!;
         var bureaus = (await officers.Agencies(stop)).Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency(null));
         var power = quotation.Into([Passages.Body(CaseText.Article(RectificationOrder.Power))], RectificationOrder.Power, RectificationOrder.Power, db.Today);
+        var issuers = new List<Issuer>();
+        foreach (var bureau in bureaus)
+            issuers.Add(
+                new(bureau.Name, bureau.DocumentPrefix, bureau.Address, bureau.Phone, CaseText.Remedies(bureau, limits))
+                {
+                    Leads = (await numbers.Of(db, bureau, stop)).ConvertAll(series => series.Lead),
+                }
+            );
         var content = new Content(
-            [.. bureaus.Select(each => new Issuer(each.Name, each.DocumentPrefix, each.Address, each.Phone, CaseText.Remedies(each, limits)))],
+            issuers,
             await Grounds(db.Caller.DivisionCode, db.Today, null, stop),
             ((Paragraph)power[0]).Text,
             limits[SiteOrder.Clock].Limit,

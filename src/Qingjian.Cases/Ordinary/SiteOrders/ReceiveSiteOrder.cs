@@ -56,6 +56,7 @@ internal sealed class ReceiveSiteOrder(
         if (!(await signed.Store(files, request.Number, visit.Division, stop)).Try(out var sheet, out var why))
             return why.ToProblem();
 
+        var reserved = await NumberSiteOrder.Reserved(db, visit, request.Number, stop);
         var order = new SiteOrder
         {
             Id = id,
@@ -74,7 +75,7 @@ internal sealed class ReceiveSiteOrder(
             Receiver = signed.Receiver,
             Relation = signed.Relation,
             ReceiptId = sheet.Id,
-            Doubts = await Doubts(request, visit, agency, stop),
+            Doubts = await Doubts(request, visit, agency, reserved, stop),
         };
         order.SetDue(book);
         var method = signed.RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left;
@@ -82,7 +83,7 @@ internal sealed class ReceiveSiteOrder(
         work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
         var text = request.Lines.Select((line, at) => Set(line) with { Ends = at == request.Lines.Count - 1 });
         Block[] words = [.. text, new SignOff(agency.Name, day)];
-        var paper = await NumberSiteOrder.Reserved(db, visit, order.Number, stop) is { } reserved
+        var paper = reserved is not null
             ? await work.FileHandedOver("DOC15", words, agency, reserved, day)
             : await work.FileHandedOver("DOC15", words, agency, order.Number, day);
         var service = new Service(
@@ -135,7 +136,7 @@ internal sealed class ReceiveSiteOrder(
         && Says(request, request.Demand)
         && Says(request, request.MendBy == BeijingTime.DayOf(request.MadeAt) ? "立即" : $"{PaperWords.Of(request.MendBy)}前");
 
-    private async Task<string?> Doubts(Request request, Notebook visit, Agency agency, CancellationToken stop)
+    private async Task<string?> Doubts(Request request, Notebook visit, Agency agency, PaperNumber? reserved, CancellationToken stop)
     {
         var (day, doubts) = (BeijingTime.DayOf(request.MadeAt), new List<string>());
         var grounds = await wording.Grounds(visit.Division, day, request.Keys, stop);
@@ -152,8 +153,8 @@ internal sealed class ReceiveSiteOrder(
                 doubts.Add($"{member.Name}：{why.Message}");
         if (BeijingTime.DayOf(request.Receipt.At) > db.Today)
             doubts.Add("送达日期晚于服务器收到的日期，手机的时钟可能不准。");
-        if (await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(each => each.Number == request.Number, stop))
-            doubts.Add("文号与另一份文书相同。");
+        if (await db.RegisteredNumber(request.Number, reserved?.PaperId, stop) is var registered && registered != request.Number)
+            doubts.Add($"文号与另一份文书相同，本件登记为{registered}。如需更换文号，请撤销决定后重新作出。");
         if (await db.Set<SiteOrder>().AnyAsync(each => each.NotebookId == visit.Id && each.State != SiteOrderState.Revoked, stop))
             doubts.Add("同一次检查已有一份责令改正决定；属于重作的，请撤销前一份。");
         return doubts.Count == 0 ? null : string.Concat(doubts);

@@ -77,6 +77,7 @@ internal static class SiteOrdersModule
             .AddScoped<OrderWording>()
             .AddScoped<ReceiveSiteOrder>()
             .AddScoped<NumberSiteOrder>()
+            .AddScoped<IEarlierNumbers, TypedOrderNumbers>()
             .AddRecurring<UpdateOrderedProblems>(TimeSpan.FromMinutes(5));
 
     public static void MapSiteOrders(this IEndpointRouteBuilder app)

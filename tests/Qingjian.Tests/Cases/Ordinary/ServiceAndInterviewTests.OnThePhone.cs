@@ -215,6 +215,55 @@ public abstract partial class ServiceAndInterviewTests
             who.PostAsJsonAsync("/api/field/order-number", new { notebookId = $"{sent["notebookId"]}", served });
     }
 
+    [Fact]
+    public async Task A_number_that_was_typed_on_the_phone_is_not_given_again_and_a_doubled_one_is_still_filed()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        var notebookId = await OnPhone(story);
+        var issuer = (await story.Officer.Read("/api/field/order-wording")).GetProperty("content").GetProperty("issuers")[0];
+        issuer.GetProperty("leads").EnumerateArray().Select(lead => lead.GetString()).ShouldContain("演环责改");
+        var reserved = await Reserve(0);
+        var last = int.Parse(reserved["演环责改〔2026〕".Length..^1], System.Globalization.CultureInfo.InvariantCulture);
+
+        // The next of the series, typed as the program writes it and then as people do.
+        (await Filed(Written(last + 1))).Number.ShouldBe(Written(last + 1));
+        (await Reserve(1)).ShouldBe(Written(last + 2));
+        (await Filed($"演环责改字[2026]第0{last + 3}号")).Doubts.ShouldNotContain("文号");
+        var office = await CaseStory.Begin(host);
+        await office.ToInvestigation();
+        var ordered = await office.Act(office.Officer, "order-rectification", new { content = "达标排放", due = "2026-09-30" });
+        $"{ordered["paperNumber"]}".ShouldBe(Written(last + 4));
+
+        // The party holds each of these, so each is filed with its own words.
+        foreach (var (typed, count) in new[] { (Written(last + 4), 1), (Written(last + 4), 2), ($"演环责改[2026]0{last + 4}号", 1), (Written(last + 1), 1) })
+        {
+            var (number, doubts) = await Filed(typed);
+            number.ShouldBe($"{typed}（重号{count}）");
+            doubts.ShouldContain($"本件登记为{number}");
+        }
+        (await Filed(reserved)).Number.ShouldBe(reserved);
+        (await Reserve(2)).ShouldBe(Written(last + 5));
+
+        static string Written(int sequence) => $"演环责改〔2026〕{sequence}号";
+
+        async Task<string> Reserve(int served) =>
+            (await story.Officer.PostAsJsonAsync("/api/field/order-number", new { notebookId, served }).Done()).Text("number");
+
+        async Task<(string Number, string Doubts)> Filed(string number)
+        {
+            var sent = await SiteOrder(story);
+            sent["number"] = number;
+            await story.Officer.PostAsJsonAsync("/api/site-orders", sent).Done();
+            await story.Officer.PostAsJsonAsync("/api/site-orders", sent).Done();
+            var id = Qingjian.Cases.Ordinary.Serving.SignedReceipt.RowId(story.OfficerId, $"{sent["id"]}");
+            var order = await story.Leader.Read($"/api/site-orders/{id}");
+            var paper = order.GetProperty("papers").EnumerateArray().Single(each => each.Text("code") == "DOC15");
+            order.GetProperty("thing").Text("number").ShouldBe(number);
+            return (paper.Text("number"), order.GetProperty("thing").GetProperty("doubts").GetString() ?? "");
+        }
+    }
+
     private Task<int> IssueNewerPapersOfOthers(string paperId, int count) =>
         host.InScope(async all =>
         {

@@ -15,6 +15,7 @@ import ExportButton from './ExportButton.vue'
 import { anyWaits, files, filesText, isRemnant, notebooks, notesWait, unconfirmed } from './held'
 import { nameOf } from './names'
 import { keptUntil } from './outbox'
+import RefusedLetters from './RefusedLetters.vue'
 import Stranded from './Stranded.vue'
 
 /** Every notebook on the phone, and what of it the server has. */
@@ -36,6 +37,7 @@ function remnantText({ medium, size, parts, confirmed, refused }: FileRow) {
         <p class="note">登录已过期。记录都在手机里，重新登录后接着传。</p>
         <SignIn />
       </template>
+      <RefusedLetters />
       <template v-for="one in besides" :key="one.word">
         <RouterLink v-if="one.path" :to="one.path" class="note">{{ one.word }}尚未上传，点这里看。</RouterLink>
       </template>

@@ -8,6 +8,7 @@ import { stranded } from '../vault/stranded'
 import { stage } from '../vault/vault'
 import { besides } from './besides'
 import { anyWaits, files, filesText, notebooks, unconfirmed } from './held'
+import { letters } from './letters'
 import { going } from './outbox'
 
 /** On every page: whether there is a line, and what waits for it. Never red: being offline is no fault. */
@@ -18,7 +19,7 @@ const text = computed(() => {
   if (stage.value === 'leading') return line
   const file = files.value.find(one => one.id === going.value)
   if (flowing.value && file) return `${line} · 正在传${mediumWords[file.medium]}${file.parts > 1 ? ` ${Math.floor(file.sent * 100 / file.parts)} %` : ''}`
-  if (notebooks.value.some(row => row.refused) || files.value.some(one => one.refused)) return `${line} · 有记录未被接收`
+  if ([...notebooks.value, ...unconfirmed.value, ...letters.now.value].some(one => one.refused)) return `${line} · 有记录未被接收`
   if (stranded.value.some(one => !one.key)) return `${line} · 有内容读不出来`
   const exhibits = unconfirmed.value.filter(one => one.medium !== 'signature')
   const noted = new Set(exhibits.map(one => one.medium)).size > 2 ? `${exhibits.length} 份证据` : filesText(exhibits) || '记录'

@@ -2,11 +2,11 @@ import { computed } from 'vue'
 import { waiting } from '../samples/handovers'
 import { unsentPoints } from '../site/recorder'
 import { stranded } from '../vault/stranded'
-import { letters } from './letters'
+import { isRefused, letters } from './letters'
 
 /** What waits outside any notebook, with the page that shows it. */
 export const besides = computed(() => {
-  const words = letters.now.value.filter(one => one.kind !== 'track' && 'taskId' in one && !one.refused).length
+  const words = letters.now.value.filter(one => one.kind !== 'track' && 'taskId' in one && !isRefused(one)).length
   return [
     ...unsentPoints.value > 0 ? [{ word: `${unsentPoints.value} 个位置`, path: '/site' }] : [],
     ...words > 0 ? [{ word: `${words} 条消息`, path: '/site' }] : [],

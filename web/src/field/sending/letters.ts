@@ -1,5 +1,4 @@
 import { call } from '@/api/client'
-import { asProblem } from '@/api/problem'
 import { isoText } from '@/ui/words'
 import { now } from '../link/clock'
 import { deliverServed, type Served } from '../serve/delivery'
@@ -8,10 +7,20 @@ import { hear, linked } from '../site/trips'
 import { say } from '../ui/say'
 import { newId } from '../vault/seal'
 import { shelved } from '../vault/shelved'
+import { failureOf } from './failure'
 import { notebooks, notesWait } from './held'
+import { within } from './send'
 
 type Word = { kind: 'text' | 'call' | 'leaving', text: string } | { kind: 'along', text: string, otherTaskId: string }
-interface Posted { id: string, /** Unix milliseconds. */ at: number, /** What the server last said against it. */ refused?: string }
+interface Posted {
+  id: string
+  /** Unix milliseconds. */
+  at: number
+  /** What the server last said against it. */
+  refused?: string
+  /** That was no fault of the letter, which is sent again by itself. */
+  temporary?: boolean
+}
 export type TaskLetter = Posted & { taskId: string } & (Word | { kind: 'track', points: Fix[] })
 export type Handover = Posted & { kind: 'handover', bottle: string, to: string, note: string }
 
@@ -19,6 +28,7 @@ export type Handover = Posted & { kind: 'handover', bottle: string, to: string, 
 export type Letter = TaskLetter | Handover | (Posted & Served)
 
 export const letters = shelved<Letter[]>('site.outbox', [])
+export const isRefused = (letter: Letter) => !!letter.refused && !letter.temporary
 export const lettersOf = (taskId: string) => letters.now.value.filter((one): one is TaskLetter => 'taskId' in one && one.taskId === taskId)
 
 /** They are on the disk when this returns. One that is there already stays as it is. */
@@ -56,18 +66,23 @@ async function deliver(letter: Letter) {
   else if (letter.kind === 'text') await call('POST', `${at}/messages`, { ...written, text: letter.text })
   else if (letter.kind === 'call') await call('POST', `${at}/calls`, written)
   else await call('POST', `${at}/leaving`, written)
-  await hear(letter.taskId)
+  // The letter has arrived, even if the task cannot be read now.
+  await hear(letter.taskId).catch(() => {})
 }
 
-// Tried again each minute, behind the others: a refused handover or receipt, whose record may be on the way, and what this post may not send.
+const minute = 60_000
 const triedAt = new Map<string, number>()
-const isDue = (letter: Letter) => (!letter.refused || !('taskId' in letter)) && now() - (triedAt.get(letter.id) ?? 0) >= 60_000
+const unanswered = new Map<string, number>()
+
+// Words that the server has refused go again only when the officer says so. A handover or receipt may lack no more than its record, which is on the way.
+const isRetried = (letter: Letter) => !isRefused(letter) || letter.kind === 'track' || !('taskId' in letter)
+const isDue = (letter: Letter) => isRetried(letter) && Math.abs(now() - (triedAt.get(letter.id) ?? 0)) >= minute
 const awaitsVisit = (letter: Letter) =>
   letter.kind === 'served' && notebooks.value.some(row => row.id === letter.order?.notebookId && notesWait(row) && !row.refused)
 const next = () => letters.now.value.find(letter => isDue(letter) && !awaitsVisit(letter))
 let sending = false
 
-/** Sends what waits, oldest first, and stops at the first that gets no answer. Refused words stay to be read; refused points do not. */
+/** Sends what waits, oldest first, while the server answers. What it does not take stays with the reason, and the others go on. */
 export async function send() {
   if (sending || !linked() || !next()) return
   sending = true
@@ -80,18 +95,30 @@ export async function send() {
   }
 }
 
+/** Sends one that was not taken again at once, a handover with what the officer has corrected. */
+export async function sendAgain(id: string, corrected: Partial<Pick<Handover, 'bottle' | 'to' | 'at'>> = {}) {
+  await letters.change(all => all.map(one => (one.id === id ? { ...one, ...corrected, refused: undefined, temporary: undefined } : one)))
+  triedAt.delete(id)
+  await send()
+}
+
 async function settle(letter: Letter) {
   try {
-    await deliver(letter)
+    await within(5 * minute, deliver(letter))
   } catch (thrown) {
-    const { status, message, errors } = asProblem(thrown)
-    if (![400, 403, 404, 422].includes(status)) throw thrown
-    const refused = Object.values(errors).flat()[0] ?? message
+    const { kind, status, reason } = failureOf(thrown)
+    if (kind === 'unanswered') {
+      // It may be this very letter that never gets through, so after three tries the others go first.
+      const tries = (unanswered.get(letter.id) ?? 0) + 1
+      unanswered.set(letter.id, tries)
+      if (tries % 3 === 0) triedAt.set(letter.id, now())
+      throw thrown
+    }
     triedAt.set(letter.id, now())
-    if (status === 403 && 'taskId' in letter) return
-    if (letter.kind !== 'track') return letters.change(all => all.map(one => (one.id === letter.id ? { ...one, refused } : one)))
-    say(`${letter.points.length} 个位置服务器没有收下：${refused}`, true)
-    over(letter.taskId)
+    // Another post of the officer may send what this one may not.
+    const temporary = kind === 'temporary' || status === 403
+    if (letter.kind === 'track' && !temporary && !letter.refused) over(letter.taskId)
+    return letters.change(all => all.map(one => (one.id === letter.id ? { ...one, refused: reason, temporary } : one)))
   }
   return discard(letter.id)
 }

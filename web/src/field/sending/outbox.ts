@@ -9,6 +9,7 @@ import { pack } from '../tasks/pack'
 import { fromBase64, utf8 } from '../vault/seal'
 import { isBlank, store, type FileRow, type NotebookRow } from '../vault/store'
 import { phone, vault } from '../vault/vault'
+import { failureOf } from './failure'
 import { files, fileWaits, isEnded, notebooks, notesWait } from './held'
 import { attachmentOf, sendFile, sendNotes, submit, type Parcel } from './send'
 
@@ -71,19 +72,21 @@ async function conclude(row: NotebookRow) {
   return !receipt && missing.length === 0
 }
 
-// What the server will not take holds up nothing else; what only failed is tried again.
-async function unlessRefused(work: () => Promise<unknown>, note: (why: string) => Promise<unknown>) {
-  try {
-    await work()
-  } catch (thrown) {
-    if (!(thrown instanceof Problem) || ![400, 403, 404, 413, 422].includes(thrown.status)) throw thrown
-    await note(thrown.message)
-  }
-}
-
 /** Notes of all notebooks first, then the smallest files; a new note interrupts a film. True when something is to be asked again soon. */
 async function round() {
   let again = false
+  const temporary: unknown[] = []
+  // What the server does not take holds up nothing else.
+  async function unlessRefused(work: () => Promise<unknown>, note: (why: string) => Promise<unknown>) {
+    try {
+      await work()
+    } catch (thrown) {
+      const { kind, reason } = failureOf(thrown)
+      if (kind === 'unanswered') throw thrown
+      if (kind === 'temporary') temporary.push(thrown)
+      await note(reason)
+    }
+  }
   const close = async (row: NotebookRow) => { if (isEnded(row) && await conclude(row)) again = true }
   const rows = (await store.notebooks.toArray()).filter(row => !isBlank(row)).sort((one, other) => one.begunAt - other.begunAt)
   const refusedBook = (row: NotebookRow) => (refused: string) => { rows.splice(rows.indexOf(row), 1); return store.notebooks.update(row.id, { refused }) }
@@ -106,9 +109,11 @@ async function round() {
       if (!await sendFile(parcelOf(row), attachmentOf(file), goOn)) { again = true; return }
       await store.files.update(file.id, { confirmed: true, refused: undefined })
       if (!waiting.slice(waiting.indexOf(file) + 1).some(one => one.notebookId === row.id)) await close(row)
-    }, refused => store.files.update(file.id, { refused, sent: 0 }))
+    }, refused => store.files.where({ id: file.id }).filter(one => !one.confirmed).modify({ refused, sent: 0 }))
     if (wanted) break
   }
+  // It is tried again after a growing pause.
+  if (temporary.length > 0) throw temporary[0]
   return again
 }
 

@@ -22,7 +22,7 @@ export const attachmentOf = ({ id, parts, sha256, about }: FileRow): Attachment 
 const minute = 60_000
 
 // A line that died without a word answers nothing for ever.
-function within<T>(limit: number, answer: Promise<T>) {
+export function within<T>(limit: number, answer: Promise<T>) {
   return new Promise<T>((done, failed) => {
     const timer = setTimeout(() => failed(toProblem(0, undefined)), limit)
     answer.then(done, failed).finally(() => clearTimeout(timer))

@@ -30,8 +30,8 @@ const { busy, run } = useBusy()
 const [back, { job, recordTitle }] = [`/visits/${book.id}/done`, book.setting]
 const c = book.visit.sheet ? (JSON.parse(book.visit.sheet) as Sheet).content : book.visit.content
 const wasThere = c.siteContact === (c.partyForm === 'naturalPerson' ? c.partyName : c.legalRepresentative)
-// `before` counts the orders of this visit that were served earlier.
-const kept = shelved<{ draft: Draft, made?: MadeOrder, handing?: boolean, before?: number }>(`order ${book.id}`, {
+// `before` counts the orders of this visit that were served earlier, and `given` is the number that the server gave for this one.
+const kept = shelved<{ draft: Draft, made?: MadeOrder, handing?: boolean, before?: number, given?: string }>(`order ${book.id}`, {
   draft: {
     form: c.partyForm ?? formProposed({ creditCode: c.creditCode, name: c.partyName }) ?? null, name: c.partyName, creditCode: c.creditCode,
     representative: c.legalRepresentative, idNumber: c.partyIdentity || (wasThere ? c.siteContactIdentity : ''), address: c.partyAddress,
@@ -77,7 +77,7 @@ function visited(): Visited {
   }
 }
 
-const change = (to: (was: Draft) => Partial<Draft>) => kept.change(({ draft, before }) => ({ draft: { ...draft, ...to(draft) }, before }))
+const change = (to: (was: Draft) => Partial<Draft>) => kept.change(({ draft, before, given }) => ({ draft: { ...draft, ...to(draft) }, before, given }))
 
 /** The next of the bureau's series; empty where the server does not answer soon. */
 async function ownNumber() {
@@ -93,8 +93,9 @@ const make = () => run(async () => {
   const lack = lackOf(draft, law.value!, dateText(now()))
   if (lack) throw new Hindrance(lack)
   if (!doubtsOf(draft).every(doubt => confirm(doubt))) throw new Hindrance('没有生成决定书，请修改后再试。')
-  const numbered = { ...draft, number: draft.number || await ownNumber() }
-  await kept.change(({ before }) => ({ draft: numbered, before, made: orderOf(newId(), numbered, visited(), law.value!, now()) }))
+  const given = state.value.given || (draft.number ? '' : await ownNumber())
+  const made = orderOf(newId(), { ...draft, number: draft.number || given }, visited(), law.value!, now())
+  await kept.change(({ before }) => ({ draft, before, given, made }))
   await markUnserved(book.id, true)
   scrollTo(0, 0)
 })
@@ -109,7 +110,7 @@ const hand = (handing: boolean) => run(async () => {
 const rewrite = () => run(async () => {
   if (served.value && !confirm('已经送达的那一份仍然有效，须请局领导在电脑上撤销。要另作一份吗？')) return
   await store.shelf.delete(`signing ${state.value.made!.id}`)
-  await kept.change(({ draft, before = 0 }) => served.value ? { draft: { ...draft, number: '' }, before: before + 1 } : { draft, before })
+  await kept.change(({ draft, before = 0, given }) => served.value ? { draft: { ...draft, number: '' }, before: before + 1 } : { draft, before, given })
   await markUnserved(book.id, false)
 })
 const print = () => window.print()

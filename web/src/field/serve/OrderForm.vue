@@ -89,7 +89,7 @@ async function choose(key: string) {
         </button>
       </div>
       <Entry v-if="draft.mendBy" label="改正期限" type="date" :value="draft.mendBy" :save="text('mendBy')" />
-      <Entry label="文号" placeholder="联网时自动取号；用预先编号的文书才填" :value="draft.number" :save="text('number')" />
+      <Entry label="文号" placeholder="自动取号；纸质文书另印有编号时才填" :value="draft.number" :save="text('number')" />
     </section>
   </div>
 </template>

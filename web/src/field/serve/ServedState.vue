@@ -2,8 +2,9 @@
 import { computed } from 'vue'
 import { shortText } from '@/ui/words'
 import { discard } from '../sending/letters'
+import NotTaken from '../sending/NotTaken.vue'
 import Icon from '../ui/Icon.vue'
-import { unsent } from './carried'
+import { markUnserved, unsent } from './carried'
 import { taken } from './delivery'
 
 /** Where the receipt of a served paper is. */
@@ -11,20 +12,24 @@ const { about } = defineProps<{ about: string, pictured?: boolean }>()
 const letter = computed(() => unsent.value.find(one => one.about === about))
 const there = computed(() => taken.now.value.find(one => one.about === about))
 const sheet = computed(() => `data:image/jpeg;base64,${letter.value?.receipt.sheet}`)
-const drop = () => confirm('回证的图片已经存下，并交给承办人了吗？删除以后找不回来。') && discard(letter.value!.id)
+
+/** The paper is then among those that wait for their service again. */
+async function drop() {
+  const { id, order } = letter.value!
+  if (!confirm('回证的图片已经存下，并交给承办人了吗？删除以后找不回来。')) return
+  if (order) await markUnserved(order.notebookId, true)
+  await discard(id)
+}
 </script>
 
 <template>
   <div v-if="letter || there" class="card unprinted">
     <b>{{ (letter ?? there)!.word }}</b>
     <b class="with-icon good"><Icon name="done" />{{ shortText(letter?.receipt.at ?? there!.at) }} 已送达</b>
-    <template v-if="letter?.refused">
-      <p class="note bad">服务器尚未接收：{{ letter.refused }}</p>
-      <div class="pair">
-        <a :href="sheet" download="送达回证.jpg" class="plain">存下回证</a>
-        <button v-if="!letter.order" type="button" class="plain" @click="drop">已另行登记，删除</button>
-      </div>
-    </template>
+    <NotTaken v-if="letter?.refused" :some="[letter]">
+      <a :href="sheet" download="送达回证.jpg" class="plain">存下回证</a>
+      <button type="button" class="plain" @click="drop">{{ letter.order ? '删除后重新制作' : '删除后重新送达' }}</button>
+    </NotTaken>
     <p v-else-if="letter" class="note">回证已存在手机里，联网后自动上传。期限从送达之日算。</p>
     <p v-else-if="there?.obstacle" class="note">回证已交给服务器，请在电脑上的待办里核对：{{ there.obstacle }}</p>
     <p v-else>回证已入卷。记错的，请在电脑上“更正”。</p>

@@ -48,6 +48,16 @@ export const demandOf = (measures: string) =>
   sentencesOf(measures).flatMap(one => /^(?:现场|当场)?责令(?:当事人|被检查人|其)?(.+?)(?:[，,；;](?:建议|拟).*)?$/.exec(one)?.slice(1) ?? [])
     .map(one => ended(one.replace(/^立即/, ''))).join('')
 
+const leadKey = (lead: string) => lead.normalize('NFKC').replace(/\s/g, '').replace(/字$/, '')
+
+/** Whether a typed number is of a series that the server counts, however its brackets are written. The phone cannot know which of them are free. */
+function isOfSeries(number: string, { issuers }: Wording) {
+  const lead = /^(.+?)[〔【[(<]?\s*20\d\d/.exec(number.normalize('NFKC'))?.[1]
+  // A wording that an earlier edition has stored names no series.
+  const leads = issuers.flatMap((one: { prefix: string, leads?: string[] }) => one.leads ?? [`${one.prefix}责改`])
+  return !!lead && leads.some(one => leadKey(one) === leadKey(lead))
+}
+
 /** The first thing that the order lacks (按日办法 art 9). */
 export function lackOf(draft: Draft, wording: Wording, day: string) {
   if (!draft.form) return '请选择当事人类别。'
@@ -66,6 +76,7 @@ export function lackOf(draft: Draft, wording: Wording, day: string) {
     /停产整[治顿]|停业整[治顿]|限制生产|责令(停产|停业|关闭)/.test(draft.demand) && '停产、限产和关闭须立案后由局领导决定，不能当场责令。请只写要改正什么。',
     draft.demand.length > 1000 && '改正内容不超过 1000 字。',
     [draft.name, draft.representative, draft.number].some(text => text.length > 100) && '名称、姓名和文号都不超过 100 字。',
+    isOfSeries(draft.number, wording) && '本局的文号由系统给出，手填会重号。请清空“文号”，再把系统给出的文号写在纸质文书上。',
     !!draft.mendBy && (draft.mendBy < day || !(toMillis(draft.mendBy) <= toMillis(day) + 366 * DAY)) && '改正期限应在今天到一年以内。',
   ].find(Boolean) || undefined
 }

@@ -8,7 +8,7 @@ const ground = (key: string, more: Partial<Ground>): Ground => ({
   paragraphs: ['上述行为违反了《甲法》第一条的规定。'], stop: null, defied: '拒不改正的，我局将依法处理。', ...more,
 })
 const wording: Wording = {
-  issuers: [{ name: '演示市生态环境局', prefix: '演环', address: '环城路1号', phone: '12345', remedies: '如不服本决定……' }],
+  issuers: [{ name: '演示市生态环境局', prefix: '演环', address: '环城路1号', phone: '12345', remedies: '如不服本决定……', leads: ['演环责改', '演环（商州）罚字'] }],
   grounds: [
     ground('ledger', { words: ['危废 台账'] }), ground('repealed', { until: '2026-08-14' }),
     ground('discharge', { stop: '停止违法行为', penalty: '《乙法》第八条', defied: '拒不改正的，依法可以按日连续处罚。', forms: ['legalPerson'] }),
@@ -32,6 +32,13 @@ describe('an order to rectify', () => {
     expect(text({})).toContain('2026年12月31日，我局执法人员')
     const lines = made({}).lines.map(line => ({ ...line, fields: null, fileId: null, cells: null }))
     expect(gistOf({ title: '', number: '', agency: '', lines, head: null, margins: null })).toBe('现责令你单位立即完成以下改正：建立台账。')
+  })
+
+  it('takes no typed number of a series that the server counts', () => {
+    const lack = (number: string) => lackOf({ ...draft, number }, wording, '2027-01-01')
+    for (const number of ['演环责改〔2027〕5号', '演环责改字[2027]第005号', '演环责改（２０２７）5', '演环责改 2027 5号', '演环(商州)罚【2027】1号'])
+      expect(lack(number)).toContain('手填会重号')
+    expect(['', 'No.0020271', '演环现改〔2027〕5号'].map(lack)).toEqual([undefined, undefined, undefined])
   })
 
   it('names a trader without a trade name by his own', () => {

@@ -5,7 +5,7 @@ import type { Schemas } from '@/api/served'
 import { metresText } from '@/features/matters/tracks/outing'
 import { plainText } from '@/ui/words'
 import { here, metres } from '../link/place'
-import { lettersOf, write } from '../sending/letters'
+import { isRefused, lettersOf, write } from '../sending/letters'
 import { useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
 import { messagesOf, rules, trips } from './trips'
@@ -17,7 +17,7 @@ const { busy, run } = useBusy()
 function stateOf(otherId: string) {
   if (messagesOf(id).some(one => one.otherTaskId === otherId)) return '已申请'
   const letter = lettersOf(id).find(one => one.kind === 'along' && one.otherTaskId === otherId)
-  return letter && (letter.refused ? '没有受理' : '申请待发')
+  return letter && (isRefused(letter) ? '没有受理' : '申请待发')
 }
 const ask = (other: Schemas['ReadTripsNearTask']) =>
   run(() => write(id, { kind: 'along', otherTaskId: other.id, text: `申请顺路办理 ${other.number} ${other.target}` }))

@@ -9,7 +9,7 @@ const chosen = ref<string>()
 import { metresText } from '@/features/matters/tracks/outing'
 import { plainText, shortText } from '@/ui/words'
 import { findPlace, here, metres } from '../link/place'
-import { lettersOf, write } from '../sending/letters'
+import { isRefused, lettersOf, write } from '../sending/letters'
 import Icon from '../ui/Icon.vue'
 import { say, useBusy } from '../ui/say'
 import Screen from '../ui/Screen.vue'
@@ -37,7 +37,7 @@ const on = computed(() => recording.value === trip.value?.id)
 const lines = computed(() => sketchOf(trip.value!.id))
 const waiting = computed(() => lettersOf(trip.value!.id).filter(one => one.kind !== 'track'))
 const lastSaid = computed(() => messagesOf(trip.value!.id).slice(-1)[0])
-const leftAt = computed(() => waiting.value.filter(one => one.kind === 'leaving' && !one.refused).pop()?.at
+const leftAt = computed(() => waiting.value.filter(one => one.kind === 'leaving' && !isRefused(one)).pop()?.at
   ?? messagesOf(trip.value!.id).filter(one => one.kind === 'leaving').pop()?.writtenAt)
 const where = computed(() => {
   const fence = trip.value?.fence
@@ -80,7 +80,7 @@ function choose(id: string) {
           <Icon name="message" />
           <span class="grow">
             <b>消息和电话</b>
-            <span v-if="waiting.some(one => one.refused)" class="bad">有没能送达的消息</span>
+            <span v-if="waiting.some(isRefused)" class="bad">有没能送达的消息</span>
             <span v-else-if="waiting.length" class="near">{{ waiting.length }} 条待发</span>
             <span v-else class="hint one">{{ lastSaid ? plainText(`${lastSaid.personName}：${lastSaid.text}`) : '暂无消息' }}</span>
           </span>

@@ -4,7 +4,8 @@ import { useRoute } from 'vue-router'
 import { useLive } from '@/ui/useLive'
 import { plainText, shortText } from '@/ui/words'
 import { online } from '../link/link'
-import { discard, lettersOf, write } from '../sending/letters'
+import { discard, isRefused, lettersOf, write } from '../sending/letters'
+import NotTaken from '../sending/NotTaken.vue'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
 import Bubbles from './Bubbles.vue'
@@ -31,9 +32,9 @@ watch(() => messages.value.length + waiting.value.length, () => nextTick(() => s
       <p v-if="!messages.length && !waiting.length" class="hint">暂无消息。这里的消息和拨出的电话都记入任务的办理记录。</p>
       <Bubbles :messages="messages" side="crew">
         <li v-for="one in waiting" :key="one.id" class="own">
-          <p :class="one.refused ? 'bad' : 'near'">{{ shortText(one.at) }} {{ one.refused ? `没有送达：${one.refused}` : '待发' }}</p>
+          <p :class="isRefused(one) ? 'bad' : 'near'">{{ shortText(one.at) }} {{ isRefused(one) ? '没有送达' : '待发' }}</p>
           <p class="written">{{ plainText(one.text) }}</p>
-          <button v-if="one.refused" type="button" class="plain" @click="discard(one.id)">删除</button>
+          <NotTaken :some="[one]"><button type="button" class="plain" @click="discard(one.id)">删除</button></NotTaken>
         </li>
       </Bubbles>
       <p v-if="!online" class="note">现在离线：收不到新消息；写下的存在手机里，联网后自动发出。</p>

@@ -62,6 +62,8 @@ internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, P
         var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.Take(db, agency, kind, id, today.Year, stop));
         if (kind.Numbered && number is null)
             throw new InvalidOperationException($"{draft.Code} is numbered: give it a number_word in law/documents, or the act a number.");
+        // The words keep the number that the party read.
+        var registered = draft.MadeOn is null ? number : await db.RegisteredNumber(number!, draft.Id, stop);
 
         var (head, title) = (new PaperHead(agency, number, today), draft.Title?.Invoke(kind.Name) ?? kind.Name);
         var written = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), act.ObjectId, db, stop));
@@ -79,7 +81,7 @@ internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, P
             Division = draft.Division,
             Code = draft.Code,
             Title = title,
-            Number = number,
+            Number = registered,
             ForParty = kind.Served,
             Content = json,
             ContentSha256 = digest,
@@ -98,9 +100,9 @@ internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, P
         if (draft.MadeOn is null)
             await follower.Issued(db, paper, kind, agency.Name, act, stop);
         return paper;
-    }
 
-    private string? Check(PaperContent content) => site.CheckAddress(content.Number, Digest(Encoding.UTF8.GetBytes(content.ToJson())));
+        string? Check(PaperContent words) => site.CheckAddress(registered, Digest(Encoding.UTF8.GetBytes(words.ToJson())));
+    }
 
     private static string Digest(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));
 }

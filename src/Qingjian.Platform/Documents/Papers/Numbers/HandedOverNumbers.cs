@@ -1,0 +1,39 @@
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Papers;
+
+/// <summary>The number of a paper that was handed over on site, before the server knew of it. The party holds the paper, so it is filed even if another
+/// paper has that number.</summary>
+public static class HandedOverNumbers
+{
+    /// <summary>The number under which such a paper is registered: its own, or a marked form of it if another paper has or has reserved that one.</summary>
+    /// <param name="db">Context of the pending change.</param>
+    /// <param name="number">As it stands on the paper.</param>
+    /// <param name="paperId">The id for which it was reserved; null for a number that the server did not give.</param>
+    /// <param name="stop">Cancels.</param>
+    public static async Task<string> RegisteredNumber(this ModuleDb db, string number, string? paperId, CancellationToken stop)
+    {
+        var papers = db.Set<Paper>().IgnoreQueryFilters();
+        if (!await papers.AnyAsync(paper => paper.Number == number, stop) && !await IsGiven(db, number, paperId, stop))
+            return number;
+        for (var count = 1; ; count++)
+        {
+            var marked = $"{number}（重号{count}）";
+            if (!await papers.AnyAsync(paper => paper.Number == marked, stop))
+                return marked;
+        }
+    }
+
+    // People write the brackets and the zeros of one number in many ways.
+    private static async Task<bool> IsGiven(ModuleDb db, string number, string? paperId, CancellationToken stop)
+    {
+        if (WrittenNumber.Read(number) is not { } written)
+            return false;
+        var alike = await db.Set<PaperNumber>()
+            .IgnoreQueryFilters()
+            .Where(given => given.Year == written.Year && given.Sequence == written.Sequence && given.PaperId != paperId)
+            .Select(given => given.Number)
+            .ToListAsync(stop);
+        return alike.Exists(given => WrittenNumber.Read(given) is { } other && WrittenNumber.SameLead(other.Lead, written.Lead));
+    }
+}

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { bottleOf } from '@/features/matters/samples/labels'
+import { minuteText, toMillis } from '@/ui/words'
+import { now } from '../link/clock'
+import { discard, sendAgain, type Handover } from '../sending/letters'
+import NotTaken from '../sending/NotTaken.vue'
+import { Hindrance, useBusy } from '../ui/say'
+
+/** A handover that is on this phone only. One that the server has refused can be corrected. */
+const { handover } = defineProps<{ handover: Handover }>()
+const { busy, run } = useBusy()
+const form = ref<{ bottle: string, to: string, at: string }>()
+const shownTime = () => minuteText(handover.at).replace(' ', 'T')
+const correct = () => { form.value = { bottle: handover.bottle, to: handover.to, at: shownTime() } }
+const drop = () => confirm('删除后无法找回，确定删除这条交接吗？') && discard(handover.id)
+
+async function save() {
+  const typed = form.value!
+  const at = typed.at === shownTime() ? handover.at : toMillis(`${typed.at.slice(0, 16)}:00+08:00`)
+  if (!(at <= now())) throw new Hindrance('交接时间不能晚于现在。')
+  form.value = undefined
+  await sendAgain(handover.id, { bottle: bottleOf(typed.bottle), to: typed.to, at })
+}
+</script>
+
+<template>
+  <div class="card">
+    <b>{{ handover.bottle }} {{ minuteText(handover.at) }} 交给{{ handover.to }}</b>
+    <form v-if="form" class="fields" @submit.prevent="run(save)">
+      <label class="field">瓶号<input v-model.trim="form.bottle" autocapitalize="characters" autocomplete="off" maxlength="100" required></label>
+      <label class="field">接收人<input v-model.trim="form.to" maxlength="60" required></label>
+      <label class="field">交接时间<input v-model="form.at" type="datetime-local" required></label>
+      <button class="button" :disabled="busy">保存并上传</button>
+    </form>
+    <NotTaken v-else-if="handover.refused" :some="[handover]">
+      <button type="button" class="plain" @click="correct">更正</button>
+      <button type="button" class="plain" @click="drop">删除</button>
+    </NotTaken>
+    <p v-else class="note">已存在手机里，联网后自动上传。</p>
+  </div>
+</template>
+
+<style scoped>
+.fields { display: flex; flex-direction: column; gap: 10px; }
+</style>
