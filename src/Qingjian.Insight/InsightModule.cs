@@ -104,7 +104,7 @@ public static class InsightModule
         services.AddMessageKind("report.sent", "分析报告");
         services.AddOptions<ReportOptions>().Bind(configuration.GetSection("Reports")).ValidateDataAnnotations();
         services.AddSetting<ReportOptions>(ReportSettings.Group).FollowSettings<PublicOptions>();
-        services.AddScoped<DraftReport>().AddRecurring<DraftDueReports>(TimeSpan.FromMinutes(10));
+        services.AddScoped<AreaOffices>().AddScoped<DraftReport>().AddRecurring<DraftDueReports>(TimeSpan.FromMinutes(10));
         return services
             .Hears<CaseDecided, PreparePublication>()
             .Hears<PublicationMoved, NoteInCaseFile>()

@@ -4,7 +4,9 @@ namespace Qingjian.Insight.Reports;
 internal sealed class ApproveReport(InsightDb db) : ActOn<Report, Opinion>
 {
     public override Task<Refusal?> Not(Report thing, Work work) =>
-        Task.FromResult(!work.Caller.IsAmong(thing.Writers) ? null : Refusal.OfCaller("own-report", "报告不能由编制人或者提交人自己审批，请由另一人审批。"));
+        Task.FromResult(
+            !work.Caller.IsAmong(thing.Writers) ? thing.Incomplete() : Refusal.OfCaller("own-report", "报告不能由编制人或者提交人自己审批，请由另一人审批。")
+        );
 
     public override Task<Refusal?> Do(Report thing, Opinion ask, Work work)
     {

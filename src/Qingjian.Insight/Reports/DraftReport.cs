@@ -1,17 +1,15 @@
+using Qingjian.Insight.Counting;
+
 namespace Qingjian.Insight.Reports;
 
 /// <summary>Counts a period and writes the first words of its report.</summary>
-internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDivisions divisions, IOfficers officers)
+internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDivisions divisions, AreaOffices offices)
 {
     /// <summary>The draft of the period that begins on a day; not yet written.</summary>
     public async Task<Report> Of(ReportKind kind, string division, DateOnly day, CancellationToken stop)
     {
         var (from, to) = ReportPeriod.Of(kind, day);
-        var agency = await officers.OrganisationFor(division, OrganisationKind.Bureau, stop);
-        if (agency?.Division != division)
-            agency = await officers.OrganisationFor(division, OrganisationKind.Branch, stop);
-        if (agency?.Division != division)
-            agency = null;
+        var agency = await offices.Of(division, stop);
         var area = divisions.NameOf(division);
         var (counted, sections) = await Count(kind, division, from, to, stop);
         return new Report
@@ -21,7 +19,7 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
             Number = ReportPeriod.Number(kind, agency?.DocumentPrefix ?? area, from),
             Title = ReportPeriod.Title(kind, area, from, to),
             Division = division,
-            Agency = agency?.Name ?? $"{area}生态环境部门",
+            Agency = await offices.NameOf(division, stop),
             FromDay = from,
             ToDay = to,
             Figures = counted,

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Reports;
 
-/// <summary>编制: the draft of a report from the figures of its period.</summary>
+/// <summary>编制: the draft of a report from the figures of a period that has ended.</summary>
 internal static class MakeReport
 {
     /// <param name="Kind">Daily, weekly or monthly.</param>
@@ -24,10 +24,19 @@ internal static class MakeReport
         var division = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("area-outside", "division", "只能为本岗位管辖范围内的区划编制报告。").ToProblem();
-        var (from, _) = ReportPeriod.Of(request.Kind, request.Day);
+        var (from, to) = ReportPeriod.Of(request.Kind, request.Day);
         if (from > db.Today)
             return Refusal.OfField("period-ahead", "day", "这一期还没有开始，没有数据可报。").ToProblem();
-        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, stop) is { } there)
+        if (to >= db.Today)
+            return Refusal
+                .OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。")
+                .ToProblem();
+        var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, stop);
+        if (there is { State: ReportState.Approved or ReportState.Sent } && there.IsPartial())
+            return await desk.Take<RedoReport, Plain>(there, new(there.Version), stop) is { } why
+                ? why.ToProblem()
+                : TypedResults.Ok(new Changed(there.Id, there.Version));
+        if (there is not null)
             return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。").ToProblem();
         var report = await draft.Of(request.Kind, division, from, stop);
         db.Reports.Add(report);

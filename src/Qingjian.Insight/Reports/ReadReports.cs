@@ -111,7 +111,7 @@ internal static class ReadReports
         return TypedResults.File(
             kept?.Docx ?? ReportPaper.Write(report, db.Now, draft: true),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-            $"{report.Title}{(kept is null ? "（草稿）" : "")}.docx"
+            $"{report.ShownTitle()}{(kept is null ? "（草稿）" : "")}.docx"
         );
     }
 
@@ -129,7 +129,7 @@ internal static class ReadReports
             r.Kind,
             Report.WordOf(r.Kind),
             r.Number,
-            r.Title,
+            r.ShownTitle(),
             r.Division,
             r.FromDay,
             r.ToDay,

@@ -59,6 +59,27 @@ internal sealed class Report : ILiving<ReportState>
             _ => "月通报",
         };
 
+    /// <summary>Its figures were counted before its period had ended.</summary>
+    public bool IsPartial() => BeijingTime.DayOf(MadeAt) <= ToDay;
+
+    /// <summary>Its title, which says so if it covers only a part of its period.</summary>
+    public string ShownTitle() => IsPartial() ? $"{Title}（截至{BeijingTime.InChinese(BeijingTime.DayOf(MadeAt))}，数据不全）" : Title;
+
+    /// <summary>Why it cannot go on to its readers; null when its figures cover the whole period.</summary>
+    public Refusal? Incomplete() =>
+        IsPartial()
+            ? Refusal.Of(
+                "report-partial",
+                $"该报告统计于本期结束之前，数据不全。请在{BeijingTime.InChinese(ToDay.AddDays(1))}或以后"
+                    + State switch
+                    {
+                        ReportState.Draft => "点击“重新统计”。",
+                        ReportState.Submitted => "退回修改，并重新统计。",
+                        _ => "点击列表上方的“编制报告”，重新编制这一期。",
+                    }
+            )
+            : null;
+
     /// <summary>Who answers for its words, and so does not approve them.</summary>
     public IReadOnlyList<string> Writers => SubmittedBy is { } by && by != MadeBy ? [MadeBy, by] : [MadeBy];
 

@@ -33,6 +33,7 @@ internal static class ReportLife
         .Act<ApproveReport, Opinion>("approve", "审批通过", Duty.ApproveReports, From(Submitted).To(Approved))
         .Act<SendBackReport, SendBackReport.Request>("send-back", "退回修改", Duty.ApproveReports, From(Submitted).To(Draft))
         .Act<SendReport, Opinion>("send", "发送", Duty.WriteReports, From(Approved).To(Sent))
+        .House<RedoReport, Plain>("redo", "重新编制", From(Approved, Sent).To(Draft))
         .House<FollowData, FollowData.Counted>("recount", "重新统计", From(Draft));
 }
 

@@ -17,7 +17,7 @@ internal static class ReportPaper
     /// <param name="draft">Marked as a draft in its head.</param>
     public static byte[] Write(Report report, DateTimeOffset at, bool draft) =>
         PaperWriter.Write(
-            new("REPORT", report.Agency, report.Title, draft ? $"{report.Number}（草稿）" : report.Number, [.. Blocks(report, at)]),
+            new("REPORT", report.Agency, report.ShownTitle(), draft ? $"{report.Number}（草稿）" : report.Number, [.. Blocks(report, at)]),
             PaperLook.Report,
             at
         );

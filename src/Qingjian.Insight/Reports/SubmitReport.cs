@@ -3,6 +3,8 @@ namespace Qingjian.Insight.Reports;
 /// <summary>提交审批: whoever submits a report answers for it and does not approve it.</summary>
 internal sealed class SubmitReport : ActOn<Report, Opinion>
 {
+    public override Task<Refusal?> Not(Report thing, Work work) => Task.FromResult(thing.Incomplete());
+
     public override Task<Refusal?> Do(Report thing, Opinion ask, Work work)
     {
         (thing.SubmittedBy, thing.StandsSince) = (work.Caller.PersonId, work.Now);

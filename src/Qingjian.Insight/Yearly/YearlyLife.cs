@@ -1,3 +1,4 @@
+using Qingjian.Insight.Counting;
 using static Qingjian.Insight.Yearly.YearlyState;
 using static Qingjian.Platform.Lives.Way;
 
@@ -17,7 +18,8 @@ internal static class YearlyLife
         .Act<PublishYearly, Plain>("publish", "批准并公开", Duty.ApproveReports, From(Submitted).To(Published))
         .Act<Reasoned>("send-back", "退回修改", Duty.ApproveReports, From(Submitted).To(Draft))
         .Act<SendYearly, SendYearly.Request>("send", "登记报送", Duty.Publish, From(Published))
-        .Act<WithdrawYearly, Reasoned>("withdraw", "撤下更正", Duty.ApproveReports, From(Published).To(Draft));
+        .Act<WithdrawYearly, Reasoned>("withdraw", "撤下更正", Duty.ApproveReports, From(Published).To(Draft))
+        .House<RenameYearly, string>("rename", "更正编制机关", From(Draft, Submitted, Published).To(Draft));
 }
 
 /// <summary>编制年报 of the caller's own area.</summary>
@@ -31,6 +33,7 @@ internal static class MakeYearly
         Request request,
         InsightDb db,
         IAgencies agencies,
+        AreaOffices offices,
         YearlyLaw law,
         CountYear count,
         Desk<YearlyReport> desk,
@@ -44,14 +47,14 @@ internal static class MakeYearly
             return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。").ToProblem();
         if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, stop))
             return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。").ToProblem();
-        if (await agencies.For(division, stop) is not { } agency)
+        if (await agencies.For(division, stop) is null)
             return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。").ToProblem();
         var report = new YearlyReport
         {
             Id = NewId.Make(),
             Division = division,
             Year = request.Year,
-            Agency = agency.Name,
+            Agency = await offices.NameOf(division, stop),
             DueOn = law.DueOn(request.Year),
         };
         if (await count.Into(report, stop) is { } why)
@@ -203,8 +206,13 @@ internal sealed class WithdrawYearly(InsightDb db) : ActOn<YearlyReport, Reasone
 {
     public override async Task<Refusal?> Do(YearlyReport thing, Reasoned ask, Work work)
     {
-        db.Remove(await db.ReportFiles.SingleAsync(file => file.ReportId == thing.Id, work.Stop));
-        (thing.FirstPublishedOn, thing.PublishedOn, thing.SentOn) = (thing.FirstPublishedOn ?? thing.PublishedOn, null, null);
+        await TakeDown(thing, db, work.Stop);
         return null;
+    }
+
+    public static async Task TakeDown(YearlyReport report, InsightDb db, CancellationToken stop)
+    {
+        db.Remove(await db.ReportFiles.SingleAsync(file => file.ReportId == report.Id, stop));
+        (report.FirstPublishedOn, report.PublishedOn, report.SentOn) = (report.FirstPublishedOn ?? report.PublishedOn, null, null);
     }
 }

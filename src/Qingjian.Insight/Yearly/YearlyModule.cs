@@ -9,6 +9,7 @@ internal static class YearlyModule
         services
             .AddSingleton<YearlyLaw>()
             .AddScoped<CountYear>()
+            .AddRecurring<RenameCountyReports>(TimeSpan.FromHours(1))
             .AddScoped<IInboxSource, YearlyInbox>()
             .AddLife<InsightDb, YearlyReport>(YearlyLife.Table)
             .Corrects<YearlyReport>(it => it.CorrectedBy("fill", "edit", "recount", "send-back").WithdrawnBy("withdraw"));

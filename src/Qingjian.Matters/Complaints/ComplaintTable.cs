@@ -76,7 +76,13 @@ internal static class ComplaintTable
         var trend =
             from month in Enumerable.Range(0, Months).Select(first.AddMonths)
             let last = month.AddMonths(1).AddDays(-1)
-            select new Month(month, came[month].Count(), late[month].Count(), known?.Among(month, last) is 0, known?.Covers(month, last) is false);
+            select new Month(
+                month,
+                came[month].Count(),
+                late[month].Count(),
+                known?.Among(month, last) is 0,
+                last > db.Today || known?.Covers(month, last) is false
+            );
         return TypedResults.Ok(new Table(from, to, await Lines(query, db, divisions, stop), [.. trend], known?.Among(from, to) is 0, Note(known, from, to)));
     }
 
@@ -101,11 +107,12 @@ internal static class ComplaintTable
     private static Task<KnownDays?> Known(ListQuery query, MattersDb db, IKnownDays days, CancellationToken stop) =>
         days.Of("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(stop)).Select(BeijingTime.DayOf), stop);
 
-    // Unasked it is the present month.
+    // Unasked it is the present month. Days that have not come are no part of it, so that a running month does not pass for a whole one.
     private static ListQuery Period(ListQuery query, DateOnly today)
     {
         var from = query.From is { Year: >= 1990 and <= 2100 } first ? first : FirstOf(query.To is { Year: >= 1990 and <= 2100 } only ? only : today);
-        return query with { From = from, To = query.To is { Year: >= 1990 and <= 2100 } last ? last : FirstOf(from).AddMonths(1).AddDays(-1) };
+        var to = query.To is { Year: >= 1990 and <= 2100 } last ? last : FirstOf(from).AddMonths(1).AddDays(-1);
+        return query with { From = from, To = from <= today && today < to ? today : to };
     }
 
     private static DateOnly FirstOf(DateOnly day) => new(day.Year, day.Month, 1);

@@ -86,18 +86,21 @@ public abstract class FigureTests(ReleasedHost host)
             return 0;
         });
 
-    // A report of the last month; only who writes reports gets one.
+    // A report of the month of these data, made once it has ended; only who writes reports gets one.
     private async Task<string[]> Report(HttpClient person)
     {
+        var now = host.Clock.GetUtcNow();
+        host.Clock.Set(now.AddMonths(1));
         using var made = await person.PostAsJsonAsync(
             "/api/reports",
             new
             {
                 kind = "monthly",
-                day = BeijingTime.DayOf(host.Clock.GetUtcNow()),
+                day = BeijingTime.DayOf(now),
                 division = "611000",
             }
         );
+        host.Clock.Set(now);
         return made.IsSuccessStatusCode ? [$"/api/reports/{(await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id")}"] : [];
     }
 

@@ -1,4 +1,5 @@
 using Qingjian.Insight.Analysis;
+using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 
@@ -21,7 +22,7 @@ internal static class ConcludeEvaluation
         InsightDb db,
         Desk<ConcludedEvaluation> desk,
         IDivisions divisions,
-        IAgencies agencies,
+        AreaOffices offices,
         IServiceScopeFactory scopes,
         CancellationToken stop
     )
@@ -42,7 +43,7 @@ internal static class ConcludeEvaluation
             Id = NewId.Make(),
             Division = extent.Division,
             Area = sheet.Area,
-            Agency = (await agencies.For(extent.Division, stop))?.Name ?? "生态环境局",
+            Agency = await offices.NameOf(db.Caller.DivisionCode, stop),
             Title = Typed.Line(request.Title),
             FromDay = extent.From,
             ToDay = extent.To,

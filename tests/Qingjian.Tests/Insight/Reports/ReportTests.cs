@@ -24,6 +24,7 @@ namespace Qingjian.Tests.Insight.Reports;
     typeof(FollowData),
     typeof(MakeReport),
     typeof(RecountReport),
+    typeof(RedoReport),
     typeof(SendBackReport),
     typeof(SendReport),
     typeof(SubmitReport)
@@ -38,6 +39,10 @@ public abstract class ReportTests(HostFixture host)
         scene.Dust(9, 48m);
         await scene.Judge();
         using var writer = await host.As(Role.SupervisionOfficer, "611002", name: "编制人");
+        host.Clock.SetBeijing(2026, 11, 30, 23, 59);
+        foreach (var kind in new[] { "daily", "weekly", "monthly" })
+            (await writer.PostAsJsonAsync("/api/reports", new { kind, day = "2026-11-30" }).Code()).ShouldBe("period-running");
+        host.Clock.SetBeijing(2026, 12, 1, 0);
         var made = await writer.PostAsJsonAsync("/api/reports", new { kind = "monthly", day = "2026-11-18" });
         made.StatusCode.ShouldBe(HttpStatusCode.OK, await made.Content.ReadAsStringAsync());
         var id = (await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString();
@@ -103,6 +108,50 @@ public abstract class ReportTests(HostFixture host)
         (await leader.GetAsync("/api/reports/export")).StatusCode.ShouldBe(HttpStatusCode.OK);
         using var elsewhere = await host.As(Role.BureauLeader, "610100");
         (await elsewhere.GetAsync($"/api/reports/{id}/docx")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+    }
+
+    [Fact]
+    public async Task A_stored_report_of_an_unfinished_period_says_so_goes_no_further_and_can_be_made_anew()
+    {
+        host.Clock.SetBeijing(2026, 11, 18, 10);
+        using var writer = await host.As(Role.SupervisionOfficer, "611022");
+        using var leader = await host.As(Role.BureauLeader, "611022");
+        var id = (await Make().Done()).Id();
+        await CountedEarly();
+        (await Read(writer, id)).GetProperty("head").Text("title").ShouldContain("截至2026年11月15日");
+        (await Act(writer, id, "submit").Code()).ShouldBe("report-partial");
+        await writer.PostAsJsonAsync($"/api/reports/{id}/recount", new { version = await Version(writer, id) }).Done();
+        await Act(writer, id, "submit").Done();
+        await CountedEarly();
+        (await Act(leader, id, "approve").Code()).ShouldBe("report-partial");
+        await Counted(host.Clock.GetUtcNow());
+        await Act(leader, id, "approve").Done();
+        (await Make().Code()).ShouldBe("report-exists");
+        await CountedEarly();
+        (await Act(writer, id, "send").Code()).ShouldBe("report-partial");
+
+        (await Make().Done()).Id().ShouldBe(id);
+        var head = (await Read(writer, id)).GetProperty("head");
+        head.Text("state").ShouldBe("draft");
+        head.Text("title").ShouldNotContain("截至");
+        await Act(writer, id, "submit").Done();
+        await Act(leader, id, "approve").Done();
+        await Act(writer, id, "send").Done();
+        (await leader.GetAsync($"/api/reports/{id}/docx")).StatusCode.ShouldBe(HttpStatusCode.OK);
+
+        Task<HttpResponseMessage> Make() => writer.PostAsJsonAsync("/api/reports", new { kind = "weekly", day = "2026-11-10" });
+
+        Task<int> CountedEarly() => Counted(new(2026, 11, 15, 23, 0, 0, TimeSpan.FromHours(8)));
+
+        Task<int> Counted(DateTimeOffset at) =>
+            host.InScope(async services =>
+            {
+                var db = services.GetRequiredService<InsightDb>();
+                (await db.Reports.SingleAsync(report => report.Id == id)).MadeAt = at;
+                await db.Commit(new Act("test.seed", "test", id, "测试数据"), default);
+                return 0;
+            });
     }
 
     [Fact]

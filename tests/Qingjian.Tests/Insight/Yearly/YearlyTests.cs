@@ -2,13 +2,16 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using DocumentFormat.OpenXml.Packaging;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Past;
 using Qingjian.Cases.Quality.Tallies;
+using Qingjian.Insight;
 using Qingjian.Insight.Yearly;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Measures;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Quality;
@@ -26,6 +29,7 @@ namespace Qingjian.Tests.Insight.Yearly;
     typeof(FillYearly),
     typeof(EditYearly),
     typeof(RecountYearly),
+    typeof(RenameYearly),
     typeof(SubmitYearly),
     typeof(PublishYearly),
     typeof(SendYearly),
@@ -136,6 +140,33 @@ public abstract class YearlyTests(HostFixture host)
         await legal.Take(at, "submit").Done();
         await head.Take(at, "publish").Done();
         (await anybody.GetStringAsync("/api/public/yearly-reports")).ShouldContain("公开的年报的更正");
+
+        // A county's report bears the county's name. One that was published in the name of the city goes back to its authors.
+        var (city, own) = (await AgencyOf(at), await AgencyOf(early));
+        own.ShouldContain("洛南");
+        await host.InScope(async all =>
+        {
+            var db = all.GetRequiredService<InsightDb>();
+            var stored = await db.Set<YearlyReport>().SingleAsync(one => one.Division == "611021");
+            stored.Tables = [.. stored.Tables.Select(table => table with { Figures = [.. table.Figures.Select(figure => figure with { Typed = 0 })] })];
+            stored.Agency = city;
+            await db.Commit(new Act("test.seed", "test", stored.Id, "测试数据"), default);
+            return 0;
+        });
+        await county.Take(early, "recount", new { }).Done();
+        await county.Take(early, "submit").Done();
+        await head.Take(early, "publish").Done();
+        (await anybody.Read("/api/public/yearly-reports")).GetProperty("total").GetInt32().ShouldBe(2);
+        await host.InScope(async all =>
+        {
+            await all.GetRequiredService<RenameCountyReports>().Run(default);
+            return 0;
+        });
+        (await anybody.Read("/api/public/yearly-reports")).Each("items", "id").ShouldBe([at.Split('/')[^1]]);
+        (await AgencyOf(early)).ShouldBe(own);
+        (await county.Box("todo")).ShouldContain(early.Split('/')[^1]);
+
+        async Task<string> AgencyOf(string path) => (await legal.Read(path)).GetProperty("thing").Text("agency");
 
         async Task<string> Told(string keys)
         {

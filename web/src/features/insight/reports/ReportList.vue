@@ -48,7 +48,7 @@ async function save() {
             <el-radio v-for="(word, key) in kindWords" :key="key" :value="key">{{ word }}</el-radio>
           </el-radio-group>
         </FormField>
-        <FormField v-slot="{ id }" field="day" label="日期" required hint="这一期里的任意一天。预填的是已经结束的上一期。">
+        <FormField v-slot="{ id }" field="day" label="日期" required hint="已结束的一期中的任意一天。预填的是上一期。">
           <el-date-picker :id="id" v-model="model.day" value-format="YYYY-MM-DD" />
         </FormField>
         <FormField v-slot="{ id }" field="division" label="区域" hint="不选就是本岗位的管辖区域。">

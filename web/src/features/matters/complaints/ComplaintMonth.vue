@@ -55,7 +55,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
       <template #default="{ data }">
         <div class="top">
           <section v-if="total" class="card">
-            <h2>{{ month ? monthName(data.from) : `${dayName(data.from)}至${dayName(data.to)}` }}收到的举报</h2>
+            <h2>{{ month && data.to === to ? monthName(data.from) : `${dayName(data.from)}至${dayName(data.to)}` }}收到的举报</h2>
             <div class="sums">
               <p v-for="[key, word] in figures" :key="key" :class="{ late: key === 'overdue' && total[key] }">
                 <span>{{ word }}</span>

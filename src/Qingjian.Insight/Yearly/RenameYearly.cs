@@ -1,0 +1,42 @@
+using Qingjian.Insight.Counting;
+
+namespace Qingjian.Insight.Yearly;
+
+/// <summary>Gives a report the name of its own area's office. Its approved file bears the other name, so it is a draft again and has to be approved
+/// anew.</summary>
+internal sealed class RenameYearly(InsightDb db) : ActOn<YearlyReport, string>
+{
+    public override async Task<Refusal?> Do(YearlyReport thing, string ask, Work work)
+    {
+        if (thing.PublishedOn is not null)
+            await WithdrawYearly.TakeDown(thing, db, work.Stop);
+        work.Because($"年报只统计了本地区，却署名{thing.Agency}。已改为{ask}，请重新提交批准。");
+        thing.Agency = ask;
+        return null;
+    }
+}
+
+/// <summary>Finds the stored reports of a county that bear the name of the bureau above it.</summary>
+[Job("核对年报的编制机关")]
+internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Desk<YearlyReport> desk) : IRecurring
+{
+    public async Task Run(CancellationToken stop)
+    {
+        foreach (
+            var report in await db.Set<YearlyReport>()
+                .Select(one => new
+                {
+                    one.Id,
+                    one.Division,
+                    one.Agency,
+                })
+                .ToListAsync(stop)
+        )
+        {
+            if (await agencies.For(report.Division, stop) is not { } above || above.Division == report.Division || above.Name != report.Agency)
+                continue;
+            var own = await offices.NameOf(report.Division, stop);
+            await desk.Each<RenameYearly, string>([report.Id], one => one.Agency == own ? null : own, stop);
+        }
+    }
+}
