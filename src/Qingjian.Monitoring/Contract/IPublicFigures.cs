@@ -30,7 +30,7 @@ public sealed record PublicFigures(IReadOnlyList<PublicOutlet> Outlets, IReadOnl
 
 /// <param name="Name">Code and name.</param>
 /// <param name="At">Beginning of the hour; null when nothing came in the last 24 hours.</param>
-/// <param name="Note">Why there is no value, Chinese; null when there are values.</param>
+/// <param name="Note">Why there is no value or no later one, or that they are not judged, in Chinese; otherwise null.</param>
 public sealed record PublicOutlet(string Name, DateTimeOffset? At, string? Note, IReadOnlyList<PublicValue> Values);
 
 /// <param name="Name">Factor in Chinese.</param>

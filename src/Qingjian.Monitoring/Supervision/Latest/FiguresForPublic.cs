@@ -62,11 +62,12 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                             { State: LatestState.Unjudged } => "有的监测数据还没有判定",
                             { Values.Count: > 0 } => null,
                             { State: LatestState.Stopped } => closed ? "关闭" : "停产",
+                            { At: not null } => "此后的小时数据尚未收到",
                             _ => "这段时间没有数据",
                         },
                         [
                             .. row
-                                .Values.Where(value => value.Limit is not null)
+                                .Newest.Where(value => value.Limit is not null)
                                 .Select(value => new PublicValue(
                                     ReadSource.NameOf(value.Code),
                                     value.Word is null ? value.Value : null,

@@ -69,7 +69,8 @@ internal sealed class GatherLatest(
         var duties = (await sources.DutiesOf([.. wanted], today, stop)).Values.ToList();
         var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var enterprises = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), stop);
-        var known = await Learn(kind, span, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, stop);
+        // The page of one enterprise also shows values that are older than the period that is due, and needs their verdicts.
+        var known = await Learn(kind, span, enterpriseId is null ? span.Due : span.First, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, stop);
         var rows = new List<LatestRow>(duties.Count);
         foreach (var duty in duties)
             if (enterprises.GetValueOrDefault(duty.Outlet.EnterpriseId) is { } enterprise && Speakers(duty.Outlet.Id, today) is { Count: > 0 } speakers)
@@ -84,10 +85,18 @@ internal sealed class GatherLatest(
         ];
     }
 
-    private async Task<Known> Learn(PeriodKind kind, LatestSpan span, DateTimeOffset now, List<string> outlets, HashSet<string> mns, CancellationToken stop)
+    private async Task<Known> Learn(
+        PeriodKind kind,
+        LatestSpan span,
+        DateTime judgedFrom,
+        DateTimeOffset now,
+        List<string> outlets,
+        HashSet<string> mns,
+        CancellationToken stop
+    )
     {
         var period = span.Kind == PeriodKind.Day ? LimitPeriod.Day : LimitPeriod.Hour;
-        var judged = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, span.Due), JudgedRow.SlotOf(period, span.Last), stop);
+        var judged = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, judgedFrom), JudgedRow.SlotOf(period, span.Last), stop);
         var open = await db
             .Orders.AsNoTracking()
             .Where(order => order.State == OrderState.Issued || order.State == OrderState.SentBack || order.State == OrderState.Answered)
@@ -146,7 +155,7 @@ internal sealed class GatherLatest(
             .ToList();
         var worst = values.Where(value => value.Limit is not null).MaxBy(value => value.Share ?? -1)?.Code ?? hold.Shown.FirstOrDefault();
         var open = known.Open.GetValueOrDefault(outlet.Id);
-        var state = StateOf(enterprise.State != EnterpriseState.Operating, values, judged, missing);
+        var state = StateOf(enterprise.State != EnterpriseState.Operating, values, missing ? null : judged, missing);
         if (
             state is not (LatestState.Over or LatestState.Missing or LatestState.Stopped)
             && newestAt is { } newestCame
@@ -172,6 +181,7 @@ internal sealed class GatherLatest(
         )
         {
             Came = [.. periods.Select(period => period?.Exists(each => each.Binding.Codes.Count == 0) == true || Cells(period).Count > 0)],
+            Newest = newestAt is null ? [] : values,
             Longitude = outlet.Longitude,
             Latitude = outlet.Latitude,
             Follow = code => (missing ? null : hold.Of(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)), Curve(code)),

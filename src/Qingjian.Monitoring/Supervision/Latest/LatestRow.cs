@@ -76,6 +76,10 @@ internal sealed record LatestRow(
     [JsonIgnore]
     public IReadOnlyList<bool> Came { get; init; } = [];
 
+    /// <summary>The values of <see cref="At"/>, also where a later period is missing. Read for one enterprise, they say which of them do not count.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<LatestValue> Newest { get; init; } = [];
+
     /// <summary>The newest value and the curve of any factor.</summary>
     [JsonIgnore]
     public Func<string, (LatestValue? Now, IEnumerable<decimal?> Curve)> Follow { get; init; } = _ => (null, []);

@@ -17,6 +17,24 @@ namespace Qingjian.Tests.Insight.Sources;
 public abstract class PublicSourceTests(HostFixture host)
 {
     [Fact]
+    public async Task The_last_hour_that_came_is_shown_when_the_logger_has_missed_the_next()
+    {
+        var (late, silent) = (await SupervisionScene.Kiln(host), await SupervisionScene.Kiln(host));
+        late.Dust(5, 12);
+        await late.Judge();
+        using var nobody = host.Anonymous();
+
+        var outlet = await Outlet(late);
+        outlet.GetProperty("values")[0].GetProperty("value").GetDecimal().ShouldBe(12m);
+        outlet.Text("note").ShouldBe("此后的小时数据尚未收到");
+        outlet = await Outlet(silent);
+        (outlet.GetProperty("values").GetArrayLength(), outlet.Text("note")).ShouldBe((0, "这段时间没有数据"));
+
+        async Task<System.Text.Json.JsonElement> Outlet(SupervisionScene scene) =>
+            (await nobody.Read($"/api/public/sources/{scene.EnterpriseId}")).GetProperty("figures").GetProperty("outlets")[0];
+    }
+
+    [Fact]
     public async Task Anybody_sees_what_an_enterprise_emits_says_what_is_wrong_and_reads_the_answer()
     {
         var scene = await SupervisionScene.Kiln(host);

@@ -40,8 +40,7 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
               <span>{{ outlet.at ? `${minuteText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时没有数据' }}
                 <button type="button" class="as-link" @click="doubt(`${outlet.name} ${outlet.at ? minuteText(outlet.at) : ''}`)">这个数据有误</button></span>
             </div>
-            <p v-if="outlet.note" class="none">{{ outlet.note }}</p>
-            <ul v-else class="values">
+            <ul v-if="outlet.values.length" class="values">
               <li v-for="value in outlet.values" :key="value.name">
                 <span>{{ value.name }}</span>
                 <b v-if="value.value !== null">{{ shortNumber(value.value) }}</b><b v-else class="word" :title="'这个数值不计入'">{{ value.word ?? '未上传' }}</b>
@@ -56,6 +55,7 @@ function doubt(figure: string) { [doubted.value, asking.value] = [figure, true] 
                 </span>
               </li>
             </ul>
+            <p v-if="outlet.note" class="none">{{ outlet.note }}</p>
           </section>
           <section>
             <div class="title">

@@ -6,7 +6,7 @@ import { dayName } from '@/ui/words'
 /** One block a day. What has no figure says why: stopped, or nothing that counts. */
 const props = defineProps<{ days: readonly Schemas['PublicDay'][] }>()
 const kinds = [
-  { state: 'good', word: '达标' }, { state: 'over', word: '高于限值' }, { state: 'stopped', word: '停产' }, { state: 'none', word: '没有有效数据' },
+  { state: 'good', word: '达标' }, { state: 'over', word: '高于限值' }, { state: 'stopped', word: '停产' }, { state: 'none', word: '无有效数据或未判定' },
 ]
 const counted = computed(() => kinds.map(kind => ({ ...kind, days: props.days.filter(day => day.state === kind.state).length })).filter(kind => kind.days > 0))
 /** A day can comply in some factors and lack valid data of others. */
