@@ -124,7 +124,18 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
         var row = await db.Entries.SingleAsync(e => e.Id == id, stop);
         var whole = row.Answers.Concat(answers).GroupBy(answer => answer.Key).ToDictionary(same => same.Key, same => same.Last().Value);
         var told = EntryActs.Changed(kind, row, whole, "按导入的清单更改");
-        EntryActs.Put(row, kind, form with { From = form.From ?? row.From, Until = form.Until ?? row.Until }, whole, db.Caller);
+        EntryActs.Put(
+            row,
+            kind,
+            form with
+            {
+                From = form.From ?? row.From,
+                Until = form.Until ?? row.Until,
+                Note = string.IsNullOrEmpty(form.Note) ? row.Note : form.Note,
+            },
+            whole,
+            db.Caller
+        );
         return told;
     }
 

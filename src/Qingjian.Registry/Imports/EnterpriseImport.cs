@@ -19,6 +19,8 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
 
     private const int MostSuggested = 4;
 
+    private static readonly string[] PermitClasses = ["重点", "简化", "登记"];
+
     private static readonly Dictionary<string, string> Titles = new()
     {
         ["name"] = "企业名称",
@@ -122,7 +124,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             ),
             new("坐标已核实", "坐标在区划边界之外但确认无误时填“是”。", Choices: Cells.YesNo, Width: 12),
             new("状态", "在产、停产或者关闭；不填为在产。", Choices: Cells.Words(SourceWords.States), Width: 10),
-            new("标签", "用顿号隔开，如“重点排污单位、水泥”。", Width: 20) { Also = ["重点单位类别", "重点排污单位类别", "名录类别", "管理类别"] },
+            new("标签", "用顿号隔开，如“重点排污单位、水泥”；已有的标签保留。", Width: 20) { Also = ["重点单位类别", "重点排污单位类别", "名录类别"] },
             new(KindTitle, "不填为企业事业单位。", Choices: Cells.Words(Kinds), Width: 16),
             new("备注", "其他说明。", Width: 24) { Also = ["说明", "备注说明"] },
             new(LegalNameTitle, "企业名称写的是厂区时填写；文书以它为当事人。", Width: 32) { Also = ["法人单位名称", "所属单位", "所属法人单位"] },
@@ -130,7 +132,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             {
                 Also = ["所在乡镇", "所属乡镇", "乡镇街道", "乡镇（街道）", "镇街", "街道"],
             },
-            new(PermitClassTitle, "重点管理、简化管理或者登记管理，存为标签。", Width: 18) { Also = ["许可管理类别", "排污许可类别", "许可类别"] },
+            new(PermitClassTitle, "重点管理、简化管理或者登记管理，存为标签。", Width: 18) { Also = ["许可管理类别", "排污许可类别", "许可类别", "管理类别"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
@@ -157,8 +159,10 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
                 placed = placed with { Division = registered.Division };
             else
                 cells.Check.Notes.AddRange(placing.Notes);
-            var whole = WithTags(registered is null ? placed : Over(placed, registered, cells), cells, kept);
+            var whole = WithTags(registered is null ? placed : Over(placed, registered, cells), registered, cells, kept);
             var form = checks.Check(whole, scope, cells.Check, fromList: true, registered);
+            if (registered is not null)
+                form = NoCoarser(form, registered);
             cells.LiesAt(form.Name, form.Longitude, form.Latitude);
             if (!cells.Check.Faults.ContainsKey("creditCode"))
                 form = Doubles(form, same, registered, cells, row.Place());
@@ -239,22 +243,29 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             name.Replace("街道办事处", "", StringComparison.Ordinal).Replace("街道", "", StringComparison.Ordinal).TrimEnd('镇', '乡');
     }
 
-    // A firm has one class of permit management, so a later list replaces it.
-    private static EnterpriseForm WithTags(EnterpriseForm form, Cells cells, List<string> kept)
+    // A list adds its tags to those of the file. A firm has one class of permit management, so that alone is replaced.
+    private static EnterpriseForm WithTags(EnterpriseForm form, Enterprise? registered, Cells cells, List<string> kept)
     {
         const string lead = "排污许可";
-        var tags = (form.Tags ?? []).Concat(kept.Select(word => word[..Math.Min(word.Length, 20)]));
-        if (cells.Optional(PermitClassTitle) is not { } typed)
-            return form with { Tags = [.. tags] };
-        var tag =
-            typed is "重点" or "简化" or "登记" ? $"{lead}{typed}管理"
-            : typed.StartsWith(lead, StringComparison.Ordinal) ? typed
-            : lead + typed;
-        return form with
+        List<string> added = [.. form.Tags ?? [], .. kept.Select(word => word[..Math.Min(word.Length, 20)])];
+        if (cells.Optional(PermitClassTitle) is { } typed)
         {
-            Tags = [.. tags.Where(each => !(each.StartsWith(lead, StringComparison.Ordinal) && each.EndsWith("管理", StringComparison.Ordinal))), tag],
-        };
+            var named = Array.Find(PermitClasses, word => typed.Contains($"{word}管理", StringComparison.Ordinal) || typed == word || typed == $"排污{word}");
+            added.Add(named is null ? typed : $"{lead}{named}管理");
+        }
+        var permitClass = added.FindLast(IsPermitClass);
+        return form with { Tags = [.. (registered?.Tags ?? []).Union(added).Where(tag => permitClass is null || tag == permitClass || !IsPermitClass(tag))] };
+
+        static bool IsPermitClass(string tag) => tag.StartsWith(lead, StringComparison.Ordinal) && tag.EndsWith("管理", StringComparison.Ordinal);
     }
+
+    // A list that names only the county, or only the group of industries, does not contradict the township or the class that is registered.
+    private static EnterpriseForm NoCoarser(EnterpriseForm form, Enterprise row) =>
+        form with
+        {
+            Division = DivisionPaths.Holds(form.Division, row.Division) ? row.Division : form.Division,
+            Industry = row.Industry.StartsWith(form.Industry, StringComparison.Ordinal) ? row.Industry : form.Industry,
+        };
 
     // The notes of the form say why. An empty cell leaves a registered file as it is, so nothing is stored for it.
     private void Show(Cells cells, EnterpriseForm form, EnterpriseForm typed, bool isNew)
@@ -329,7 +340,6 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             Latitude = placed ? typed.Latitude : row.Latitude,
             Datum = placed ? typed.Datum : Datum.Cgcs2000,
             CoordinateConfirmed = typed.CoordinateConfirmed || !placed,
-            Tags = typed.Tags is { Count: > 0 } ? typed.Tags : row.Tags,
             State = cells.Text("状态").Length > 0 ? typed.State : row.State,
             Note = Or(typed.Note, row.Note),
         };

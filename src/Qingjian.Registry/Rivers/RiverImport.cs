@@ -28,7 +28,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
                 Also = ["编码", "河段代码", "HYRIV_ID", "reach_id", "id", "code"],
             },
             new(Water, "河流、沟渠或者水库的名称。", Example: "演示河", Width: 18) { Also = ["河流名称", "河名", "水体", "名称", "name", "river"] },
-            new(Next, "流入哪一段；流出本图的留空。", Example: "DS-03", Width: 16) { Also = ["下游河段", "流入河段", "NEXT_DOWN", "next", "to"] },
+            new(Next, "流入哪一段；流出本图的填0。", Example: "DS-03", Width: 16) { Also = ["下游河段", "流入河段", "NEXT_DOWN", "next", "to"] },
             new(Line, "先经度后纬度，逗号隔开各点；地图文件自带。按CGCS2000或者WGS-84。", Required: true, Example: "110.1 33.8, 110.2 33.7", Width: 50)
             {
                 Also = ["坐标", "线", "走向", "中心线", "WKT", "geometry", "the_geom"],
@@ -50,8 +50,10 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
                 cells.Fault(Code, code.Length == 0 ? "请填写河段编码。" : "河段编码最多60个字。");
             else if (!seen.TryAdd(code, row.Place()))
                 cells.Fault(Code, $"与{seen[code]}重复。");
+            // A blank cell takes nothing away.
+            var before = known.GetValueOrDefault(code);
             // 0 is how public data say that nothing follows.
-            var next = cells.Optional(Next) is { } typed and not "0" ? typed : null;
+            var next = (cells.Optional(Next) ?? before?.Next) is { } typed and not "0" ? typed : null;
             if (next == code)
                 cells.Fault(Next, "河段不能流入自己，请填写下游那一段的编码。");
             var name = $"{cells.Text(Water)} {code}".Trim();
@@ -60,12 +62,12 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             {
                 Id = NewId.Make(),
                 Code = code,
-                Water = cells.Check.Optional(Water, Water, cells.Text(Water), 60),
+                Water = cells.Check.Optional(Water, Water, cells.Optional(Water) ?? before?.Water ?? "", 60),
                 Next = next,
                 Line = line,
-                Credit = cells.Check.Optional(Credit, Credit, cells.Text(Credit), 200),
+                Credit = cells.Check.Optional(Credit, Credit, cells.Optional(Credit) ?? before?.Credit ?? "", 200),
             };
-            if (!known.TryGetValue(code, out var before))
+            if (before is null)
                 return cells.Close(Titles, () => Take(made));
             List<CellChange> differences =
             [

@@ -78,8 +78,8 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
                 cells.Fault(fault);
             var item = station is null ? null : KeepAccreditation.Make(station, request);
             var known = item is null ? null : stored.GetValueOrDefault(item.Key());
-            // A certificate's annex has no holding times, and takes none away.
-            item?.HoldingHours ??= known?.HoldingHours;
+            if (item is not null && known is not null)
+                KeepUnsaid(item, known);
             if (item is not null && !seen.TryAdd(item.Key(), row.Place()))
                 cells.Fault(Method, $"{seen[item.Key()]}已经有这个项目和方法。");
             else if (known is not null && !changes)
@@ -94,6 +94,17 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
     {
         live.Raise(Laboratory.Topic);
         return Task.CompletedTask;
+    }
+
+    // A blank cell takes nothing away. The stored detection limit holds only in the stored unit.
+    private static void KeepUnsaid(AccreditedItem item, AccreditedItem known)
+    {
+        item.HoldingHours ??= known.HoldingHours;
+        item.ValidFrom ??= known.ValidFrom <= item.ValidUntil ? known.ValidFrom : null;
+        if (item.Unit.Length == 0)
+            item.Unit = known.Unit;
+        if (item.DetectionLimit is null && known.DetectionLimit is { } limit)
+            item.DetectionLimit = item.Unit == known.Unit ? limit : Concentration.In(item.Unit, limit, known.Unit);
     }
 
     private static KeepAccreditation.Request Read(Cells cells)

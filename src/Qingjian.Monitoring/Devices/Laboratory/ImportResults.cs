@@ -98,7 +98,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
                     .Where(each => each.OutletId == outlet.Id)
                     .ToDictionaryAsync(each => (each.Factor, each.SampledAt, each.Purpose), stop);
             }
-            if (Read(cells, outlet, outlet is null ? [] : units[outlet.Id], barred) is not { } made)
+            if (Read(cells, outlet, outlet is null ? [] : units[outlet.Id], outlet is null ? [] : known[outlet.Id], barred) is not { } made)
                 return cells.Close(Titles, () => Task.FromResult<Act?>(null));
             cells.Names(Factor, made.FactorName);
             cells.Fills(Purpose, made.Purpose.InChinese());
@@ -126,7 +126,13 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         return Task.CompletedTask;
     }
 
-    private ManualResult? Read(Cells cells, SourceOutlet? outlet, IReadOnlyList<OutletFactor> factors, Bars barred)
+    private ManualResult? Read(
+        Cells cells,
+        SourceOutlet? outlet,
+        IReadOnlyList<OutletFactor> factors,
+        Dictionary<(string, DateTimeOffset, ManualPurpose), ManualResult> stored,
+        Bars barred
+    )
     {
         foreach (var title in (string[])[Factor, Result])
             if (cells.Text(title).Length == 0)
@@ -171,6 +177,18 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         var (result, shownUnit) = (reported with { Value = measured }, unit.Length > 0 ? UnitText.Shown(unit) : "");
         var held = limit is null ? null : new Bounds(limit.Lower * times, limit.Upper * times, unit);
         var converted = ConvertedOf(cells, typed, unit);
+        // A blank cell takes nothing away, but a converted value and a conclusion hold only for the result that they were made of.
+        var before = stored.GetValueOrDefault((code, BeijingTime.InstantOf(moment), purpose));
+        var unchanged =
+            before is not null && (before.Value, before.Below, before.Above) == (measured ?? 0, reported.Bound == Bound.Below, reported.Bound == Bound.Above)
+                ? before
+                : null;
+        if (held is null && converted is null)
+            conclusion ??= unchanged?.Exceeded;
+        if (held is null && before is { LimitText.Length: > 0 } && Typed.Bounds(before.LimitText).Try(out var earlierLimit, out _))
+            held = earlierLimit;
+        if (converted is null && unchanged is { ConvertedText.Length: > 0 } && Typed.Reading(unchanged.ConvertedText).Try(out var earlierValue, out _))
+            converted = earlierValue;
         var judged = converted ?? result;
         var over = held is null ? null : judged.Exceeds(held.Lower, held.Upper);
         cells.Shows(Result, result.InChinese(), shownUnit);
@@ -214,8 +232,8 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             Unit = unit,
             LimitText = held?.InFigures() ?? "",
             Exceeded = conclusion ?? over,
-            Laboratory = cells.Check.Optional(Laboratory, Laboratory, cells.Text(Laboratory), 100),
-            ReportNo = cells.Check.Optional(Report, Report, cells.Text(Report), 60),
+            Laboratory = cells.Check.Optional(Laboratory, Laboratory, cells.Optional(Laboratory) ?? before?.Laboratory ?? "", 100),
+            ReportNo = cells.Check.Optional(Report, Report, cells.Optional(Report) ?? before?.ReportNo ?? "", 60),
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
         };

@@ -1,5 +1,8 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Registry;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -122,6 +125,47 @@ public sealed class OtherSystemsListTests(SqliteHost host) : IClassFixture<Sqlit
         (await Vehicles("陕H7K345")).ShouldBe(["陕H7K345 False", "陕H7K345（小型汽车） True"]);
 
         static Task<string> Shared(string name) => File.ReadAllTextAsync(SharedData.PathOf($"{Reported}/{name}.csv"));
+    }
+
+    [Fact]
+    public async Task A_list_adds_its_tags_and_takes_away_nothing_of_which_it_does_not_speak()
+    {
+        await Take("enterprises", "企业名称,无代码,区划代码,乡镇,行业代码,标签\n只增不减厂,是,611002,沙河子镇,3011,重点排污单位、水泥");
+        (await Changed("enterprises", "企业名称,区划代码,管理类别\n只增不减厂,商州区,重点管理")).ShouldBe(["重点排污单位、水泥、排污许可重点管理"]);
+        (await Changed("enterprises", "企业名称,名录类别\n只增不减厂,大气环境")).ShouldBe(["重点排污单位、水泥、排污许可重点管理、大气环境"]);
+        await Changed("enterprises", "企业名称,管理类别\n只增不减厂,简化");
+        await Changed("enterprises", "企业名称,管理类别\n只增不减厂,一般监管");
+        var firm = (await Items("/api/sources?q=只增不减厂")).Single();
+        firm.GetProperty("tags").EnumerateArray().Select(tag => tag.GetString()).ShouldBe(["重点排污单位", "水泥", "大气环境", "排污许可简化管理", "一般监管"]);
+        firm.Text("divisionName").ShouldContain("沙河子");
+
+        const string line = "\"110.1 33.8, 110.2 33.7\"";
+        await Take("rivers", $"河段编码,水体名称,下游河段,数据出处,坐标\nZJ-01,只增河,ZJ-02,水利局,{line}");
+        (await Changed("rivers", $"河段编码,坐标\nZJ-01,{line}")).ShouldBeEmpty();
+        (await Changed("rivers", $"河段编码,下游河段,坐标\nZJ-01,0,{line}")).ShouldBe([""]);
+
+        const string head = "企业名称,排放口编号,采样时间,监测项目,实测浓度",
+            sample = $"{Firm},DA001,2021-03-01,二氧化硫";
+        await Take("results", $"{head},排放浓度,标准限值,报告编号\n{sample},40,80,50,报告1号");
+        (await Changed("results", $"{head}\n{sample},40")).ShouldBeEmpty();
+        (await Changed("results", $"{head}\n{sample},60")).ShouldBe(["60", ""], "the limit still holds, and the converted value was that of 40");
+
+        var permit = $"{Firm},91611022TTX90H1F00300V,重点管理,2022-01-05至2027-01-04";
+        await Take("entry-permit", $"单位名称,许可证编号,管理类别,有效期,备注\n{permit},原件在档案室");
+        await Changed("entry-permit", $"单位名称,许可证编号,管理类别,有效期\n{permit.Replace("重点", "简化", StringComparison.Ordinal)}");
+        var stored = await host.InScope(all => all.GetRequiredService<RegistryDb>().Entries.SingleAsync(entry => entry.Name.EndsWith("00300V")));
+        (stored.Note, stored.Answers.Values.Contains("简化管理")).ShouldBe(("原件在档案室", true));
+    }
+
+    // The new values of what a table of one row changes.
+    private async Task<List<string>> Changed(string kind, string table)
+    {
+        var batch = await Lists.AsPage(engineer, kind, table, changes: true);
+        Lists.Faults(batch).ShouldBeEmpty();
+        List<string> values = [.. batch.GetProperty("rows")[0].Each("changes", "to")];
+        if (values.Count > 0)
+            await engineer.TakeIn(batch);
+        return values;
     }
 
     private async Task Take(string kind, string table)
