@@ -34,10 +34,14 @@ public abstract class FigureTests(ReleasedHost host)
         var (faults, some) = (new List<string>(), new HashSet<string>());
         // Roles of a bureau count the same rows: what one has compared is compared again only where another opens a list for the first time.
         var (compared, opened) = (new HashSet<(bool, string, string)>(), new HashSet<(Role, string)>());
+        var now = host.Clock.GetUtcNow();
+        // A month is reported once it has ended.
+        foreach (var ended in new[] { false, true })
         foreach (var role in Enum.GetValues<Role>())
         {
+            host.Clock.Set(ended ? now.AddMonths(1) : now);
             using var person = await host.As(role, "6110");
-            foreach (var page in Pages.Concat(await Report(person)))
+            foreach (var page in ended ? await Report(person) : Pages)
             {
                 using var answer = await person.GetAsync(page);
                 if (!answer.IsSuccessStatusCode)
@@ -86,21 +90,18 @@ public abstract class FigureTests(ReleasedHost host)
             return 0;
         });
 
-    // A report of the month of these data, made once it has ended; only who writes reports gets one.
+    // A report of the last month; only who writes reports gets one.
     private async Task<string[]> Report(HttpClient person)
     {
-        var now = host.Clock.GetUtcNow();
-        host.Clock.Set(now.AddMonths(1));
         using var made = await person.PostAsJsonAsync(
             "/api/reports",
             new
             {
                 kind = "monthly",
-                day = BeijingTime.DayOf(now),
+                day = BeijingTime.DayOf(host.Clock.GetUtcNow()).AddMonths(-1),
                 division = "611000",
             }
         );
-        host.Clock.Set(now);
         return made.IsSuccessStatusCode ? [$"/api/reports/{(await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id")}"] : [];
     }
 

@@ -93,7 +93,7 @@ public abstract partial class LaboratoryTests(HostFixture host)
             监测站,类别,产品/项目/参数,,方法,单位,有效期
             监测站,类别,序号,名称,方法,单位,有效期
             汉台站,水和废水,1.1,pH,电极法 HJ 1147-2020,无量纲,2029-12-31
-            汉台站,水和废水,1.2,总汞,原子荧光法 HJ 694-2014,,2029-12-31
+            汉台站,水和废水,1.2,总汞,原子荧光法 HJ 694-2014,μg/L,2029-12-31
             """;
         (await analyst.Accredit(laboratoryId, "1.1", "无", "2027-01-01").Code()).ShouldBe("accredited-name");
         await analyst.TakeIn(await Lists.AsPage(analyst, "accredited-items", renewal, changes: true));
