@@ -96,12 +96,16 @@ first_administrator() {
 }
 try "one command tells the link that creates the first administrator" first_administrator
 try "after that it tells the address alone" soon eval '[[ $(qingjian address) == *"网页地址：$pages"* && $(qingjian address) != *code=* ]]'
-try "a running house is backed up by one command" bare "$root/usr/bin/qingjian" backup "$work/copy"
+try "it has backed itself up without being asked" soon compgen -G "$root/var/lib/qingjian-backup/auto/points/0*"
+try "without a key the command makes no plain copy by itself" eval '! qingjian backup "$work/copy" && [ ! -e "$work/copy" ]'
+try "a running house is backed up by one command" bare "$root/usr/bin/qingjian" backup "$work/copy" --plain
 try "a running house is checked by one command" bare "$root/usr/bin/qingjian" check
 try "so is its backup" bare "$root/usr/bin/qingjian" check "$work/copy"
 try "its upgrade can be undone" bare "$root/usr/bin/qingjian" can-undo
 kill "$(cat "$work/pid")"
 try "the service stops in order" wait "$service"
+try "the backup that nobody asked for is restored without a key" qingjian restore "$root/var/lib/qingjian-backup" --Storage:Folder="$work/restored"
+try "one command declares it the real system" qingjian confirm-restore --Storage:Folder="$work/restored"
 [ $failed -eq 0 ] || tail -50 "$work/service"
 
 # set_up ANSWERS: on the settings as they are shipped; says what they are then, and what was asked of the machine.

@@ -32,8 +32,9 @@ internal static class Addresses
         {
             while (true)
             {
-                var code = await app.Services.FirstAdministratorCode();
-                await File.WriteAllLinesAsync(file + ".new", Lines(app, code), stop);
+                var damaged = app.Services.GetRequiredService<HouseStore>().Damage.IsFound;
+                var code = damaged ? null : await app.Services.FirstAdministratorCode();
+                await File.WriteAllLinesAsync(file + ".new", damaged ? [DatabaseDamage.Refusal.Message] : Lines(app, code), stop);
                 File.Move(file + ".new", file, overwrite: true);
                 if (code is null)
                     return;

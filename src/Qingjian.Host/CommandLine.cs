@@ -29,6 +29,7 @@ internal static class CommandLine
             ("new-backup-key", _) => Refuse("new-backup-key 后面只写一个文件名，例如：new-backup-key /etc/qingjian/backup.key"),
             ("drill", [var folder, .. var settings]) when !IsOption(folder) => Startup.Guard("演练", () => Drill.Run(folder, settings)),
             ("drill", _) => Startup.Guard("演练", () => Drill.Run(null, rest)),
+            ("confirm-restore", _) => Startup.Guard("确认", () => ConfirmRestore.Run(rest)),
             ("can-undo", _) => Startup.Guard("判断", () => CanUndo.Run(rest)),
             ("confirm-date", [var day, .. var settings])
                 when DateOnly.TryParseExact(day, "yyyy-M-d", CultureInfo.InvariantCulture, DateTimeStyles.None, out var today) => Startup.Guard(
@@ -60,8 +61,9 @@ internal static class CommandLine
 
             [settings]                  serves pages and loggers
             demo [settings]             the same with a living demo city, in a data folder of its own
-            backup FOLDER [settings]    copies the house, which may be running, into a new folder
-            restore FOLDER [settings]   puts such a copy into an empty data folder, and checks the evidence log
+            backup FOLDER [settings]    copies the house, which may be running, into a new folder; without a backup key it needs --plain
+            restore FOLDER [settings]   puts such a copy into an empty data folder, and checks the evidence log; the copy only reads
+            confirm-restore [settings]  declares a restored copy the real system, which writes, sends and backs up
             check [settings]            holds files, rows and log of the house against what was signed (exit code 0 whole, 1 not)
             check FOLDER                the same for every byte of a backup
             drill [FOLDER] [settings]   restores the newest backup, or that one, on trial, checks it and takes the time (exit code 0 whole, 1 not)

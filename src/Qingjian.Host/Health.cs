@@ -32,7 +32,7 @@ internal static class Health
     }
 
     // From memory, because every open page asks, and most of all when the database does not answer.
-    private static JsonHttpResult<View> Standby(StandbyWatch watch, Node node)
+    private static JsonHttpResult<View> Standby(StandbyWatch watch, Node node, RestoredCopy restored)
     {
         var word = Word(
             watch.CannotCommit ? HealthStatus.Unhealthy
@@ -40,6 +40,8 @@ internal static class Health
             : HealthStatus.Healthy
         );
         Dictionary<string, string> checks = node.Clustered ? new() { ["standby"] = word } : [];
+        if (restored.OnlyReads)
+            checks["restored"] = Word(HealthStatus.Degraded);
         return TypedResults.Json(new View(word, checks), statusCode: watch.CannotCommit ? 503 : 200);
     }
 

@@ -2,6 +2,7 @@ using Qingjian.Ambient;
 using Qingjian.Cases;
 using Qingjian.Exchange;
 using Qingjian.Host.Backup;
+using Qingjian.Host.Damage;
 using Qingjian.Host.Demo;
 using Qingjian.Host.Interface;
 using Qingjian.Host.Phones;
@@ -64,6 +65,7 @@ internal static class House
             .AddForwarding(builder.Configuration)
             .AddSignIn(builder.Configuration)
             .AddBackups(builder.Configuration)
+            .AddRecurring<CheckDatabase>(TimeSpan.FromDays(1))
             .AddServerSettings()
             .AddSingleton<DemoProgress>()
             .AddTelemetry(builder.Configuration)
@@ -72,13 +74,19 @@ internal static class House
             // Only where systemd started it: tells when it is ready, and writes the log in its form.
             .AddSystemd();
         if (Background.Wanted)
+        {
+            builder.Services.AddHostedService<ReadOnlyCopy>();
             builder.Services.AddSingleton<Preparation>().AddHostedService(all => all.GetRequiredService<Preparation>());
+            StopOnDamage.AddTo(builder.Services);
+        }
 
         var app = builder.Build();
         app.UsePlatformEdge();
         app.UseMetricsDoor();
         app.UseRoleDoors();
         app.UseLocalTls();
+        app.Use(DamageNotice.Guard);
+        app.Use(ReadOnlyCopy.Guard);
         app.UsePages();
         app.UseRouting();
         app.UseBodyLimits();

@@ -4,6 +4,7 @@ using Microsoft.Data.Sqlite;
 using Npgsql;
 using Qingjian.Host.Backup;
 using Qingjian.Host.Backup.Library;
+using Qingjian.Host.Damage;
 using Qingjian.Host.Demo;
 using Qingjian.Host.Phones;
 using Qingjian.Monitoring;
@@ -120,6 +121,13 @@ internal static class Startup
         Console.WriteLine($"数据目录：{Path.GetFullPath(house.Folder)}");
         foreach (var torn in TornLog.In(house.Folder))
             Console.WriteLine(torn);
+        if (await StopOnDamage.IsFoundAtStart(house))
+        {
+            await Console.Error.WriteLineAsync(DatabaseDamage.Refusal.Message);
+            app.ListenForPhones();
+            await StartOrEnd(app);
+            return;
+        }
         await house.Prove(CancellationToken.None);
         if (house.Kind == StorageKind.Postgres && PostgresFitness.Warning(await house.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
             Console.WriteLine(warning);
@@ -134,6 +142,12 @@ internal static class Startup
         }
         ProgramVersions.Note(house.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
         await migrations.Run(CancellationToken.None);
+        // Before anything asks for the ScheduleHold, which is made from this state.
+        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not null)
+        {
+            house.Restored.Hold();
+            Console.WriteLine("这是从备份恢复的只读副本。如原系统已停用，请执行 qingjian confirm-restore。");
+        }
         var wrongClock = await app.Services.CheckClock(CancellationToken.None);
         if (wrongClock is not null)
             Console.WriteLine($"{wrongClock}。办理和定时任务已暂停。请校正时钟；如时间无误，请在页面上确认日期，或执行 qingjian confirm-date 年-月-日。");

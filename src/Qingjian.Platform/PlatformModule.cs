@@ -54,6 +54,8 @@ public static class PlatformModule
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<HouseStore>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>();
         services.AddSingleton<LiveLines>().AddHostedService(all => all.GetRequiredService<LiveLines>());
+        services.AddSingleton(all => all.GetRequiredService<HouseStore>().Restored);
+        services.TryAddSingleton(all => new ScheduleHold(all.GetRequiredService<RestoredCopy>().Confirmed));
         services.AddCluster(configuration);
         services.AddSingleton(all => all.GetRequiredService<HouseStore>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
         services.AddSingleton(_ => new ReadingTurns(Environment.ProcessorCount));

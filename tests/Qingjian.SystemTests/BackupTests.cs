@@ -70,7 +70,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
 
             var full = await ScheduledPoint(admin);
             beforeCopy = Answered();
-            await Ends(0, city, settings, ["backup", copy], "已备份到");
+            await Ends(0, city, settings, ["backup", copy, "--plain"], "已备份到");
             beforePoint = Answered();
             beforePoint.Count.ShouldBeGreaterThan(beforeCopy.Count, "packets were answered while the copy was made");
             var next = await ScheduledPoint(admin);
@@ -93,7 +93,9 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
         await Ends(4, restored, On(database), fromSecond, "不是空的");
 
         await using var again = HostProcess.Start(restored, Ports.Free(), [.. On(database), "--Demo:Enabled=true"]);
-        await again.Ready();
+        await again.PagesOpen();
+        await Ends(0, restored, On(database), ["confirm-restore"], "已确认为正式系统");
+        await again.GatewayOpen();
         using var officer = await Desk.Of("jiankong", again);
         await Patience.Until(
             async () => (await officer.Get("/health"))["status"]!.ToString() == "healthy" && (long)(await officer.Get("/api/gateway"))["backlog"]! == 0,

@@ -70,6 +70,7 @@ restore() {
   begin_generation $((16#${last:0:8})) "$new"
   say "已恢复。$(reached)现在在三台机器上执行 systemctl start qingjian-cluster。"
   say "存证日志也回到了那个时间。请把各台 Evidence:SecondPlace（默认 /var/lib/qingjian/evidence-second）里的检查点移到别处保存，执行 qingjian check，最后启动 qingjian。"
+  say "恢复出的系统只能查看。核对无误后，请在一台上执行 qingjian confirm-restore。"
   say "此后发出的文书不在恢复的数据里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。"
   say "线索、任务、笔录、督办单等的编号会自动跳到六位数，明年仍从 1 号编起。"
 }

@@ -12,6 +12,8 @@ internal sealed class BackUpOnSchedule(
     BackupBook book,
     HouseStore house,
     Leases leases,
+    Disks disks,
+    BackupRoom room,
     LiveSignals live,
     IConfiguration settings,
     IOptions<BackupOptions> options,
@@ -26,12 +28,16 @@ internal sealed class BackUpOnSchedule(
 
     public async Task Run(CancellationToken stop)
     {
+        await using var lease = await leases.TryTake("backup.schedule", stop);
+        if (lease is null)
+            return;
+        foreach (var killed in UnfinishedBackup.Clear(set.Folder, clock.GetUtcNow()))
+            await book.Add(killed, stop);
         if (set.Pace(house.Shared) is not { } every)
             return;
-        await using var lease = await leases.TryTake("backup.schedule", stop);
         var (now, last) = (clock.GetUtcNow(), await book.LastScheduled(stop));
         var pause = (last?.Fault ?? last?.Mismatch ?? last?.SecondFault) is not null && every > AgainAfterFault ? AgainAfterFault : every;
-        if (lease is null || (last is not null && last.At <= now && now - last.At < pause))
+        if (last is not null && last.At <= now && now - last.At < pause)
             return;
 
         var line = last is { Mismatch: null } && BeijingTime.DayOf(last.At) == BeijingTime.DayOf(now) ? last : null;
@@ -54,16 +60,20 @@ internal sealed class BackUpOnSchedule(
         string? fault = null,
             mismatch = null,
             secondFault = null;
+        var onOtherDisk = false;
         try
         {
             using var library = await Hold(place);
-            if (sweep)
-                Sweep(library, stop);
+            await Tidy(library, place, sweep, stop);
             var (name, point, _) = await TakePoint.Into(library, house, settings, set, at, stop);
             (place, bytes, added) = (library.PathOf(name), point.Bytes(), library.Pieces.Added);
             mismatch = Tend(library, name, readBack, stop);
+            onOtherDisk = disks.IsOnOtherDisk(place);
             if (mismatch is null && set.SecondFolder is { Length: > 0 } second)
+            {
                 secondFault = await CopyTo(Path.GetFullPath(second), library, point, readBack, sweep, stop);
+                onOtherDisk |= secondFault is null && disks.IsOnOtherDisk(second);
+            }
         }
         catch (Exception failed) when (!stop.IsCancellationRequested)
         {
@@ -81,6 +91,7 @@ internal sealed class BackUpOnSchedule(
             Runs = 1,
             Added = added,
             SecondFault = secondFault,
+            OnOtherDisk = onOtherDisk,
         };
         return (note, mismatch);
     }
@@ -91,9 +102,7 @@ internal sealed class BackUpOnSchedule(
         try
         {
             using var second = await Hold(folder);
-            second.LastOf(point.House);
-            if (sweep)
-                Sweep(second, stop);
+            await Tidy(second, folder, sweep, stop);
             second.Pieces.CopyFrom(first.Pieces, point.Files.SelectMany(file => file.Pieces), stop);
             return Tend(second, second.Add(point, stop), readBack, stop);
         }
@@ -103,12 +112,17 @@ internal sealed class BackUpOnSchedule(
         }
     }
 
-    // The attempt before may have filled the disk with what no point needs.
-    private static void Sweep(BackupLibrary library, CancellationToken stop)
+    // The attempt before may have filled the disk with what no point needs. The library of another installation is refused before anything is deleted.
+    private async Task Tidy(BackupLibrary library, string below, bool sweep, CancellationToken stop)
     {
+        library.LastOf(await HouseContents.FirstEntry(house));
         try
         {
-            library.Sweep(stop);
+            if (sweep)
+                library.Sweep(stop);
+            // Older points do not give way to one that was found damaged.
+            if (await book.LastScheduled(stop) is not { Mismatch: not null })
+                library.MakeRoom(() => BackupRoom.IsShort(Path.Combine(below, set.Library), library.Pieces.Reserves), stop);
         }
         catch (DamagedBackupException)
         {
@@ -134,8 +148,10 @@ internal sealed class BackUpOnSchedule(
 
     private async Task<BackupLibrary> Hold(string below)
     {
-        Disk.DemandFolder(below);
+        var reserves = room.Prepare(below);
         await new HouseContents(house, settings).Demand(below, set.Key);
-        return BackupLibrary.Hold(Path.Combine(below, set.Library), set.Cipher());
+        var library = BackupLibrary.Hold(Path.Combine(below, set.Library), set.Cipher());
+        library.Pieces.Reserves = reserves;
+        return library;
     }
 }

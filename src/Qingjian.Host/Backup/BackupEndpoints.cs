@@ -1,4 +1,5 @@
 using Qingjian.Platform.Audit;
+using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Running;
 
 namespace Qingjian.Host.Backup;
@@ -33,6 +34,7 @@ internal static class BackupEndpoints
     /// <param name="Drilling">Null where no drill was made or is expected.</param>
     /// <param name="Drills">The newest, newest first.</param>
     /// <param name="Progress">Of what is being done, if this program does it and can count it.</param>
+    /// <param name="RestoredFrom">The moment that a restored copy holds, while it only reads; null for the real system.</param>
     internal sealed record View(
         HealthPart Health,
         string? Folder,
@@ -44,7 +46,8 @@ internal static class BackupEndpoints
         HealthPart? Archive,
         HealthPart? Drilling,
         IReadOnlyList<DrillRow> Drills,
-        BackupProgress.View? Progress
+        BackupProgress.View? Progress,
+        DateTimeOffset? RestoredFrom
     );
 
     /// <param name="BackupAt">The moment that the backup holds.</param>
@@ -83,7 +86,13 @@ internal static class BackupEndpoints
     public static IServiceCollection AddBackups(this IServiceCollection services, IConfiguration configuration) =>
         services
             .Configure<BackupOptions>(configuration.GetSection("Backup"))
+            .PostConfigure<BackupOptions>(options =>
+                options.UseDefaults(configuration.GetSection("Storage").Get<HouseOptions>()!.Folder, configuration.GetValue<bool>("Demo:Enabled"))
+            )
+            .AddSingleton<Disks>()
+            .AddSingleton<BackupRoom>()
             .AddSingleton<BackupQueue>()
+            .AddScoped<IInboxSource, BackupInbox>()
             .AddScoped<BackupHealth>()
             .AddScoped<IHealthSource, BackupHealth>()
             .AddRecurring<RunBackups>(TimeSpan.FromHours(1))
@@ -97,6 +106,11 @@ internal static class BackupEndpoints
         backups.MapPost("/", Make).Requires(Duty.ManageSettings).WithSummary("立即备份");
         backups.MapPost("/{id}/check", Check).Requires(Duty.ManageSettings).WithSummary("校验一份备份");
         backups.MapPost("/drills", BeginDrill).Requires(Duty.ManageSettings).WithSummary("发起恢复演练");
+        backups
+            .MapPost("/confirm-restore", ConfirmRestore.OnPage)
+            .Requires(Duty.ManageSettings)
+            .WithMetadata(AskAgain.ByPolicy)
+            .WithSummary("把恢复出的只读副本确认为正式系统");
     }
 
     private static async Task<Ok<View>> List(
@@ -153,7 +167,8 @@ internal static class BackupEndpoints
                 await health.OfArchive(stop),
                 await health.OfDrills(stop),
                 drills,
-                queue.Progress?.Show() is { Bytes: > 0 } progress ? progress : null
+                queue.Progress?.Show() is { Bytes: > 0 } progress ? progress : null,
+                await RestoreMark.Unconfirmed(house, stop)
             )
         );
     }

@@ -8,6 +8,9 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     private static readonly TimeSpan DrillOverdue = TimeSpan.FromDays(35);
     private static readonly TimeSpan BaseOverdue = TimeSpan.FromDays(2);
 
+    // The machines of a cluster differ a little.
+    private static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(5);
+
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
         [.. new[] { await OfBackups(stop), await OfDrills(stop), await OfArchive(stop) }.OfType<HealthPart>()];
 
@@ -24,7 +27,13 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
                 Soundness.Faulty,
                 "最近一次备份失败或者核验不符。请按列表里的说明排除原因。"
             )
-            .Unless(good is null, Soundness.Doubtful, "请做第一次备份，并开启自动备份。")
+            .Unless(good?.At > now + ClockSlack, Soundness.Faulty, "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。")
+            .Unless(good is null, Soundness.Doubtful, "请做第一次备份。")
+            .Unless(
+                !await IsOnOtherDisk(stop),
+                Soundness.Doubtful,
+                "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中把另一块磁盘或网络存储设为第二存放处。"
+            )
             .Unless(
                 now - since > options.Value.OldAfter || now - since > 2 * pace + TimeSpan.FromMinutes(10),
                 Soundness.Faulty,
@@ -33,11 +42,17 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
             .Unless(scheduled?.SecondFault is not null, Soundness.Faulty, "最近的备份没有存入第二存放处。请按列表里的说明排除原因。");
     }
 
-    /// <returns>Null in a house that has never drilled and has no folder for backups.</returns>
+    /// <summary>Whether the newest good backup, or the newest scheduled one, survives the loss of the data's disk. A manual backup has no second place.
+    /// </summary>
+    public async Task<bool> IsOnOtherDisk(CancellationToken stop) =>
+        await book.LastGood(stop) is { OnOtherDisk: true }
+        || (options.Value.Pace(house.Shared) is not null && await book.LastScheduled(stop) is { OnOtherDisk: true, Mismatch: null });
+
+    /// <returns>Null in a house that has never drilled and has no backup, or no folder for them.</returns>
     public async Task<HealthPart?> OfDrills(CancellationToken stop)
     {
         const string name = "恢复演练";
-        var (now, byItself) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 });
+        var (now, byItself) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 } && await book.FirstAt(stop) is not null);
         var advice = options.Value.CanDrill(house.Kind) ? "请做一次演练。" : "请按备份手册指定演练用的数据库服务器。";
         if (await book.Drills(1, stop) is not [var last])
             return !byItself
@@ -48,6 +63,7 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
         return Part(name, Ago(now - last.At), last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。")
             .Unless(last.Fault is not null, Soundness.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
+            .Unless(last.At > now + ClockSlack, Soundness.Faulty, $"最近一次演练的时间晚于当前时间。请核对服务器时钟。{advice}")
             .Unless(now - last.At > DrillOverdue, Soundness.Faulty, $"一个多月没有演练。{advice}")
             .Unless(last.Seconds > goal, Soundness.Doubtful, "恢复比目标慢。请检查备份盘和网络的速度。");
     }
@@ -93,6 +109,7 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     private static string Ago(TimeSpan age) =>
         age.TotalMinutes switch
         {
+            _ when age < -ClockSlack => "时间有误",
             < 1 => "刚刚",
             < 60 => $"{(int)age.TotalMinutes} 分钟前",
             < 48 * 60 => $"{(int)age.TotalHours} 小时前",

@@ -9,8 +9,12 @@ internal sealed class BackupOptions
     /// gets its own.</summary>
     public string Library => KeyNumber is { Length: > 0 } ? $"auto-{KeyNumber}" : "auto";
 
-    /// <summary>Where scheduled backups go, and those from the page; without it they are made by the command alone.</summary>
+    /// <summary>Where scheduled backups go, and those from the page. In a running program it is <see cref="DefaultFolder"/> unless set; only a demo
+    /// city has none.</summary>
     public string? Folder { get; set; }
+
+    /// <summary>The folder that the program makes by itself: beside the data folder, unless the package's service names its own.</summary>
+    public string? DefaultFolder { get; set; }
 
     /// <summary>Where each scheduled backup is copied to.</summary>
     public string? SecondFolder { get; set; }
@@ -37,6 +41,15 @@ internal sealed class BackupOptions
     public TimeSpan OldAfter { get; set; } = TimeSpan.FromDays(2);
 
     public static BackupOptions Of(IConfiguration settings) => settings.GetSection("Backup").Get<BackupOptions>() ?? new();
+
+    /// <summary>Fills in the folders that nobody has set.</summary>
+    public void UseDefaults(string dataFolder, bool demo)
+    {
+        if (string.IsNullOrEmpty(DefaultFolder))
+            DefaultFolder = $"{Path.TrimEndingDirectorySeparator(Path.GetFullPath(dataFolder))}-backup";
+        if (string.IsNullOrEmpty(Folder) && !demo)
+            Folder = DefaultFolder;
+    }
 
     /// <summary>What people call a key by.</summary>
     public static string NumberOf(string fingerprint) => fingerprint[..8];

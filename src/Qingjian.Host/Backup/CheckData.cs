@@ -9,11 +9,11 @@ internal static class CheckData
     public static async Task<int> Run(string[] settings)
     {
         await using var app = CommandSettings.Build(settings);
+        if (app.Services.GetRequiredService<HouseStore>() is var house && house.Damage.Check(house.Kind))
+            throw new DataFolderException("数据库文件损坏。请从备份恢复，不要删除原文件。");
         var state = await app.Services.GetRequiredService<Migrations>().Look(CancellationToken.None);
         if (state.RanAt.Count == 0)
-            throw new DataFolderException(
-                $"数据目录 {Path.GetFullPath(app.Services.GetRequiredService<HouseStore>().Folder)} 里没有数据。请用 --Storage:Folder 指出要核验的目录。"
-            );
+            throw new DataFolderException($"数据目录 {Path.GetFullPath(house.Folder)} 里没有数据。请用 --Storage:Folder 指出要核验的目录。");
         if (state.Waiting.Count + state.Foreign.Count > 0)
             throw new UnfitStoreException("数据是另一个版本的格式。请用那个版本核验，或者先用这个版本启动一次。");
         await app.Services.RecallSettings(CancellationToken.None);

@@ -39,6 +39,7 @@ internal static class CommandNotes
             );
     }
 
-    public static Task<bool> HasBook(IServiceProvider services) =>
-        services.GetRequiredService<HouseStore>().HasTable("platform_backup_drill", CancellationToken.None);
+    /// <summary>Whether the data have the tables of this version.</summary>
+    public static async Task<bool> HasBook(IServiceProvider services) =>
+        (await services.GetRequiredService<Migrations>().Look(CancellationToken.None)).Waiting.Count == 0;
 }

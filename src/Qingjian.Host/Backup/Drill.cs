@@ -124,12 +124,6 @@ internal static class Drill
     }
 
     // Most rows are no evidence, and the check of the house never reads them.
-    private static HouseFault? Unsound(string file)
-    {
-        using var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ToString());
-        connection.Open();
-        using var ask = connection.CreateCommand();
-        ask.CommandText = "PRAGMA quick_check(1)";
-        return ask.ExecuteScalar() is string said and not "ok" ? new HouseFault(Path.GetFileName(file), null, $"数据库文件损坏（{said}）") : null;
-    }
+    private static HouseFault? Unsound(string file) =>
+        DatabaseDamage.InFile(file) is { } said ? new HouseFault(Path.GetFileName(file), null, $"数据库文件损坏（{said}）") : null;
 }

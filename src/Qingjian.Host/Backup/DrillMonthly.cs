@@ -11,7 +11,8 @@ internal sealed class DrillMonthly(BackupBook book, BackupQueue queue, Jobs jobs
     {
         if (options.Value.Folder is not { Length: > 0 } || !options.Value.CanDrill(house.Kind))
             return;
-        if (await book.Drills(1, stop) is [var last] && (clock.GetUtcNow() - last.At).Duration() < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
+        var now = clock.GetUtcNow();
+        if (await book.Drills(1, stop) is [var last] && last.At <= now && now - last.At < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
             return;
         if (await Drill.Newest(book, options.Value, stop) is { } backup && await queue.Take(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By)))
             jobs.Ask(typeof(RunBackups));

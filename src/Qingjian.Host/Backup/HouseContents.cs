@@ -16,7 +16,7 @@ internal sealed class HouseContents(HouseStore house, IConfiguration settings)
     public static readonly string SealingKeys = Path.Combine("keys", "sealing");
 
     // Of one run of the program, or copied in a way of their own.
-    private static readonly string[] Apart = ["in-use", "tmp", FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
+    private static readonly string[] Apart = ["in-use", "tmp", DatabaseDamage.Mark, FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
 
     private string Folder => Path.GetFullPath(house.Folder);
 
@@ -29,11 +29,15 @@ internal sealed class HouseContents(HouseStore house, IConfiguration settings)
         return await first.ExecuteScalarAsync() as string;
     }
 
-    /// <exception cref="DataFolderException">There is no house, or the backup or its key would lie where they are of no use.</exception>
+    /// <exception cref="DataFolderException">There is no house that may be backed up, or the backup or its key would lie where they are of no use.</exception>
     public async Task Demand(string to, string? key)
     {
+        if (File.Exists(Path.Combine(Folder, DatabaseDamage.Mark)))
+            throw new DataFolderException(DatabaseDamage.Refusal.Message);
         if (!await house.HasTable("platform_migration", CancellationToken.None))
             throw new DataFolderException($"数据目录 {Folder} 里没有数据。请用 --Storage:Folder 指出要备份的目录。");
+        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not null)
+            throw new DataFolderException("这是从备份恢复的只读副本，不做备份。如原系统已停用，请先执行 qingjian confirm-restore。");
         await SealingFolder.Demand(house, CancellationToken.None);
         if (Disk.IsWithin(Folder, to))
             throw new DataFolderException($"备份不能放在数据目录 {Folder} 里。请换一个目录，最好在另一块磁盘上。");

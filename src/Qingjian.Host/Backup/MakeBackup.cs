@@ -6,14 +6,25 @@ using Qingjian.Platform.Running;
 namespace Qingjian.Host.Backup;
 
 /// <summary>The command <c>backup</c>: copies a house, which may be running, into a new folder. What was answered before it began is in the copy, and its
-/// parts fit together. With a key the folder is a library of one point.</summary>
+/// parts fit together. With a key the folder is a library of one point. A plain copy shows the sealing keys, so it has to be asked for.</summary>
 internal static class MakeBackup
 {
+    private const string PlainFlag = "--plain";
+
     public static async Task<int> Run(string folder, string[] settings)
     {
-        await using var app = CommandSettings.Build(settings);
+        await using var app = CommandSettings.Build([.. settings.Where(word => word != PlainFlag)]);
         var (house, options) = (app.Services.GetRequiredService<HouseStore>(), await CommandSettings.Backups(app));
-        var (to, at, began) = (Path.GetFullPath(folder), app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), Stopwatch.GetTimestamp());
+        if (settings.Contains(PlainFlag))
+            (options.Key, options.Secret, options.KeyNumber) = (null, null, null);
+        // The keys of a cluster are encrypted with its master key, which is in no backup.
+        else if (options.Cipher() is null && !house.Shared)
+            throw new DataFolderException(
+                "尚未设置备份密钥，未加密的备份会连同密封密钥一起写出，拿到它的人能读取全部数据。"
+                    + $"请在“系统设置”中设置备份密钥，或用 --Backup:Key 指定密钥文件；确需未加密的备份，请加 {PlainFlag}。"
+            );
+        var to = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
+        var (at, began) = (app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), Stopwatch.GetTimestamp());
         var (bytes, entries) = await Into(to, house, app.Configuration, options, at, null, CancellationToken.None);
         Console.WriteLine(
             $"已备份到 {to}：{bytes / 1e6:N0} MB，存证 {entries} 条。"
@@ -34,6 +45,7 @@ internal static class MakeBackup
             Folder = to,
             Bytes = bytes,
             Seconds = (int)Stopwatch.GetElapsedTime(began).TotalSeconds,
+            OnOtherDisk = app.Services.GetRequiredService<Disks>().IsOnOtherDisk(to),
         };
         await CommandNotes.Enter(app.Services, book => book.Add(note, CancellationToken.None));
         return 0;
@@ -51,10 +63,25 @@ internal static class MakeBackup
         CancellationToken stop
     )
     {
-        var contents = new HouseContents(house, settings);
-        await contents.Demand(to, options.Key);
+        await new HouseContents(house, settings).Demand(to, options.Key);
         if (Directory.Exists(to) && Directory.EnumerateFileSystemEntries(to).Any())
             throw new DataFolderException($"{to} 不是空目录。每次备份请用一个新目录。");
+        using var unfinished = new UnfinishedBackup(to);
+        var made = await Write(unfinished.Folder, house, settings, options, at, progress, stop);
+        unfinished.Finish();
+        return made;
+    }
+
+    private static async Task<(long Bytes, long Entries)> Write(
+        string to,
+        HouseStore house,
+        IConfiguration settings,
+        BackupOptions options,
+        DateTimeOffset at,
+        BackupProgress? progress,
+        CancellationToken stop
+    )
+    {
         if (options.Cipher() is { } key)
         {
             using var library = BackupLibrary.Hold(to, key);
@@ -64,6 +91,7 @@ internal static class MakeBackup
         }
 
         Disk.MakePrivate(to);
+        var contents = new HouseContents(house, settings);
         var manifest = new Manifest(1, ProgramVersions.Current, at, house.Kind, []);
         var entries = await contents.CopyLog(to);
         await CopyDatabases(house, settings["Storage:ConnectionString"], to, stop);

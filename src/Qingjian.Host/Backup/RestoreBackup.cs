@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Qingjian.Evidence.Verification;
+using Qingjian.Host.Backup.Library;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Settings;
 
@@ -14,8 +15,9 @@ internal static class RestoreBackup
     {
         var began = Stopwatch.GetTimestamp();
         await using var app = CommandSettings.Build(settings);
-        var key = BackupOptions.Of(app.Configuration).Cipher() ?? CommandSettings.AskKey(Path.GetFullPath(folder));
-        var backup = OpenedBackup.Of(Path.GetFullPath(folder), key);
+        var path = Path.GetFullPath(BackupLibrary.NewestIn(folder) ?? folder);
+        var key = BackupOptions.Of(app.Configuration).Cipher() ?? CommandSettings.AskKey(path);
+        var backup = OpenedBackup.Of(path, key);
         if (key is not null && !backup.Encrypted)
             Console.WriteLine("这份备份没有加密，密钥不能证明它的来历。");
         var report = await Into(app, backup, Console.Out, CancellationToken.None);
@@ -25,7 +27,11 @@ internal static class RestoreBackup
             Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {house.Folder} 查看详情；查明之前不要启动。");
             return Damaged;
         }
-        await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), CancellationToken.None);
+        if (house.Damage.IsFound)
+        {
+            Console.WriteLine($"{backup.Place} 中的数据库在备份时已经损坏。请清空 {house.Folder}，改用 points 下更早的恢复点或更早的备份。");
+            return Damaged;
+        }
         await CommandNotes.EnterRestored(house, backup, CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
         // Only the restored data know the second place that was chosen on the page.
@@ -40,12 +46,13 @@ internal static class RestoreBackup
                         : "现在可以启动。"
                 )
         );
+        Console.WriteLine("恢复出的系统只能查看。如原系统已停用，请执行 qingjian confirm-restore，或由系统管理员在“备份”页面点击“确认为正式系统”。");
         Console.WriteLine("此后发出的文书不在备份里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。");
         Console.WriteLine("线索、任务、笔录、督办单等的编号会自动跳到六位数，明年仍从 1 号编起。");
         return 0;
     }
 
-    /// <summary>Fills the house of a program that was built and not started. Unless its log is intact, no program starts on it.</summary>
+    /// <summary>Fills the house of a program that was built and not started. Unless log and database are intact, no program starts on it.</summary>
     public static async Task<VerificationReport> Into(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken stop)
     {
         var house = app.Services.GetRequiredService<HouseStore>();
@@ -71,8 +78,11 @@ internal static class RestoreBackup
             report = app.Services.GetRequiredService<CheckHouse>().InDatabase(stop);
         else if (Directory.Exists(Path.Combine(house.Folder, DataVerification.LogFolder)))
             DataVerification.Run(house.Folder, [], null, "", [], report);
-        if (report.Verdict == Verdict.Intact)
-            File.Delete(marker);
+        if (report.Verdict != Verdict.Intact || house.Damage.Check(house.Kind))
+            return report;
+        // Before the folder can be started, so that a kill leaves no copy that passes for the real system.
+        await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), stop);
+        File.Delete(marker);
         return report;
     }
 

@@ -1,6 +1,7 @@
 namespace Qingjian.Host.Backup;
 
-/// <summary>A restore leaves a mark in the data, and the next start sees to it that the numbers given since the backup are not given again.</summary>
+/// <summary>A restore leaves a mark in the data, with which they only read. Once it is confirmed, the program sees to it that the numbers given since
+/// the backup are not given again.</summary>
 /// <remarks>A restore runs no migrations, so the mark is a row of <c>platform_inbox</c>, which every version has and in which older ones ignore it. Its
 /// <c>fact_id</c> is the instant of the backup. <c>scripts/debian/cluster/archive.sh</c> writes the same row.</remarks>
 internal static class RestoreMark
@@ -16,10 +17,21 @@ internal static class RestoreMark
             );
     }
 
-    /// <summary>Raises the serial numbers, and has each agency check its document numbers. It may be cut off, and may run in several processes.</summary>
+    /// <summary>The instant of the backup while nobody has declared the data the real system; otherwise null.</summary>
+    public static async Task<DateTimeOffset?> Unconfirmed(HouseStore house, CancellationToken stop) =>
+        await house.HasTable("platform_inbox", stop)
+            ? (await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore'", row => (DateTimeOffset?)row.Instant(0), stop)).Max()
+            : null;
+
+    /// <summary>Declares the data the real system. Like a restore it needs no migrations.</summary>
+    public static Task Confirm(HouseStore house, CancellationToken stop) =>
+        house.Execute("UPDATE platform_inbox SET listener = 'restore-confirmed' WHERE listener = 'restore'", stop);
+
+    /// <summary>After a confirmation, raises the serial numbers and has each agency check its document numbers.
+    /// It may be cut off, and may run in several processes.</summary>
     public static async Task Handle(HouseStore house, DateTimeOffset now, CancellationToken stop)
     {
-        var backups = await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore'", row => row.Instant(0), stop);
+        var backups = await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore-confirmed'", row => row.Instant(0), stop);
         if (backups.Count == 0)
             return;
         await SerialFloor.Raise(house, backups.Min(), now, stop);
@@ -28,11 +40,17 @@ internal static class RestoreMark
             """
             INSERT INTO platform_number_check (id, division, backup_at, restored_at)
             SELECT agency.id, agency.division, min(mark.fact_id), max(mark.at) FROM registry_organisation agency, platform_inbox mark
-            WHERE mark.listener = 'restore' AND NOT agency.closed AND agency.document_prefix <> '' AND lower(agency.kind) IN ('bureau', 'branch')
+            WHERE mark.listener = 'restore-confirmed' AND NOT agency.closed AND agency.document_prefix <> '' AND lower(agency.kind) IN ('bureau', 'branch')
             GROUP BY agency.id, agency.division ORDER BY agency.id ON CONFLICT (id) DO NOTHING
             """,
             stop
         );
-        await house.Execute("DELETE FROM platform_inbox WHERE listener = 'restore'", stop);
+        // The restore could not number the line that it entered for its backup, because older data have no such column.
+        await house.Execute(
+            "UPDATE platform_backup SET position = (SELECT max(position) + 1 FROM platform_backup) WHERE position = 0 AND at = @p0",
+            stop,
+            backups.Max().ToUnixTimeMilliseconds()
+        );
+        await house.Execute("DELETE FROM platform_inbox WHERE listener = 'restore-confirmed'", stop);
     }
 }

@@ -10,6 +10,8 @@ internal sealed class RunBackups(
     BackupQueue queue,
     BackupBook book,
     HouseStore house,
+    Disks disks,
+    BackupRoom room,
     IConfiguration settings,
     IOptions<BackupOptions> options,
     TimeProvider clock
@@ -40,23 +42,20 @@ internal sealed class RunBackups(
 
     private async Task<bool> Make(BackupWish wish, CancellationToken stop)
     {
-        var (at, began, fresh) = (clock.GetUtcNow(), Stopwatch.GetTimestamp(), !Directory.Exists(wish.Folder));
+        var (at, began) = (clock.GetUtcNow(), Stopwatch.GetTimestamp());
         long? bytes = null;
         string? fault = null;
         try
         {
             var below = Path.GetDirectoryName(wish.Folder)!;
-            Disk.DemandFolder(below);
+            var reserves = room.Prepare(below);
             var (here, before) = (Disk.SizeOf(house.Folder), (await book.LastGood(stop))?.Bytes);
-            Disk.DemandRoom(below, Math.Max(here, before ?? 0) * 6 / 5);
+            Disk.DemandRoom(below, Math.Max(here, before ?? 0) * 6 / 5, reserves);
             queue.Progress = new(checking: false, house.Kind == StorageKind.Embedded ? here : before);
             (bytes, _) = await MakeBackup.Into(wish.Folder, house, settings, set, at, queue.Progress, stop);
         }
         catch (Exception failed)
         {
-            // Half a backup is of no use, and holds keys.
-            if (fresh && Directory.Exists(wish.Folder))
-                Directory.Delete(wish.Folder, recursive: true);
             stop.ThrowIfCancellationRequested();
             fault = BackupFaults.Say(failed);
         }
@@ -70,6 +69,7 @@ internal sealed class RunBackups(
                 Bytes = bytes,
                 Seconds = (int)Stopwatch.GetElapsedTime(began).TotalSeconds,
                 Fault = fault,
+                OnOtherDisk = fault is null && disks.IsOnOtherDisk(wish.Folder),
             },
             stop
         );

@@ -48,9 +48,16 @@ internal sealed class TakePoint
                     taking.Put(name, path);
             }
         );
+        if (!house.Shared && taking.HasLostAllKeys())
+            throw new DataFolderException("上一份备份中的密封密钥已全部不在数据目录里，数据目录可能丢失过。为保住完整的备份，不再写入新的；请按备份手册恢复。");
         var point = new RestorePoint(ProgramVersions.Current, at, house.Kind, first, [.. taking.files.OrderBy(file => file.Name, StringComparer.Ordinal)]);
         return (library.Add(point, stop), point, entries);
     }
+
+    // On PostgreSQL the rows outlive the data folder, and a program that starts on an empty one makes new keys. Its points would hide the whole ones.
+    private bool HasLostAllKeys() =>
+        before.Keys.Where(name => name.StartsWith(HouseContents.SealingKeys, StringComparison.Ordinal)).ToHashSet() is { Count: > 0 } keys
+        && !files.Exists(file => keys.Contains(file.Name));
 
     // Only SQLite may open its files: closing another handle to one would drop the locks of the whole program.
     private async Task CopyChangedDatabases(string folder, string to)

@@ -1,27 +1,27 @@
 using Microsoft.Extensions.Hosting.Systemd;
+using Qingjian.Host.Backup;
 using Qingjian.Host.Backup.Library;
 
 namespace Qingjian.Host.Settings;
 
 /// <summary>Tries a folder that was typed on the page, as the program that is to write it.</summary>
-internal sealed class FolderTrial(HouseStore house, IConfiguration settings)
+internal sealed class FolderTrial(HouseStore house, Disks disks, IConfiguration settings, IOptions<BackupOptions> backups)
 {
     private const int LongestPath = 300;
-    private const string Mounts = "/proc/self/mountinfo";
 
     /// <param name="Folder">Its full path.</param>
     /// <param name="Free">Bytes.</param>
-    /// <param name="BesideData">It lies on the file system of the data, and is lost with it.</param>
+    /// <param name="BesideData">It lies on the disk of the data, and is lost with it.</param>
     internal sealed record Passed(string Folder, long Free, bool BesideData);
 
     /// <summary>A folder that the package's service may always write.</summary>
-    public string Proposed => $"{Data}-backup";
+    public string Proposed => backups.Value.DefaultFolder!;
 
     public string Data => Path.TrimEndingDirectorySeparator(Path.GetFullPath(house.Folder));
 
-    public static bool Overlap(string one, string other) => Disk.IsWithin(Real(one), Real(other)) || Disk.IsWithin(Real(other), Real(one));
+    public static bool Overlap(string one, string other) => Disk.IsWithin(Disk.Real(one), Disk.Real(other)) || Disk.IsWithin(Disk.Real(other), Disk.Real(one));
 
-    public bool IsBesideData(string folder) => DeviceOf(folder) is { } device && device == DeviceOf(Data);
+    public bool IsBesideData(string folder) => !disks.IsOnOtherDisk(folder);
 
     /// <summary>Makes the last part of the path if it is missing, then writes, reads and deletes a file there.</summary>
     /// <param name="field">Of the form.</param>
@@ -67,7 +67,7 @@ internal sealed class FolderTrial(HouseStore house, IConfiguration settings)
             return $"{own} 是系统自己使用的目录。请另选一个目录。";
         // The service has these to itself, and systemd empties them when it stops.
         string[] passing = SystemdHelpers.IsSystemdService() ? ["/run", "/dev", "/tmp", "/var/tmp"] : [];
-        return passing.Any(each => Disk.IsWithin(each, Real(folder))) ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。" : null;
+        return passing.Any(each => Disk.IsWithin(each, Disk.Real(folder))) ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。" : null;
     }
 
     private static bool WritesAndReads(string folder)
@@ -86,28 +86,5 @@ internal sealed class FolderTrial(HouseStore house, IConfiguration settings)
         {
             File.Delete(path);
         }
-    }
-
-    // With every link on the way followed.
-    private static string Real(string path)
-    {
-        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        if (Path.GetDirectoryName(full) is not { } parent)
-            return full;
-        var entry = new DirectoryInfo(Path.Combine(Real(parent), Path.GetFileName(full)));
-        return entry.Exists && entry.ResolveLinkTarget(returnFinalTarget: true) is { } target ? Real(target.FullName) : entry.FullName;
-    }
-
-    // The service sees its folders as mounts of their own, so the mount point says nothing; its device does.
-    private static string? DeviceOf(string folder)
-    {
-        var real = Real(folder);
-        return (File.Exists(Mounts) ? File.ReadAllLines(Mounts) : [])
-            .Select(line => line.Split(' '))
-            .Select(parts => (Device: parts[2], Point: parts[4].Replace("\\040", " ", StringComparison.Ordinal)))
-            .Where(mount => Disk.IsWithin(mount.Point, real))
-            .OrderBy(mount => mount.Point.Length)
-            .LastOrDefault()
-            .Device;
     }
 }

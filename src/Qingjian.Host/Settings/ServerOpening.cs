@@ -9,8 +9,7 @@ namespace Qingjian.Host.Settings;
 
 /// <summary>The step 服务器和备份 of the opening guide. Nothing here stops a case: without PDF or a public address a paper is still issued and served.
 /// </summary>
-internal sealed class ServerOpening(SiteReadiness site, SettingsDesk desk, BackupBook book, IOptions<BackupOptions> backups, IOptions<MapOptions> maps)
-    : IOpeningSource
+internal sealed class ServerOpening(SiteReadiness site, SettingsDesk desk, BackupBook book, BackupHealth backups, IOptions<MapOptions> maps) : IOpeningSource
 {
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
     {
@@ -31,9 +30,8 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsDesk desk, Backu
     }
 
     private async Task<OpeningLack?> Backup(BackupNote? good, CancellationToken stop) =>
-        backups.Value.Folder is not { Length: > 0 } ? SiteReadiness.Lack("没有设置备份", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
-        : await book.Latest(1, stop) is [var last] && last.Id != good?.Id
+        await book.Latest(1, stop) is [var last] && last.Id != good?.Id
             ? new("最近一次备份没有成功", "原因写在备份记录里，排除后请再备份一次。", "查看原因", "/backups", Duty.ManageSettings)
-        : good is null ? new("还没有做过备份", "做成一次，才知道目录和密钥确实可用。", "去备份", "/backups", Duty.ManageSettings)
+        : !await backups.IsOnOtherDisk(stop) ? SiteReadiness.Lack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
         : null;
 }

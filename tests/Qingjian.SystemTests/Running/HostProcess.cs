@@ -86,6 +86,8 @@ internal sealed class HostProcess : IAsyncDisposable
             $"--Storage:LawFolder={Path.Combine(Checkout.Root, "law")}",
             "--SignIn:PasswordRounds=1000",
             "--Logging:LogLevel:Default=Warning",
+            // The default folder of backups lies beside the data folder, where no test would remove it.
+            "--Backup:Every=00:00:00",
             .. settings ?? [],
         ];
 

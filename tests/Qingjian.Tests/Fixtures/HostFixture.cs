@@ -33,6 +33,9 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
     public Uri Address { get; private set; } = null!;
     public string Folder => folder;
 
+    /// <summary>Where backups go by default; it is there only after the first.</summary>
+    public string BackupFolder => $"{folder}-backup";
+
     /// <summary>What a command of the program needs to find this house.</summary>
     public string[] CommandSettings => [$"--Storage:Kind={kind}", $"--Storage:Folder={folder}", $"--Storage:ConnectionString={database}"];
 
@@ -77,6 +80,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     ["Gateway:Port"] = "0",
                     // A job that runs by itself at a moment of its own would race the test; tests run the jobs they are about.
                     ["Schedule:Enabled"] = "false",
+                    // Tests that run every job would otherwise copy the whole house each time.
+                    ["Backup:Every"] = "00:00:00",
                     // Tests that want loggers to be asked for missing data ask themselves.
                     ["Backfill:Enabled"] = "false",
                     // Every host that serves metrics would measure the requests of all others in the process.
@@ -119,6 +124,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
             PostgresServer.Drop(database);
         try
         {
+            if (Directory.Exists(BackupFolder))
+                Directory.Delete(BackupFolder, true);
             Directory.Delete(folder, true);
         }
         catch (IOException)

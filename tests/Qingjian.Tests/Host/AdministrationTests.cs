@@ -138,12 +138,12 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
     {
         host.Clock.SetBeijing(2026, 11, 18);
         using var admin = await host.As(Role.SystemAdministrator);
-        (await admin.PostAsync("/api/backups", null).Code()).ShouldBe("backup-folder-unset");
         var options = host.Services.GetRequiredService<IOptions<BackupOptions>>().Value;
         options.Folder = Path.Combine(outside.FullName, "not-mounted");
         (await Ask("/api/backups")).GetProperty("backups")[0].Text("fault").ShouldContain("不存在");
 
         options.Folder = outside.FullName;
+        Backup.OtherDisk.Mount(host, outside.FullName);
         host.Clock.SetBeijing(2026, 11, 19);
         var view = await Ask("/api/backups");
         var made = view.GetProperty("backups")[0];

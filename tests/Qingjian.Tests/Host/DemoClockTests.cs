@@ -58,7 +58,7 @@ public sealed class DemoClockTests : IDisposable
     {
         await using var app = House.Build(["--Demo:Enabled=true", $"--Storage:Folder={folder}"]);
         app.Services.GetRequiredService<TimeProvider>().ShouldBeSameAs(TimeProvider.System);
-        app.Services.GetService<ScheduleHold>().ShouldBeNull();
+        app.Services.GetRequiredService<ScheduleHold>().Released.IsCompleted.ShouldBeTrue();
     }
 
     [Fact]

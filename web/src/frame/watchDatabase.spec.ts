@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { watchDatabase } from './watchDatabase'
 
-function shown(checks: { standby?: string }) {
+function shown(checks: { standby?: string, restored?: string }) {
   const ask = vi.fn(() => Promise.resolve({ json: () => Promise.resolve({ checks }) }))
   vi.useFakeTimers().stubGlobal('fetch', ask)
   watchDatabase()
@@ -21,6 +21,16 @@ it('stands for as long as the database cannot commit', async () => {
   await vi.advanceTimersByTimeAsync(15_000)
   // Other files of tests share the page, and may have left their own text on it.
   expect(document.body.textContent).not.toContain('没有同步备库')
+})
+
+it('says that a restored copy only reads, until it is confirmed', async () => {
+  const checks: { restored?: string } = { restored: 'degraded' }
+  shown(checks)
+  await vi.advanceTimersByTimeAsync(1)
+  expect(document.body.textContent).toContain('只读副本')
+  delete checks.restored
+  await vi.advanceTimersByTimeAsync(15_000)
+  expect(document.body.textContent).not.toContain('只读副本')
 })
 
 it('asks a server that works alone once, and says nothing', async () => {

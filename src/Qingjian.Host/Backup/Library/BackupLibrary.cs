@@ -25,21 +25,17 @@ internal sealed partial class BackupLibrary : IDisposable
     public bool Encrypted => envelope.Fingerprint is not null;
 
     /// <summary>Names of its points, oldest first. They are numbered, so a wrong clock does not change their order.</summary>
-    public List<string> Points =>
-        Directory.Exists(PathOf(""))
-            ?
-            [
-                .. Directory
-                    .EnumerateFiles(PathOf(""))
-                    .Select(path => Path.GetFileName(path))
-                    .Where(name => PointName().IsMatch(name))
-                    .Order(StringComparer.Ordinal),
-            ]
-            : [];
+    public List<string> Points => PointsOf(folder);
 
     /// <summary>Whether a path is that of a library, or of a point in one.</summary>
     public static bool IsAt(string path) =>
         PointAt(path) is not null || File.Exists(Path.Combine(path, Head)) || Directory.Exists(Path.Combine(path, PointsFolder));
+
+    /// <summary>Of the scheduled libraries in a backup folder, the one with the latest point; null where a path is no such folder.</summary>
+    public static string? NewestIn(string path) =>
+        (Directory.Exists(path) ? Directory.GetDirectories(path, "auto*") : [])
+            .Where(IsAt)
+            .MaxBy(library => PointsOf(library).LastOrDefault()?[8..], StringComparer.Ordinal);
 
     /// <summary>The name of the point that lies at a path; null for anything else.</summary>
     public static string? PointAt(string path) => File.Exists(path) && Path.GetFileName(path) is var name && PointName().IsMatch(name) ? name : null;
@@ -151,17 +147,15 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Deletes the points that <see cref="Keeping"/> lets go, then the pieces that only they needed.</summary>
     /// <exception cref="DamagedBackupException">Nobody knows what a kept point needs; nothing is deleted.</exception>
-    public void ThinOut(CancellationToken stop)
+    public void ThinOut(CancellationToken stop) =>
+        KeepOnly(Keeping.Of(Points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture)), stop);
+
+    /// <summary>Deletes every second point, again and again while room is short. The newest always stays.</summary>
+    /// <exception cref="DamagedBackupException">As above.</exception>
+    public void MakeRoom(Func<bool> isShort, CancellationToken stop)
     {
-        var points = Points;
-        var kept = Keeping.Of(points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture));
-        if (kept.Count == points.Count)
-            return;
-        var needed = NeededBy(kept, stop);
-        foreach (var name in points.Except(kept))
-            File.Delete(PathOf(name));
-        Durable.SyncFolder(PathOf(""));
-        Pieces.DeleteAllBut(needed);
+        while (Points is { Count: > 1 } points && isShort())
+            KeepOnly([.. Enumerable.Reverse(points).Where((_, age) => age % 2 == 0)], stop);
     }
 
     /// <summary>Deletes the pieces that no point needs: those of failed attempts, and of points that somebody deleted to make room.</summary>
@@ -170,7 +164,31 @@ internal sealed partial class BackupLibrary : IDisposable
 
     public void Dispose() => held?.Dispose();
 
+    private static List<string> PointsOf(string library) =>
+        Path.Combine(library, PointsFolder) is var points && Directory.Exists(points)
+            ?
+            [
+                .. Directory
+                    .EnumerateFiles(points)
+                    .Select(path => Path.GetFileName(path))
+                    .Where(name => PointName().IsMatch(name))
+                    .Order(StringComparer.Ordinal),
+            ]
+            : [];
+
     private static string FolderOf(string path) => PointAt(path) is null ? path : Path.GetFullPath(Path.Combine(path, "..", ".."));
+
+    private void KeepOnly(HashSet<string> kept, CancellationToken stop)
+    {
+        var points = Points;
+        if (kept.Count == points.Count)
+            return;
+        var needed = NeededBy(kept, stop);
+        foreach (var name in points.Except(kept))
+            File.Delete(PathOf(name));
+        Durable.SyncFolder(PathOf(""));
+        Pieces.DeleteAllBut(needed);
+    }
 
     private RestorePoint? TryRead(string name)
     {

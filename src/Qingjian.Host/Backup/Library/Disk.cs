@@ -16,10 +16,10 @@ internal static class Disk
     }
 
     /// <exception cref="DataFolderException">So many bytes would fill the disk.</exception>
-    public static void DemandRoom(string folder, long bytes)
+    public static void DemandRoom(string folder, long bytes, int reserves = 1)
     {
         var disk = new DriveInfo(folder);
-        var (free, reserve) = (disk.AvailableFreeSpace, Math.Max(LeastReserve, DiskReserve.Of(disk)));
+        var (free, reserve) = (disk.AvailableFreeSpace, Math.Max(LeastReserve, reserves * DiskReserve.Of(disk)));
         if (free < bytes + reserve)
             throw new DataFolderException(
                 $"{folder} 所在的磁盘只剩 {HealthPart.Size(free)}，约需 {HealthPart.Size(bytes + reserve)}。请腾出空间或者换一块磁盘。"
@@ -49,6 +49,16 @@ internal static class Disk
     }
 
     public static bool IsWithin(string folder, string path) => Path.GetRelativePath(folder, path).Split(Path.DirectorySeparatorChar)[0] != "..";
+
+    /// <summary>The full path, with every link on the way followed.</summary>
+    public static string Real(string path)
+    {
+        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        if (Path.GetDirectoryName(full) is not { } parent)
+            return full;
+        var entry = new DirectoryInfo(Path.Combine(Real(parent), Path.GetFileName(full)));
+        return entry.Exists && entry.ResolveLinkTarget(returnFinalTarget: true) is { } target ? Real(target.FullName) : entry.FullName;
+    }
 
     public static long SizeOf(string folder) =>
         new DirectoryInfo(folder).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Exists ? file.Length : 0);

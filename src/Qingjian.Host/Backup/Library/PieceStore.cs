@@ -17,6 +17,9 @@ internal sealed class PieceStore(string library, Envelope envelope)
     /// <summary>Is told the bytes of content that were put in or read back, piece by piece.</summary>
     public Action<long>? Moved { get; set; }
 
+    /// <summary>How many times the reserve of the disk it leaves free.</summary>
+    public int Reserves { get; set; } = 1;
+
     private IEnumerable<string> Paths =>
         Directory.Exists(Path.Combine(library, Folder)) ? Directory.EnumerateFiles(Path.Combine(library, Folder), "*", SearchOption.AllDirectories) : [];
 
@@ -112,7 +115,7 @@ internal sealed class PieceStore(string library, Envelope envelope)
     {
         var path = Path.Combine(library, PlaceOf(id));
         var wrapped = envelope.Wrap(id, content, room);
-        Disk.DemandRoom(library, wrapped.Length);
+        Disk.DemandRoom(library, wrapped.Length, Reserves);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         Durable.Replace(path, wrapped);
         Present.Add(id);

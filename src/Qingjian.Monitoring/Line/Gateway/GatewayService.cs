@@ -27,7 +27,8 @@ internal sealed class GatewayService(
     Node node,
     TimeProvider clock,
     ILogger<GatewayService> log,
-    ClockHold? hold = null
+    ClockHold? hold = null,
+    RestoredCopy? restored = null
 ) : IStartsEarly, IDisposable
 {
     private CommitPackets? commits;
@@ -72,14 +73,37 @@ internal sealed class GatewayService(
         desk = new SessionDesk(options.Value, rules, stations, links, new Doorkeeper(options.Value), health, addresses, commits, hears, clock, hold, log);
         arrivals.Arrived += _ => Interlocked.Exchange(ref readingsSeen, 1);
         pulse = clock.CreateTimer(_ => Pulse(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
-        if (options.Value.Listen && node.Plays(NodeRoles.Gateway))
-        {
-            listener = new Listener(desk, clock, log);
-            listener.Start();
-            OpenedAt = clock.GetUtcNow();
-            log.LogInformation("HJ 212 gateway listens on {Address}:{Port}.", options.Value.Address, listener.Port);
-        }
+        if (!options.Value.Listen || !node.Plays(NodeRoles.Gateway))
+            return Task.CompletedTask;
+        if (restored is { OnlyReads: true })
+            _ = ListenAfter(restored.Confirmed, desk);
+        else
+            Listen(desk);
         return Task.CompletedTask;
+    }
+
+    private void Listen(SessionDesk sessions)
+    {
+        listener = new Listener(sessions, clock, log);
+        listener.Start();
+        OpenedAt = clock.GetUtcNow();
+        log.LogInformation("HJ 212 gateway listens on {Address}:{Port}.", options.Value.Address, listener.Port);
+    }
+
+    // A packet that a restored copy answered would never reach the real system.
+    private async Task ListenAfter(Task confirmed, SessionDesk sessions)
+    {
+        await confirmed;
+        while (!sessions.Stopping && OpenedAt is null)
+            try
+            {
+                Listen(sessions);
+            }
+            catch (Exception fault) when (fault is IOException or System.Net.Sockets.SocketException)
+            {
+                log.LogError(fault, "The port of the loggers cannot be opened; it is tried again in ten seconds.");
+                await Task.Delay(TimeSpan.FromSeconds(10));
+            }
     }
 
     private void Committed(RawBatch batch)

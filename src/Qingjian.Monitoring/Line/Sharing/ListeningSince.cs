@@ -10,7 +10,10 @@ internal sealed class ListeningSince(Node node, Colleagues colleagues, GatewaySe
 {
     private DateTimeOffset started;
 
-    public DateTimeOffset At => node.Clustered ? colleagues.Gateways.Min(each => each.ListeningSince) ?? clock.GetUtcNow() : started;
+    // A restored copy opens its port long after its start.
+    private DateTimeOffset Opened => gateway.OpenedAt ?? started;
+
+    public DateTimeOffset At => node.Clustered ? colleagues.Gateways.Min(each => each.ListeningSince) ?? clock.GetUtcNow() : Opened;
 
     /// <summary>False while a program of a cluster has not seen the others, or cannot ask.</summary>
     public bool IsKnown => !node.Clustered || colleagues.Present.Count > 0;
@@ -19,11 +22,11 @@ internal sealed class ListeningSince(Node node, Colleagues colleagues, GatewaySe
     public DateTimeOffset? Storing =>
         node.Clustered ? colleagues.Gateways.Where(each => each.Gateway!.Fault is null).Min(each => each.ListeningSince)
         : gateway.Port == 0 || health.IsDegraded ? null
-        : clock.GetUtcNow() - health.SinceRecovery ?? started;
+        : clock.GetUtcNow() - health.SinceRecovery ?? Opened;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        started = gateway.OpenedAt ?? clock.GetUtcNow();
+        started = clock.GetUtcNow();
         return Task.CompletedTask;
     }
 

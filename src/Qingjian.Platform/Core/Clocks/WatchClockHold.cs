@@ -41,7 +41,9 @@ internal sealed partial class WatchClockHold(
     /// <summary>Reads the time that the clock is compared with, unless that was done. It writes nothing.</summary>
     public async Task Begin(CancellationToken cancellationToken)
     {
-        if (hold.HasBegun || clock is ISimulatedClock { IsSimulated: true } || demo is { Released.IsCompleted: false })
+        // A restored copy holds its schedule too, but runs on the real clock.
+        var playsThePast = demo is { Released.IsCompleted: false } && !house.Restored.OnlyReads;
+        if (hold.HasBegun || clock is ISimulatedClock { IsSimulated: true } || playsThePast)
             return;
         if (await StoredTime.Read(house, cancellationToken) is { } stored)
         {

@@ -24,6 +24,7 @@ public sealed class HouseStore : IDisposable
     public HouseStore(IOptions<HouseOptions> options)
     {
         this.options = options.Value;
+        Damage = new(this.options.Folder);
         DataFolder.Make(this.options.Folder);
         if (this.options.ReserveMegabytes is { } reserve)
             DiskReserve.Choose(this.options.Folder, reserve);
@@ -49,6 +50,12 @@ public sealed class HouseStore : IDisposable
 
     /// <summary>The engine in use.</summary>
     public StorageKind Kind => options.Kind;
+
+    /// <summary>Whether the data are a restored copy that only reads.</summary>
+    public RestoredCopy Restored { get; } = new();
+
+    /// <summary>Whether the database was found damaged.</summary>
+    public DatabaseDamage Damage { get; }
 
     /// <summary>Rings after each commit of a module.</summary>
     internal CommitBell Committed { get; } = new();
@@ -116,7 +123,15 @@ public sealed class HouseStore : IDisposable
                 )
                 .AddInterceptors(PreparedQueries.Prepare.Instance);
         builder.UseMemoryCache(Queries[Kind]).AddInterceptors(Writes, Committed, TableReads.Collect.Instance);
+        // No interceptor sees a fault that comes while rows are being read.
+        builder.LogTo((_, level) => level == LogLevel.Error, NoticeDamage);
         builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>();
+    }
+
+    private void NoticeDamage(EventData happened)
+    {
+        if (happened is IErrorEventData failed)
+            Damage.Notice(failed.Exception);
     }
 
     /// <summary>Looks whether the database can keep what the program promises, before anything is written. With SQLite it takes the writer's

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Storage;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Secrets;
 
 namespace Qingjian.Platform.Storage;
@@ -72,6 +73,8 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     private async Task<int> TakeNumber(int? used, string series, string division, int year, CancellationToken stop)
     {
         DemandTrustedClock();
+        if (this.GetService<RestoredCopy>().OnlyReads)
+            throw new RefusedException(RestoredCopy.Refusal);
         await BeginAct(stop);
         return (
             await Database

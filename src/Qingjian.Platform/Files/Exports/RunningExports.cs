@@ -72,7 +72,7 @@ internal sealed class RunningExports(
         async Task<bool> HoldOne(IEnumerable<string> names)
         {
             foreach (var name in names)
-                if (await leases.TryTake(name, CancellationToken.None) is { } lease)
+                if (await leases.TryTake(name, CancellationToken.None, forReading: true) is { } lease)
                 {
                     held.Add(lease);
                     return true;

@@ -24,11 +24,12 @@ internal sealed class KeepName(Node node, Leases leases) : BackgroundService
         await base.StartAsync(cancellationToken);
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => leases.Hold(Work, held => Task.Delay(Timeout.Infinite, held), stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        leases.Hold(Work, held => Task.Delay(Timeout.Infinite, held), stoppingToken, forReading: true);
 
     private async Task<bool> IsFree(CancellationToken stop)
     {
-        await using var lease = await leases.TryTake(Work, stop);
+        await using var lease = await leases.TryTake(Work, stop, forReading: true);
         return lease is not null;
     }
 }

@@ -16,9 +16,12 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
     private NpgsqlConnection? session;
     private Timer? renewing;
 
-    /// <summary>The lease, or null when somebody holds it, in this program or another, or when the database cannot be asked.</summary>
-    public async Task<Lease?> TryTake(string name, CancellationToken stop)
+    /// <summary>The lease, or null when somebody holds it, in this program or another, or when the database cannot be asked. A
+    /// <see cref="RestoredCopy"/> gets only those that are taken <paramref name="forReading"/>, so it tells no facts and sends nothing.</summary>
+    public async Task<Lease?> TryTake(string name, CancellationToken stop, bool forReading = false)
     {
+        if (house.Restored.OnlyReads && !forReading)
+            return null;
         await turn.WaitAsync(stop);
         try
         {
@@ -53,11 +56,11 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
 
     /// <summary>Runs the work whenever this program holds the lease: waits for it, cancels the work at its loss and waits again. Ends when the work ends
     /// by itself, or throws at <paramref name="stop"/>.</summary>
-    public async Task Hold(string name, Func<CancellationToken, Task> work, CancellationToken stop)
+    public async Task Hold(string name, Func<CancellationToken, Task> work, CancellationToken stop, bool forReading = false)
     {
         while (true)
         {
-            await using (var lease = await TryTake(name, stop))
+            await using (var lease = await TryTake(name, stop, forReading))
                 if (lease is not null)
                 {
                     using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, lease.Lost);

@@ -8,6 +8,9 @@ public sealed class BackupNote
     /// <summary>Object id.</summary>
     public required string Id { get; init; }
 
+    /// <summary>Rises with each line that is written or repeated, whatever the clock says.</summary>
+    public long Position { get; internal set; }
+
     /// <summary>When it began.</summary>
     public DateTimeOffset At { get; init; }
 
@@ -40,6 +43,9 @@ public sealed class BackupNote
 
     /// <summary>Why it is not in the second place; null where it is, or none is set.</summary>
     public string? SecondFault { get; init; }
+
+    /// <summary>It, or its copy in the second place, was written to another disk than that of the data.</summary>
+    public bool OnOtherDisk { get; init; }
 }
 
 /// <summary>The list of backups and drills. Each line is an act in the audit trail: a backup holds all data and all keys.</summary>
@@ -49,7 +55,8 @@ public sealed class BackupBook
 
     internal BackupBook(PlatformDb db) => this.db = db;
 
-    private IQueryable<BackupNote> Newest => db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.At).ThenByDescending(note => note.Id);
+    private IQueryable<BackupNote> Newest =>
+        db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.Position).ThenByDescending(note => note.At).ThenByDescending(note => note.Id);
 
     /// <summary>The newest, newest first.</summary>
     public Task<List<BackupNote>> Latest(int most, CancellationToken stop) => Newest.Take(most).ToListAsync(stop);
@@ -65,26 +72,37 @@ public sealed class BackupBook
 
     /// <summary>The newest drills, newest first.</summary>
     public Task<List<DrillNote>> Drills(int most, CancellationToken stop) =>
-        db.Set<DrillNote>().AsNoTracking().OrderByDescending(note => note.At).ThenByDescending(note => note.Id).Take(most).ToListAsync(stop);
+        db.Set<DrillNote>()
+            .AsNoTracking()
+            .OrderByDescending(note => note.Position)
+            .ThenByDescending(note => note.At)
+            .ThenByDescending(note => note.Id)
+            .Take(most)
+            .ToListAsync(stop);
 
     /// <summary>One of them, or null.</summary>
     public Task<BackupNote?> Find(string id, CancellationToken stop) => db.Set<BackupNote>().AsNoTracking().SingleOrDefaultAsync(note => note.Id == id, stop);
 
     /// <summary>Enters one.</summary>
-    public Task Add(BackupNote note, CancellationToken stop)
+    public async Task Add(BackupNote note, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(note);
+        note.Position = await NextPosition(stop);
         db.Add(note);
-        return db.Commit(new Act("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), stop);
+        await db.Commit(new Act("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), stop);
     }
 
     /// <summary>Counts a scheduled backup into the line of its day, whose act stands for it too.</summary>
-    public Task Repeat(string id, BackupNote next, CancellationToken stop) =>
-        db.Set<BackupNote>()
+    public async Task Repeat(string id, BackupNote next, CancellationToken stop)
+    {
+        var position = await NextPosition(stop);
+        await db.Set<BackupNote>()
             .Where(note => note.Id == id)
             .ExecuteUpdateAsync(
                 set =>
-                    set.SetProperty(note => note.At, next.At)
+                    set.SetProperty(note => note.Position, position)
+                        .SetProperty(note => note.At, next.At)
+                        .SetProperty(note => note.OnOtherDisk, next.OnOtherDisk)
                         .SetProperty(note => note.Folder, next.Folder)
                         .SetProperty(note => note.Bytes, next.Bytes)
                         .SetProperty(note => note.Seconds, next.Seconds)
@@ -94,13 +112,15 @@ public sealed class BackupBook
                         .SetProperty(note => note.Added, note => note.Added + next.Added),
                 stop
             );
+    }
 
     /// <summary>Enters a drill.</summary>
-    public Task Add(DrillNote note, CancellationToken stop)
+    public async Task Add(DrillNote note, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(note);
+        note.Position = (await db.Set<DrillNote>().MaxAsync(each => (long?)each.Position, stop) ?? 0) + 1;
         db.Add(note);
-        return db.Commit(new Act("backup.drilled", "backup", note.Id, $"恢复演练{(note.Fault is null ? "通过" : "失败")}（{note.MadeBy}）"), stop);
+        await db.Commit(new Act("backup.drilled", "backup", note.Id, $"恢复演练{(note.Fault is null ? "通过" : "失败")}（{note.MadeBy}）"), stop);
     }
 
     /// <summary>Enters what a check found.</summary>
@@ -110,4 +130,6 @@ public sealed class BackupBook
         (note.CheckedAt, note.Mismatch) = (db.Now, mismatch);
         await db.Commit(new Act("backup.checked", "backup", id, $"备份核验结束：{(mismatch is null ? "全部相符" : "不符")}"), stop);
     }
+
+    private async Task<long> NextPosition(CancellationToken stop) => (await db.Set<BackupNote>().MaxAsync(note => (long?)note.Position, stop) ?? 0) + 1;
 }

@@ -6,6 +6,9 @@ public sealed class DrillNote
     /// <summary>Object id.</summary>
     public required string Id { get; init; }
 
+    /// <summary>Rises with each drill, whatever the clock says.</summary>
+    public long Position { get; internal set; }
+
     /// <summary>When it began.</summary>
     public DateTimeOffset At { get; init; }
 

@@ -159,6 +159,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         var (now, path) = (host.Services.GetRequiredService<TimeProvider>().GetUtcNow(), $"/api/organisations/{bureau}/numbers");
         var house = host.Services.GetRequiredService<HouseStore>();
         await RestoreMark.Leave(house, now, now, default);
+        await RestoreMark.Confirm(house, default);
         await RestoreMark.Handle(house, now, default);
         var shown = await host.InScope(async all =>
         {

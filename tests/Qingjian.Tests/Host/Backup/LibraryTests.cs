@@ -138,6 +138,25 @@ public sealed class LibraryTests : IDisposable
         Keeping.Of(kept.Append(new DateTime(2036, 1, 1)), DateOnly.FromDateTime).Count.ShouldBe(kept.Count + 1 - 4);
     }
 
+    [Fact]
+    public void Short_of_room_it_gives_up_every_second_point_and_never_the_newest()
+    {
+        for (var day = 1; day <= 7; day++)
+            Add(null, Noon.AddDays(day), Bytes(day, 200_000));
+        var before = Disk.SizeOf(Library);
+        using (var library = BackupLibrary.Hold(Library, null))
+        {
+            library.MakeRoom(() => false, default);
+            library.Points.Count.ShouldBe(7);
+            library.MakeRoom(() => Disk.SizeOf(Library) > before * 3 / 4, default);
+            library.Points.Select(name => name[6]).ShouldBe("1357");
+            library.MakeRoom(() => true, default);
+            library.Points.Select(name => name[6]).ShouldBe("7");
+        }
+        Disk.SizeOf(Library).ShouldBeLessThan(before / 6);
+        Restore(null).ShouldBe(Bytes(7, 200_000));
+    }
+
     private static bool Holds(byte[] file, byte[] known) => file.AsSpan().IndexOf(known) >= 0;
 
     private static byte[] Bytes(int seed, int length)

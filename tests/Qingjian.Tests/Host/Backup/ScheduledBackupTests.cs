@@ -38,7 +38,9 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
     public async Task Backups_are_made_mended_drilled_and_missed()
     {
         admin = await host.As(Role.SystemAdministrator);
-        (await After<BackUpOnSchedule>(0)).GetProperty("backups").GetArrayLength().ShouldBe(0, "off without a folder");
+        (await After<BackUpOnSchedule>(0)).GetProperty("backups").GetArrayLength().ShouldBe(0, "the schedule is off");
+        Options.Every = null;
+        OtherDisk.Mount(host, Path.Combine(outside, "second"));
         var stored = await StoreAFile();
         await AKeyThatIsMissingOrBesideTheDataIsSaid();
         await OnlyWhatChangedIsWritten();

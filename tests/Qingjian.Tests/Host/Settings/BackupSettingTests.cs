@@ -11,6 +11,7 @@ using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Schedule;
 using Qingjian.Tests.Evidence;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Host.Backup;
 using Shouldly;
 using Xunit;
 
@@ -19,7 +20,7 @@ namespace Qingjian.Tests.Host.Settings;
 /// <summary>The step 服务器和备份 from an empty installation, and the commands with what was set on the page.</summary>
 [Trait("run", "quick")]
 [Drives(typeof(BackupSettings), typeof(CheckpointSettings))]
-public sealed class BackupSettingTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
+public sealed class BackupSettingTests(BackingUpOnSqlite host) : IClassFixture<BackingUpOnSqlite>, IDisposable
 {
     private readonly TemporaryFolder outside = new();
     private HttpClient admin = null!;
@@ -44,7 +45,8 @@ public sealed class BackupSettingTests(SqliteHost host) : IClassFixture<SqliteHo
         var (key, number) = await NewKey();
         await UnfitFoldersAreRefused();
         await admin.Set("backup", new { folder = Backups, secondFolder = Path.Combine(outside, "second") }).Done();
-        (await host.ServerStep()).Lacks[0].Title.ShouldBe("还没有做过备份");
+        (await host.ServerStep()).Lacks[0].Title.ShouldBe("备份未存到另一块磁盘");
+        OtherDisk.Mount(host, Backups);
         var first = await BackUpNow();
         (first.Text("state"), BackupLibrary.FingerprintAt(first.Text("folder"))![..8]).ShouldBe(("checked", number));
         await TheStepCanBeFinished();

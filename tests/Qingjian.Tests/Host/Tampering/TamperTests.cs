@@ -133,7 +133,7 @@ public abstract class TamperTests(HostFixture host)
         await Whole();
         using var folder = new TemporaryFolder();
         var copy = Path.Combine(folder, "copy");
-        (await CommandLine.Run(["backup", copy, .. host.CommandSettings])).ShouldBe(0);
+        (await CommandLine.Run(["backup", copy, "--plain", .. host.CommandSettings])).ShouldBe(0);
         (await CommandLine.Run(["check", copy])).ShouldBe(0);
         var first = FilesBelow(copy).DistinctBy(path => Path.GetRelativePath(copy, path).Split('/') is ["files", ..] ? "files" : path).ToList();
         foreach (var path in Round(first, 15))

@@ -66,7 +66,15 @@ public abstract class SequencerKillTests(StorageKind kind) : IDisposable
         return Process.Start(
             new ProcessStartInfo(
                 "dotnet",
-                [program, .. settings, "--Urls=http://127.0.0.1:0", "--Gateway:Address=127.0.0.1", "--Gateway:Port=0", "--Logging:LogLevel:Default=Error"]
+                [
+                    program,
+                    .. settings,
+                    "--Urls=http://127.0.0.1:0",
+                    "--Gateway:Address=127.0.0.1",
+                    "--Gateway:Port=0",
+                    "--Backup:Every=00:00:00",
+                    "--Logging:LogLevel:Default=Error",
+                ]
             )
             {
                 RedirectStandardOutput = false,

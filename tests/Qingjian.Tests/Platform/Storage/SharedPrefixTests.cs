@@ -69,6 +69,7 @@ public abstract class SharedPrefixTests(HostFixture host)
             var house = host.Services.GetRequiredService<HouseStore>();
             await house.Execute("DELETE FROM platform_counter WHERE last > 100000", default);
             await RestoreMark.Leave(house, backupAt, now, default);
+            await RestoreMark.Confirm(house, default);
             await RestoreMark.Handle(house, now, default);
         }
     }

@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import StateBox from '@/ui/StateBox.vue'
 import StateTag from '@/ui/StateTag.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act } from '@/ui/say'
+import { act, confirmAct } from '@/ui/say'
 import { dateText, minuteText, plainText, sizeText, spanText, today } from '@/ui/words'
 import BackupDrills from './BackupDrills.vue'
 import BackupProgress from './BackupProgress.vue'
@@ -28,6 +28,11 @@ async function ask(work: () => Promise<unknown>, done: string) {
   await act(work, done)
   await load.reload()
 }
+
+async function confirmRestore() {
+  const text = '确认后，本系统开始接收数据、发送消息、编号和备份，且不能改回只读。原系统必须已经停用，否则两套系统会重复编号、重复发送。'
+  if (await confirmAct(text, '启用')) await ask(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
+}
 const menu = useMenuChoices()
 </script>
 
@@ -35,11 +40,18 @@ const menu = useMenuChoices()
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="backups">
+        <section v-if="data.restoredFrom" class="card">
+          <header>
+            <h2>只读副本</h2>
+            <el-button v-if="menu.whole" type="primary" @click="confirmRestore">确认为正式系统</el-button>
+          </header>
+          <p>本系统从备份恢复，数据截至 {{ minuteText(data.restoredFrom) }}。确认之前只能查看：不接收数据，不发送消息，不编号，也不备份。</p>
+        </section>
         <section class="card">
           <header>
             <PageTitle><StateTag v-bind="words.Soundness[data.health.state]" /></PageTitle>
             <span v-if="!menu.whole" class="hint">备份由上级的系统管理员办理</span>
-            <el-button v-else-if="data.folder || data.doing" type="primary" :loading="Boolean(data.doing)"
+            <el-button v-else-if="data.folder || data.doing" type="primary" :loading="Boolean(data.doing)" :disabled="Boolean(data.restoredFrom)"
               @click="ask(() => call('POST', '/api/backups'), '已开始备份')">
               {{ data.doing ?? '立即备份' }}
             </el-button>
@@ -64,7 +76,7 @@ const menu = useMenuChoices()
         <section class="card">
           <header>
             <h2>恢复演练 <StateTag v-if="data.drilling" v-bind="words.Soundness[data.drilling.state]" /></h2>
-            <el-button v-if="menu.whole" :disabled="Boolean(data.doing) || !backups.some(backup => backup.there)"
+            <el-button v-if="menu.whole" :disabled="Boolean(data.doing ?? data.restoredFrom) || !backups.some(backup => backup.there)"
               @click="ask(() => call('POST', '/api/backups/drills'), '已开始演练')">
               立即演练
             </el-button>
@@ -90,7 +102,7 @@ const menu = useMenuChoices()
               <p v-if="row.fault" class="raw fault">{{ plainText(row.fault) }}</p>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="核验" width="220">
-              <el-button v-if="row.there && menu.whole" size="small" :disabled="Boolean(data.doing)"
+              <el-button v-if="row.there && menu.whole" size="small" :disabled="Boolean(data.doing ?? data.restoredFrom)"
                 @click="ask(() => call('POST', `/api/backups/${row.id}/check`), '已开始核验')">
                 核验
               </el-button>

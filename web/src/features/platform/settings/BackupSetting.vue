@@ -55,7 +55,7 @@ function changeKey() {
 </script>
 
 <template>
-  <SettingRow name="backup" title="备份" purpose="自动加密备份全部数据，每月试恢复一次。" verb="设置备份" :load="load" @edit="edit">
+  <SettingRow name="backup" title="备份" purpose="自动备份全部数据，每月试恢复一次。" verb="设置备份" :load="load" @edit="edit">
     <template #default="{ view }">
       <p v-if="!view.folder"><StateTag word="未设置" tone="bad" /> 磁盘损坏时，案卷和监测数据都无法找回。</p>
       <template v-else>

@@ -1,0 +1,32 @@
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Running;
+
+namespace Qingjian.Host.Backup;
+
+/// <summary>From the first backup on, tells the bureau's head and every post of the administrators while the backups are not sound. Only the system
+/// administrator can see the health page, and in a small office he seldom works in that post.</summary>
+internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerContext caller, IInstallationArea area) : IInboxSource
+{
+    private const string Kind = "系统";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsTold) || await book.FirstAt(stop) is not { } since)
+            return InboxSlice.Empty;
+        var part = await health.OfBackups(stop);
+        if (part.State == Soundness.Sound || await area.NotCovered("备份", "系统管理员办理", stop) is not null)
+            return InboxSlice.Empty;
+        var (title, step, page) =
+            part.State == Soundness.Faulty
+                ? ("备份出现故障，数据可能无法找回", "排除备份故障", "/backups")
+                : ("备份未存到另一块磁盘", "增加备份磁盘", "/settings?open=backup");
+        var path = caller.Current.May(Duty.ManageSettings) ? page : "/manual/backup";
+        var line = new InboxItem(Kind, "backup", title, step, "系统自检", since, null, part.State.InChinese(), path) { Matter = part.Advice };
+        return new InboxSlice(most > 0 ? [line] : [], 1);
+    }
+
+    private static bool IsTold(Caller post) =>
+        post.Role is Role.BureauLeader or Role.SystemAdministrator or Role.SecurityAdministrator or Role.AuditAdministrator;
+}

@@ -1,0 +1,27 @@
+using Qingjian.Host.Backup.Library;
+
+namespace Qingjian.Host.Backup;
+
+/// <summary>How much of a disk backups may take. They may use a disk of their own up to its reserve. On that of the data, and in the default folder, which
+/// nobody chose for its size, they give way before anything else has to stop.</summary>
+internal sealed class BackupRoom(Disks disks, IOptions<BackupOptions> options)
+{
+    // Above the level at which strangers' uploads stop and the alarm of the disk begins.
+    private const int SharedReserves = DiskReserve.TimesForStrangers + 1;
+
+    /// <summary>Makes the default folder, and demands that any other is there.</summary>
+    /// <returns>How many times the reserve of its disk a backup leaves free.</returns>
+    /// <exception cref="DataFolderException">It is not there, as when a disk is not mounted.</exception>
+    public int Prepare(string folder)
+    {
+        var byDefault = folder == options.Value.DefaultFolder;
+        if (byDefault)
+            Disk.MakePrivate(folder);
+        Disk.DemandFolder(folder);
+        return byDefault || disks.SharesRoomWithData(folder) ? SharedReserves : 1;
+    }
+
+    /// <summary>Whether a library on a shared disk has to give up points: it takes more than it leaves free, or will soon have to stop.</summary>
+    public static bool IsShort(string library, int reserves) =>
+        reserves == SharedReserves && !(DiskReserve.HasRoom(library, 0, reserves + 1) && DiskReserve.HasRoom(library, Disk.SizeOf(library), 0));
+}

@@ -1,0 +1,43 @@
+using Qingjian.Platform.Audit;
+
+namespace Qingjian.Host.Backup;
+
+/// <summary>Declares a restored copy the real system: on the page, or by the command <c>confirm-restore</c>, whether the program runs or not.</summary>
+internal static class ConfirmRestore
+{
+    private const string NotACopy = "本系统已是正式系统，无需确认。";
+
+    public static async Task<Results<NoContent, ProblemHttpResult>> OnPage(HouseStore house, AuditTrail trail, TimeProvider clock, CancellationToken stop)
+    {
+        if (await RestoreMark.Unconfirmed(house, stop) is not { } backupAt)
+            return Refusal.Of("not-restored", NotACopy).ToProblem();
+        await trail.Note(ActOf(backupAt, "页面"), stop);
+        await RestoreMark.Confirm(house, stop);
+        await ReadOnlyCopy.Release(house, clock, stop);
+        return TypedResults.NoContent();
+    }
+
+    public static async Task<int> Run(string[] settings)
+    {
+        await using var app = CommandSettings.Build(settings);
+        var house = app.Services.GetRequiredService<HouseStore>();
+        if (!await house.HasTable("platform_migration", CancellationToken.None))
+            throw new DataFolderException($"数据目录 {Path.GetFullPath(house.Folder)} 里没有数据。请先恢复备份，或用 --Storage:Folder 指出恢复到的目录。");
+        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not { } backupAt)
+        {
+            Console.WriteLine(NotACopy);
+            return 0;
+        }
+        if (await CommandNotes.HasBook(app.Services))
+        {
+            await using var scope = app.Services.AsHouse();
+            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(ActOf(backupAt, CommandNotes.By), CancellationToken.None);
+        }
+        await RestoreMark.Confirm(house, CancellationToken.None);
+        Console.WriteLine("已确认为正式系统，正在运行的程序无需重启。请安全管理员登录，办理待办中的“核对已用的文号”。");
+        return 0;
+    }
+
+    private static Act ActOf(DateTimeOffset backupAt, string way) =>
+        new("backup.confirm", "backup", "restore", $"把恢复的数据（截至{BeijingTime.ClockOf(backupAt):yyyy-MM-dd HH:mm}）确认为正式系统（{way}）");
+}

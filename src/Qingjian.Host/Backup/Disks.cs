@@ -1,0 +1,49 @@
+using Qingjian.Host.Backup.Library;
+
+namespace Qingjian.Host.Backup;
+
+/// <summary>Finds the file system and the disks on which a folder lies, as Linux reports them.</summary>
+internal sealed class Disks(HouseStore house)
+{
+    /// <summary>The table of mounts.</summary>
+    public string Mounts { get; set; } = "/proc/self/mountinfo";
+
+    /// <summary>The folder of the block devices by number.</summary>
+    public string Blocks { get; set; } = "/sys/dev/block";
+
+    /// <summary>Whether a folder survives the loss of the data's disk. Another partition or volume of that disk does not, nor does a folder in memory.
+    /// What cannot be found out counts as no.</summary>
+    public bool IsOnOtherDisk(string folder) =>
+        MountOf(folder) is { Type: not ("tmpfs" or "ramfs") } there
+        && MountOf(house.Folder) is { } data
+        && !DisksOf(there.Device).Intersect(DisksOf(data.Device)).Any();
+
+    /// <summary>Whether what is written to a folder takes room from the data.</summary>
+    public bool SharesRoomWithData(string folder) => MountOf(folder)?.Device == MountOf(house.Folder)?.Device;
+
+    // The service sees its folders as mounts of their own, so the mount point says nothing; its device does.
+    private Mount? MountOf(string folder)
+    {
+        var real = Disk.Real(folder);
+        return (File.Exists(Mounts) ? File.ReadAllLines(Mounts) : [])
+            .Select(line => line.Split(' '))
+            .Select(parts => new Mount(parts[2], parts[4].Replace("\\040", " ", StringComparison.Ordinal), parts[Array.IndexOf(parts, "-") + 1]))
+            .Where(mount => Disk.IsWithin(mount.Point, real))
+            .OrderBy(mount => mount.Point.Length)
+            .LastOrDefault();
+    }
+
+    // Network storage is no block device, and stands for itself.
+    private IEnumerable<string> DisksOf(string device) => DisksBelow(Path.Combine(Blocks, device));
+
+    private static IEnumerable<string> DisksBelow(string block)
+    {
+        var real = Disk.Real(block);
+        if (File.Exists(Path.Combine(real, "partition")))
+            return DisksBelow(Path.GetDirectoryName(real)!);
+        var parts = Path.Combine(real, "slaves");
+        return Directory.Exists(parts) && Directory.GetFileSystemEntries(parts) is [_, ..] lower ? lower.SelectMany(DisksBelow) : [real];
+    }
+
+    private sealed record Mount(string Device, string Point, string Type);
+}

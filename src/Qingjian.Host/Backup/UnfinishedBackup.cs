@@ -1,0 +1,80 @@
+using Qingjian.Evidence.Log;
+using Qingjian.Host.Backup.Library;
+using Qingjian.Platform.Running;
+
+namespace Qingjian.Host.Backup;
+
+/// <summary>A manual backup is written under the name <c>FOLDER.unfinished</c> and gets its own name only when it is whole. One that fails is removed.
+/// What a killed one left in the backup folder is removed by the schedule, which enters it as failed.</summary>
+internal sealed class UnfinishedBackup : IDisposable
+{
+    private const string Suffix = ".unfinished",
+        Lock = ".lock";
+    private readonly string target;
+    private readonly FileStream? held;
+
+    /// <param name="target">A full path. An empty folder that is there already may be a mount point, so it is filled in place.</param>
+    /// <exception cref="DataFolderException">Another program is writing the same backup.</exception>
+    public UnfinishedBackup(string target)
+    {
+        (this.target, Folder) = (target, target);
+        if (Directory.Exists(target))
+            return;
+        Folder = target + Suffix;
+        Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+        held = Disk.TryHold(Folder + Lock) ?? throw new DataFolderException($"另一个程序正在写 {target}。每次备份请用一个新目录。");
+        Delete(Folder);
+    }
+
+    /// <summary>Where to write.</summary>
+    public string Folder { get; }
+
+    /// <summary>Removes those of a backup folder that nobody writes any more.</summary>
+    /// <returns>A line of the list for each.</returns>
+    public static IEnumerable<BackupNote> Clear(string? below, DateTimeOffset now)
+    {
+        foreach (var mark in Directory.Exists(below) ? Directory.GetFiles(below, $"*{Suffix}{Lock}", new EnumerationOptions()) : [])
+        {
+            if (Disk.TryHold(mark) is not { } left)
+                continue;
+            Remove(left);
+            yield return new BackupNote
+            {
+                Id = NewId.Make(),
+                At = now,
+                MadeBy = "手动",
+                Folder = mark[..^(Suffix + Lock).Length],
+                Fault = "备份过程中程序被终止，未完成的文件已清除。请重新备份。",
+            };
+        }
+    }
+
+    public void Finish()
+    {
+        if (held is null)
+            return;
+        Directory.Move(Folder, target);
+        Durable.SyncFolder(Path.GetDirectoryName(target)!);
+    }
+
+    public void Dispose()
+    {
+        if (held is not null)
+            Remove(held);
+    }
+
+    private static void Remove(FileStream mark)
+    {
+        using (mark)
+        {
+            Delete(mark.Name[..^Lock.Length]);
+            File.Delete(mark.Name);
+        }
+    }
+
+    private static void Delete(string folder)
+    {
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+    }
+}

@@ -1,0 +1,64 @@
+namespace Qingjian.Host.Damage;
+
+/// <summary>Once the database is found damaged, all background work ends, the gateway included, and every request is answered with a notice. Loggers and
+/// phones keep what is not answered.</summary>
+internal sealed class StopOnDamage(HouseStore house, List<IHostedService> running, IOptions<HostOptions> host, ILogger<StopOnDamage> log)
+    : IHostedLifecycleService
+{
+    /// <summary>How long a start waits for the check of the database. That of a large one goes on beside the program.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+
+    /// <summary>Takes over every hosted service that is registered so far. None of them starts on a database that is known to be damaged.</summary>
+    public static void AddTo(IServiceCollection services)
+    {
+        List<IHostedService> running = [];
+        foreach (var hosted in services.Where(each => each.ServiceType == typeof(IHostedService)).ToList())
+            services[services.IndexOf(hosted)] = ServiceDescriptor.Singleton<IHostedService>(all =>
+            {
+                if (all.GetRequiredService<HouseStore>().Damage.IsFound)
+                    return new Idle();
+                var made = hosted.ImplementationInstance ?? hosted.ImplementationFactory?.Invoke(all);
+                running.Add((IHostedService)(made ?? ActivatorUtilities.CreateInstance(all, hosted.ImplementationType!)));
+                return running[^1];
+            });
+        services.AddHostedService(all => ActivatorUtilities.CreateInstance<StopOnDamage>(all, running));
+    }
+
+    /// <summary>Whether a program that is starting has found its database damaged.</summary>
+    public static async Task<bool> IsFoundAtStart(HouseStore house)
+    {
+        await Task.WhenAny(Task.Run(() => house.Damage.Check(house.Kind)), Task.Delay(Patience));
+        return house.Damage.IsFound;
+    }
+
+    public Task StartedAsync(CancellationToken cancellationToken)
+    {
+        _ = StopWhenFound();
+        return Task.CompletedTask;
+    }
+
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    // All at once, so that one that is slow to end keeps no other writing.
+    private async Task StopWhenFound()
+    {
+        await house.Damage.Found;
+        log.LogCritical("{Notice}", DatabaseDamage.Refusal.Message);
+        // The host would take the end of a service for a crash, and stop the pages too.
+        host.Value.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
+        await Task.WhenAll(running.Select(service => Task.Run(() => service.StopAsync(CancellationToken.None))));
+    }
+
+    private sealed class Idle : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
+    }
+}

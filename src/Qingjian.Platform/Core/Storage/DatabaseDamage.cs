@@ -1,0 +1,97 @@
+using Microsoft.Data.Sqlite;
+using Npgsql;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Whether the main database was found damaged. A file in the data folder remembers it, so that a restart does not serve it again.</summary>
+/// <param name="folder">The data folder.</param>
+public sealed class DatabaseDamage(string folder)
+{
+    /// <summary>Name of that file. It holds what the database said.</summary>
+    public const string Mark = "damaged";
+
+    private const int Corrupt = 11,
+        NotADatabase = 26;
+    private readonly TaskCompletionSource found = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>What is answered to every request from then on.</summary>
+    public static Refusal Refusal { get; } =
+        Refusal.Of("database-damaged", "数据库已损坏，系统已停止办理和接收数据。请立即通知系统管理员从备份恢复，不要删除原来的数据。");
+
+    /// <summary>Completes when this program learns of damage.</summary>
+    public Task Found => found.Task;
+
+    /// <summary>True from then on.</summary>
+    public bool IsFound => Found.IsCompleted;
+
+    /// <summary>What SQLite finds wrong when it reads a whole file; null for nothing.</summary>
+    /// <exception cref="SqliteException">The file cannot be read for another reason.</exception>
+    public static string? InFile(string file)
+    {
+        try
+        {
+            var settings = new SqliteConnectionStringBuilder
+            {
+                DataSource = file,
+                Mode = SqliteOpenMode.ReadWrite,
+                Pooling = false,
+                DefaultTimeout = 3,
+            };
+            using var connection = new SqliteConnection(settings.ToString());
+            connection.Open();
+            using var ask = connection.CreateCommand();
+            ask.CommandText = "PRAGMA quick_check(1)";
+            return ask.ExecuteScalar() is string said and not "ok" ? said : null;
+        }
+        catch (SqliteException fault) when (IsDamage(fault))
+        {
+            return fault.Message;
+        }
+    }
+
+    /// <summary>Looks for the mark, and with SQLite reads the whole database.</summary>
+    /// <returns>Whether it is damaged.</returns>
+    public bool Check(StorageKind kind)
+    {
+        var file = Path.Combine(folder, "house.db");
+        try
+        {
+            if (File.Exists(Path.Combine(folder, Mark)))
+                found.TrySetResult();
+            else if (kind == StorageKind.Embedded && File.Exists(file) && InFile(file) is { } said)
+                Record(said);
+        }
+        catch (SqliteException)
+        {
+            // A file that is locked or may not be read is not damaged, and whoever opens it next says so.
+        }
+        return IsFound;
+    }
+
+    /// <summary>Is told of every failed query and commit of the modules.</summary>
+    internal void Notice(Exception fault)
+    {
+        if (IsDamage(fault))
+            Record(fault.GetBaseException().Message);
+    }
+
+    private static bool IsDamage(Exception? fault) =>
+        fault
+            is SqliteException { SqliteErrorCode: Corrupt or NotADatabase }
+                or PostgresException { SqlState: PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted }
+        || (fault is not null && IsDamage(fault.InnerException));
+
+    private void Record(string said)
+    {
+        if (!found.TrySetResult())
+            return;
+        try
+        {
+            File.WriteAllText(Path.Combine(folder, Mark), said + "\n");
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // A failing disk may not take the mark. This program stops all the same.
+        }
+    }
+}
