@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Qingjian.SystemTests.Running;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Qingjian.Registry;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Registry.Risk;
 using Qingjian.Tests.Cases.Discretion;

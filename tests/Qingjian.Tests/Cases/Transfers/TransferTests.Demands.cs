@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Matters.Help.Audits;
 using Qingjian.Matters.Help.Requests;
 using Qingjian.Platform.Access;

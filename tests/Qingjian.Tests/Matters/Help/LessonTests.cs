@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text;
 using Qingjian.Matters.Help.Lessons;
 using Qingjian.Platform.Access;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Matters.Measures;
 using Qingjian.Tests.Fixtures;
 using Shouldly;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Matters.Draws;
 using Qingjian.Matters.Plans;
 using Qingjian.Platform.Access;

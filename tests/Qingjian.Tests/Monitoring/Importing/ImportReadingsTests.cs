@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Monitoring.Importing;
 using Qingjian.Platform.Access;

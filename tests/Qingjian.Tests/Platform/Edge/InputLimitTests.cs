@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Sheets;

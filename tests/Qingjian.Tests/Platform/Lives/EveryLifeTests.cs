@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Net.Http.Json;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.RegularExpressions;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Cases;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Access;

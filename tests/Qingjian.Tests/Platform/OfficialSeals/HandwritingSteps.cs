@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using ImageMagick;
 using ImageMagick.Drawing;
 using Qingjian.Tests.Cases.Ordinary;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;

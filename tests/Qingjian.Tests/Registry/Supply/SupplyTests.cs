@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Registry.Supply;
 using Qingjian.Tests.Fixtures;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Qingjian.Registry.Vehicles;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;

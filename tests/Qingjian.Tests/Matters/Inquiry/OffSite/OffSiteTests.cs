@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Qingjian.Matters.Inquiry.OffSite;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;

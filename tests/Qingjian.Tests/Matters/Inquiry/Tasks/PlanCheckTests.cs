@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;

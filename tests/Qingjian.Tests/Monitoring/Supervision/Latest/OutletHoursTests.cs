@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Qingjian.Monitoring.Supervision.Latest;
 using Qingjian.Platform.Access;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
