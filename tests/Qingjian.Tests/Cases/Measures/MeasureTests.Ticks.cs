@@ -62,7 +62,7 @@ public sealed partial class MeasureTests
         );
         await seizure.Refused(story.Leader, "approve", With(items => items.Add(items[0]!.DeepClone())), "review-unknown", "重新打开");
         await seizure.Refused(story.Leader, "approve", With(items => items.Add(null)), "review-unknown", "重新打开");
-        await seizure.Refused(story.Leader, "approve", With(items => items[0]!["note"] = new string('长', 201)), "review-note", "200");
+        await seizure.Refused(story.Leader, "approve", With(items => items[0]!["note"] = new string('长', 201)), "review-note-long", "200");
         var noted = With(items => items[2]!["note"] = "已核对铭牌");
         noted["version"] = 0;
         using var preview = await story.Leader.PostAsJsonAsync($"/api/previews/seizure/{seizure.Id}/approve", noted);

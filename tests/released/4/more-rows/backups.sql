@@ -1,3 +1,3 @@
--- Written by the program of format 4, and taken down by more-rows.py.
+-- Written by the backup code of format 4, built for .NET 11, and taken down by more-rows.py. The folder is renamed.
 INSERT INTO platform_backup ("id", "at", "made_by", "folder", "bytes", "seconds", "fault", "checked_at", "mismatch", "runs", "added", "second_fault") VALUES ('569c609c937c0e43b0aa14c8df4c6cc5', '1799146206352', '命令行', '/srv/backup/qingjian/2027-01-05', '52724567', '0', NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO platform_backup_drill ("id", "at", "made_by", "folder", "backup_at", "bytes", "entries", "seconds", "fault") VALUES ('b347a0f5ea391f87ef2effc5004eb58d', '1799146213637', '命令行', '/srv/backup/qingjian/2027-01-05', '1799146206352', '52724567', '3093', '11', NULL);
