@@ -67,25 +67,24 @@ internal sealed class BundleMembers : IDisposable
     /// <summary>A member of any size; null when there is none.</summary>
     public Stream? Read(string name) => _members.TryGetValue(name, out var member) ? member.Open() : null;
 
-    /// <summary>A member of up to 16 MB in memory; null when there is none. One that fails the zip's own checksum is empty, so it proves nothing.</summary>
+    /// <summary>A member of up to 16 MB in memory; null when there is none.</summary>
     /// <exception cref="InvalidDataException">It is larger.</exception>
     public byte[]? Small(string name)
     {
-        using var stream = Read(name);
-        if (stream is null)
+        if (!_members.TryGetValue(name, out var member))
             return null;
-        using var bytes = new MemoryStream();
-        var buffer = new byte[1 << 16];
+        if (member.Length is < 0 or > MostSmall)
+            throw new InvalidDataException($"{name} is larger than {MostSmall} bytes.");
+        using var stream = member.Open();
+        var bytes = new byte[member.Length];
         try
         {
-            for (int read; bytes.Length <= MostSmall && (read = stream.Read(buffer)) > 0; ) // the size a zip declares is not to be trusted
-                bytes.Write(buffer, 0, read);
+            stream.ReadExactly(bytes);
         }
         catch (InvalidDataException)
-        {
-            return [];
+        { /* It fails the zip's own checksum. What was read is checked all the same, which tells where it was changed. */
         }
-        return bytes.Length <= MostSmall ? bytes.ToArray() : throw new InvalidDataException($"{name} is larger than {MostSmall} bytes.");
+        return bytes;
     }
 
     public void Dispose() => _archive.Dispose();

@@ -105,6 +105,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         ["POST /api/inspections/{id}/recordings"] = (n => n is 0 or 2, "the file is stored, then laid beside the record; asked again it changes nothing"),
         ["POST /api/public/complaints"] = (n => n <= 1, "sent again with its key it changes nothing"),
         ["POST /api/morning/clue"] = (n => n >= 1, "one for each matter, whose table of evidence is a file of its own"),
+        ["POST /api/server-clock/confirm"] = (n => n is 1 or 2, "the confirmation, and the end of the hold in the program that answers"),
         ["POST /api/morning/ask"] = (n => n >= 1, "one for each matter"),
         ["POST /api/morning/normal"] = (n => n >= 1, "one for each matter"),
         ["POST /api/morning/reopen"] = (n => n >= 1, "one for each matter"),
