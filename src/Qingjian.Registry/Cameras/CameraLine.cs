@@ -125,7 +125,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !stop.IsCancellationRequested)
         {
-            return fault.InnerException is CertificateException shown ? new(address.Authority, shown.Fingerprint) : null;
+            return fault.GetBaseException() is CertificateException shown ? new(address.Authority, shown.Fingerprint) : null;
         }
     }
 
@@ -275,7 +275,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (HttpRequestException fault) when (fault.HttpRequestError == HttpRequestError.SecureConnectionError)
         {
-            return (fault.InnerException as CertificateException)?.Message ?? "建立不了加密连接：这个端口不是 https，或者对方的加密方式太旧";
+            return (fault.GetBaseException() as CertificateException)?.Message ?? "建立不了加密连接：这个端口不是 https，或者对方的加密方式太旧";
         }
         catch (Exception fault) when (fault is HttpRequestException or SocketException or IOException)
         {
