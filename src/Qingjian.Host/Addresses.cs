@@ -48,7 +48,10 @@ internal static class Addresses
         }
     }
 
-    private static List<string> PagesOf(WebApplication app) => Of(app.Urls.First(), OwnAddresses.Behind);
+    private static List<LocalAuthorities.Entrance> EntrancesOf(WebApplication app) => app.Services.GetService<LocalAuthorities>()?.Entrances(app.Urls) ?? [];
+
+    private static List<string> PagesOf(WebApplication app) =>
+        EntrancesOf(app) is [_, ..] entrances ? [.. entrances.Select(entrance => entrance.Origin).Distinct()] : Of(app.Urls.First(), OwnAddresses.Behind);
 
     private static IEnumerable<string> Lines(WebApplication app, string? code)
     {
@@ -57,8 +60,13 @@ internal static class Addresses
         yield return $"网页地址：{string.Join(" 或 ", pages)}";
         if (Uri.TryCreate(pages[0], UriKind.Absolute, out var first) && first.IsLoopback)
             yield return "这个地址只有服务器自己能打开。办公电脑要访问，请执行 sudo qingjian setup；已经设了反向代理的，请用代理的地址。";
-        if (app.Services.GetService<PhoneGuide>() is { Addresses: [var guide, ..] } phones)
-            yield return $"手机和加密访问：先打开 {guide} 按提示安装证书，再用 {phones.Origin}";
+        foreach (var entrance in EntrancesOf(app))
+        {
+            yield return "";
+            yield return $"每台电脑和手机第一次使用前，先打开 {entrance.Guide} 按提示安装证书，并核对指纹：";
+            yield return $"  SHA-256：{entrance.Authority.Fingerprint}";
+            yield return $"  SHA-1（Windows 显示这一个）：{entrance.Authority.Thumbprint}";
+        }
         if (code is null)
             yield break;
         yield return "";

@@ -76,14 +76,15 @@ internal static class CommandLine
 
             Settings come from appsettings.json, from QINGJIAN_* variables (two underscores for a colon) and from the command line;
             they win over what was set on the page 系统设置:
-              --Urls=http://127.0.0.1:8080        address of the pages
+              --Urls=http://127.0.0.1:8080        address of the pages; off loopback they are served over TLS
               --Gateway:Port=9212                 TCP port of the HJ 212 gateway
               --Storage:Kind=Embedded|Postgres    embedded SQLite (default) or PostgreSQL
               --Storage:ConnectionString=...      for PostgreSQL
               --Storage:Folder=data               data folder
               --Storage:LawFolder=law             folder of the law files
               --Cluster:Roles=worker,web          one of several programs: gateway, worker, web, public; needs --Storage:MasterKey=FILE
-              --Https:Enabled=true                TLS for phones on the local network, under --Https:Name=HOST
+              --Https:Name=HOST                   the name or address that the certificate is for
+              --Https:Enabled=true                a further port, 8443, for the network
               --Demo:Enabled=true                 seed and run the demo city
             """
         );

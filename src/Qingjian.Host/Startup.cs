@@ -51,7 +51,7 @@ internal static class Startup
                 case IOException { InnerException: AddressInUseException } pages:
                     return (
                         3,
-                        $"网页地址 {AddressIn(pages.Message)} 的端口已被占用。请停止占用它的程序，或换一个端口（./run --port，或 --Urls；给手机的是 --Https:Port 和 --Https:GuidePort）。"
+                        $"网页地址 {AddressIn(pages.Message)} 的端口已被占用。请停止占用它的程序，或换一个端口（./run --port，或 --Urls；给手机的是 --Https:Port）。"
                     );
                 case IOException { InnerException: SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse } } gateway:
                     return (3, $"{gateway.Message}。请停止占用它的程序，或换一个端口（./run --gateway-port，或 --Gateway:Port）。");
@@ -124,7 +124,7 @@ internal static class Startup
         if (await StopOnDamage.IsFoundAtStart(house))
         {
             await Console.Error.WriteLineAsync(DatabaseDamage.Refusal.Message);
-            app.ListenForPhones();
+            app.PrepareTls();
             await StartOrEnd(app);
             return;
         }
@@ -160,7 +160,7 @@ internal static class Startup
             await app.Services.GetRequiredService<Preparation>().StartingAsync(CancellationToken.None);
         if (demo.Enabled && wrongClock is null)
             await DemoSeed.Run(app);
-        app.ListenForPhones();
+        app.PrepareTls();
         await StartOrEnd(app);
         app.InvitePhones(Console.Out);
         if (!demo.Enabled && await app.Services.FirstAdministratorCode() is { } code)

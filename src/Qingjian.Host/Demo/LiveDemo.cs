@@ -17,6 +17,7 @@ internal static class LiveDemo
             "--Evidence:SecondPlace=",
             "--Site:PublicAddress=",
             "--Https:Enabled=false",
+            "--Https:Name=",
             "--Urls=http://127.0.0.1:8080",
             "--Gateway:Address=127.0.0.1",
             "--Gateway:Port=9212",
@@ -45,7 +46,9 @@ internal static class LiveDemo
         var progress = app.Services.GetRequiredService<DemoProgress>();
         progress.Now = new(Open: past is null, Percent: 0);
         await app.Start();
-        var (pages, gateway) = (app.Urls.First(), app.Configuration["Gateway:Port"]!);
+        // A port that serves TLS to the network answers this machine in plain HTTP too.
+        var pages = new Uri(app.Urls.First()) is { Scheme: "https" } open ? $"http://127.0.0.1:{open.Port}" : app.Urls.First();
+        var gateway = app.Configuration["Gateway:Port"]!;
         var folder = app.Services.GetRequiredService<HouseStore>().Folder;
         using var city = StartSimulator(app, pages, gateway);
         Console.WriteLine(

@@ -1,11 +1,12 @@
 using System.Formats.Asn1;
+using System.Net;
 using System.Security.Cryptography.X509Certificates;
 
 namespace Qingjian.Host.Phones;
 
-/// <summary>A certificate authority that can vouch for one host name and nothing else. It is kept in <c>keys/tls</c>, so a phone trusts it once; the
-/// server's own certificate is made at each start and again before it runs out.</summary>
-internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore house, TimeProvider clock)
+/// <summary>A certificate authority that can vouch for one host name or IP address and nothing else. It is kept in <c>keys/tls</c>, so a device
+/// trusts it once; the server's own certificate is made at each start and again before it runs out.</summary>
+internal sealed class LocalAuthority(string name, HouseStore house, TimeProvider clock)
 {
     private const UnixFileMode OwnerAlone = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
@@ -17,13 +18,18 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
     // The clock of a phone may be behind.
     private static readonly TimeSpan Backdated = TimeSpan.FromDays(2);
 
+    // An authority that was made while the clock was ahead has to hold when the clock is put right.
+    private static readonly DateTimeOffset AuthorityFrom = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private readonly IPAddress? address = IPAddress.TryParse(name, out var parsed) ? parsed : null;
     private readonly Lock turn = new();
     private X509Certificate2? authority;
     private X509Certificate2? server;
 
-    private string Name => options.Value.Host;
+    /// <summary>The host name or address that it vouches for.</summary>
+    public string Name => name;
 
-    /// <summary>The certificate that phones install.</summary>
+    /// <summary>The certificate that computers and phones install.</summary>
     /// <exception cref="UnauthorizedAccessException">Others may read its key.</exception>
     /// <exception cref="DataFolderException">Its file is damaged.</exception>
     public X509Certificate2 Authority
@@ -36,7 +42,10 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
     }
 
     /// <summary>SHA-256 of <see cref="Authority"/> as phones show it: pairs of upper-case hexadecimal digits.</summary>
-    public string Fingerprint => string.Join(' ', Authority.GetCertHashString(HashAlgorithmName.SHA256).Chunk(2).Select(pair => new string(pair)));
+    public string Fingerprint => InPairs(Authority.GetCertHashString(HashAlgorithmName.SHA256));
+
+    /// <summary>Its SHA-1, which is all that Windows shows.</summary>
+    public string Thumbprint => InPairs(Authority.Thumbprint);
 
     /// <summary>The certificate of the server with its key, good for at least 30 more days.</summary>
     public X509Certificate2 Server
@@ -44,11 +53,13 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
         get
         {
             lock (turn)
-                return IsFresh(server) ? server! : server = MakeServer(Authority);
+                return IsFresh(server) && server!.NotBefore.ToUniversalTime() <= clock.GetUtcNow().UtcDateTime ? server : server = MakeServer(Authority);
         }
     }
 
     private string KeyFile => Path.Combine(house.Folder, "keys", "tls", $"{Name}.pem");
+
+    private static string InPairs(string digits) => string.Join(' ', digits.Chunk(2).Select(pair => new string(pair)));
 
     private bool IsFresh(X509Certificate2? certificate) => certificate?.NotAfter.ToUniversalTime() > (clock.GetUtcNow() + RenewBefore).UtcDateTime;
 
@@ -64,7 +75,7 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
         }
         catch (Exception fault) when (fault is CryptographicException or ArgumentException)
         {
-            throw new DataFolderException($"证书文件 {KeyFile} 已损坏。请从备份取回；或者删除它，再让每部手机重新安装证书。");
+            throw new DataFolderException($"证书文件 {KeyFile} 已损坏。请从备份取回；或者删除它，再让每台电脑和手机重新安装证书。");
         }
     }
 
@@ -73,8 +84,8 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = Request($"CN=Qingjian Local CA, OU={Name}", key, X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign);
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(pathLengthConstraint: 0));
-        request.CertificateExtensions.Add(OnlyFor(Name));
-        var made = request.CreateSelfSigned(clock.GetUtcNow() - Backdated, clock.GetUtcNow() + AuthorityLife);
+        request.CertificateExtensions.Add(NameConstraints());
+        var made = request.CreateSelfSigned(AuthorityFrom, new[] { clock.GetUtcNow(), AuthorityFrom }.Max() + AuthorityLife);
 
         Directory.CreateDirectory(Path.GetDirectoryName(KeyFile)!);
         var create = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
@@ -92,9 +103,13 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
     private X509Certificate2 MakeServer(X509Certificate2 issuer)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = Request($"CN={Name}", key, X509KeyUsageFlags.DigitalSignature);
+        // OpenSSL would take a bare address in the common name for a host name, which the authority may not vouch for.
+        var request = Request(address is null ? $"CN={Name}" : $"CN=Qingjian {Name}", key, X509KeyUsageFlags.DigitalSignature);
         var names = new SubjectAlternativeNameBuilder();
-        names.AddDnsName(Name);
+        if (address is null)
+            names.AddDnsName(Name);
+        else
+            names.AddIpAddress(address);
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForEndEntity(critical: true));
         request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(issuer, true, false));
@@ -114,20 +129,27 @@ internal sealed class LocalAuthority(IOptions<HttpsOptions> options, HouseStore 
         return request;
     }
 
-    // RFC 5280 4.2.1.10: this name with those below it, and no IP address. Whoever steals the key cannot pass for any other site to these phones.
-    private static X509Extension OnlyFor(string name)
+    // RFC 5280 4.2.1.10: this name with those below it and no address, or this address and no name that exists.
+    // Whoever steals the key cannot pass for any other site to the devices that trust it.
+    private X509Extension NameConstraints()
     {
         static Asn1Tag Tag(int number) => new(TagClass.ContextSpecific, number);
         var der = new AsnWriter(AsnEncodingRules.DER);
         using (der.PushSequence())
         {
             using (der.PushSequence(Tag(0)))
-            using (der.PushSequence())
-                der.WriteCharacterString(UniversalTagNumber.IA5String, name, Tag(2));
-            using (der.PushSequence(Tag(1)))
-                for (var addressAndMask = 8; addressAndMask <= 32; addressAndMask += 24)
+            {
+                using (der.PushSequence())
+                    der.WriteCharacterString(UniversalTagNumber.IA5String, address is null ? Name : "invalid", Tag(2));
+                if (address?.GetAddressBytes() is { } bytes)
                     using (der.PushSequence())
-                        der.WriteOctetString(new byte[addressAndMask], Tag(7));
+                        der.WriteOctetString([.. bytes, .. bytes.Select(_ => byte.MaxValue)], Tag(7));
+            }
+            if (address is null)
+                using (der.PushSequence(Tag(1)))
+                    for (var addressAndMask = 8; addressAndMask <= 32; addressAndMask += 24)
+                        using (der.PushSequence())
+                            der.WriteOctetString(new byte[addressAndMask], Tag(7));
         }
         return new X509Extension("2.5.29.30", der.Encode(), critical: true);
     }

@@ -17,7 +17,6 @@ internal static class StartSettings
         IConfiguration now,
         HouseStore house,
         IOptions<LogOptions> log,
-        IOptions<HttpsOptions> tls,
         IOptions<GatewayOptions> gateway
     ) =>
         TypedResults.Ok<List<Row>>([
@@ -26,8 +25,8 @@ internal static class StartSettings
             new("网页的监听地址", now["Urls"] ?? "无", "先有它，才能打开页面。", desk.FixedBy("Urls")),
             new(
                 "加密访问",
-                tls.Value.Enabled ? $"系统自己签发证书，端口 {tls.Value.Port}" : "系统自己不加密，由前面的代理服务器负责",
-                "第一个管理员的口令就应当加密传输；端口在启动时打开。",
+                LocalTls.IsWanted(now) ? "系统自己签发证书" : "由前面的代理服务器负责；没有代理的，只有服务器自己能打开",
+                "经过网络的访问一律加密，不能关闭。",
                 desk.FixedBy("Https:Enabled")
             ),
             new("数采仪接入端口", $"{gateway.Value.Port}", "端口在启动时打开，还要在防火墙上放行。", desk.FixedBy("Gateway:Port")),

@@ -108,7 +108,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
         });
         CompiledEndpoints.Share(app);
         app.Urls.Clear();
-        app.Urls.Add("http://127.0.0.1:0");
+        foreach (var url in app.Configuration["Urls"]!.Split(';'))
+            app.Urls.Add(url);
         await app.Start();
         Address = new Uri(app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
     }

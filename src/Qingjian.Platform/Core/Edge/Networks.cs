@@ -28,6 +28,13 @@ public static class Networks
     /// <summary>Whether an address is one of the inner ones, which a setting on a page must not open.</summary>
     public static bool IsInner(IPAddress address) => address.IsIPv4MappedToIPv6 || Array.Exists(Inner, network => network.Contains(address));
 
+    /// <summary>Whether a host is written as <c>localhost</c> or as a loopback address. No name is looked up.</summary>
+    public static bool IsLoopback(string host) =>
+        "localhost".Equals(host, StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(host, out var address) && IsLoopback(address));
+
+    /// <summary>Whether an address is a loopback address, also as IPv6 writes those of IPv4.</summary>
+    public static bool IsLoopback(IPAddress address) => IPAddress.IsLoopback(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address);
+
     /// <summary>10.0.0.5 or 10.0.0.0/24; null for anything else, also for a network of all addresses.</summary>
     public static IPNetwork? Read(string text)
     {

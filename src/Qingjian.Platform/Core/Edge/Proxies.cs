@@ -5,18 +5,37 @@ using IPNetwork = System.Net.IPNetwork;
 namespace Qingjian.Platform.Edge;
 
 /// <summary>A proxy in front ends TLS: scheme and address of the person stand in its headers. Only a trusted proxy is believed.</summary>
-internal static class Proxies
+public static class Proxies
 {
     private const string Setting = "Proxy:TrustedNetworks";
 
+    // Marks a request whose trusted proxy does not say how the person reached it.
+    private static readonly object SchemeUntold = new();
+
+    /// <summary>Whether the settings name a proxy.</summary>
+    public static bool AreNamed(IConfiguration configuration) => Trusted(configuration.GetSection(Setting)).Count > 0;
+
+    /// <summary>Whether a request came from another machine without TLS, directly or through a proxy that says so.</summary>
+    public static bool CameUnencrypted(HttpContext http) =>
+        !http.Request.IsHttps && http.Connection.RemoteIpAddress is { } from && !Networks.IsLoopback(from) && !http.Items.ContainsKey(SchemeUntold);
+
     /// <summary>Reads <c>X-Forwarded-For</c> and <c>X-Forwarded-Proto</c> of the machine itself and of the configured proxies.
     /// Stands before all that asks for scheme or address.</summary>
-    public static void UseForwarded(this IApplicationBuilder app)
+    internal static void UseForwarded(this IApplicationBuilder app)
     {
         // One step back only: further ones would believe a person within the trusted network, whose own header the proxy hands on.
         var options = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto, ForwardLimit = 1 };
         foreach (var network in Trusted(app.ApplicationServices.GetRequiredService<IConfiguration>().GetSection(Setting)))
             options.KnownIPNetworks.Add(network);
+        app.Use(
+            (http, next) =>
+            {
+                if (http.Connection.RemoteIpAddress is { } peer && !http.Request.Headers.ContainsKey(options.ForwardedProtoHeaderName))
+                    if (Networks.IsLoopback(peer) || options.KnownIPNetworks.Any(network => network.Contains(peer)))
+                        http.Items[SchemeUntold] = true;
+                return next(http);
+            }
+        );
         app.UseForwardedHeaders(options);
     }
 

@@ -4,8 +4,10 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Qingjian.Host.Phones;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
@@ -20,12 +22,19 @@ public sealed class PhoneHost() : HostFixture(StorageKind.Embedded)
     public const string Name = "qingjian.test";
 
     protected override IEnumerable<KeyValuePair<string, string?>> Settings =>
-        [new("Https:Enabled", "true"), new("Https:Name", Name), new("Https:Address", "127.0.0.1"), new("Https:Port", "0"), new("Https:GuidePort", "0")];
+        [new("Https:Enabled", "true"), new("Https:Name", Name), new("Https:Port", "0")];
 }
 
-/// <summary>The way of a phone, all of it on 127.0.0.1: no name is looked up.</summary>
+/// <summary>The settings that <c>qingjian setup</c> writes on Enter, as earlier versions did too.</summary>
+public sealed class OfficeHost() : HostFixture(StorageKind.Embedded)
+{
+    protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Urls", "http://127.0.0.1:0;http://0.0.0.0:0")];
+}
+
+/// <summary>The way of a phone or an office computer. Every connection goes to 127.0.0.1 and no name is looked up; a request counts as coming from
+/// the network by the headers of a proxy.</summary>
 [Trait("run", "quick")]
-public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
+public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFixture<PhoneHost>, IClassFixture<OfficeHost>
 {
     [Fact]
     public async Task A_phone_that_installs_the_certificate_of_the_guide_reaches_the_house_under_its_name_and_no_other()
@@ -34,9 +43,10 @@ public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
         var told = await officer.GetFromJsonAsync<JsonElement>("/api/phone-address");
         var field = new Uri(told.GetProperty("field").GetString()!);
         field.ToString().ShouldBe($"https://{PhoneHost.Name}:{field.Port}/field/");
-        using var guide = new HttpClient { BaseAddress = new Uri(told.GetProperty("guides")[0].GetString()!) };
+        new Uri(told.GetProperty("guides")[0].GetString()!).Port.ShouldBe(field.Port);
+        using var guide = FromNetwork(field.Port);
         var page = await guide.GetStringAsync("/");
-        page.ShouldContain(field.ToString());
+        page.ShouldContain(field.GetLeftPart(UriPartial.Authority));
         var policy = (await guide.GetAsync("/")).Headers.GetValues("Content-Security-Policy").Single();
         policy.ShouldNotContain("unsafe-");
         foreach (var own in new AngleSharp.Html.Parser.HtmlParser().ParseDocument(page).QuerySelectorAll("script, style"))
@@ -45,8 +55,6 @@ public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
             );
         using var authority = X509Certificate2.CreateFromPem(await guide.GetStringAsync("/qingjian-ca.crt"));
         told.GetProperty("fingerprint").GetString()!.Replace(" ", "", StringComparison.Ordinal).ShouldBe(authority.GetCertHashString(HashAlgorithmName.SHA256));
-        foreach (var path in new[] { "/api/log/keys", "/sign-in", "/field/", "/health/live" })
-            (await guide.GetAsync(path)).StatusCode.ShouldBe(HttpStatusCode.NotFound, path);
 
         using var phone = Phone(authority);
         var answer = await phone.GetAsync(new Uri(field, "/api/log/keys"));
@@ -68,10 +76,38 @@ public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
     }
 
     [Fact]
-    public void The_authority_is_kept_for_its_owner_alone_and_vouches_for_one_name()
+    public async Task A_port_that_was_plain_to_the_network_serves_TLS_for_its_bare_address_and_leads_bookmarks_there()
     {
-        var authority = host.Services.GetRequiredService<LocalAuthority>();
-        var again = new LocalAuthority(host.Services.GetRequiredService<IOptions<HttpsOptions>>(), host.Services.GetRequiredService<HouseStore>(), host.Clock);
+        var port = new Uri(office.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Last()).Port;
+        using var plain = FromNetwork(port);
+        foreach (var bookmark in new[] { "/", "/sign-in", "/cases/1?tab=papers", "/field/" })
+            (await plain.GetStringAsync(bookmark)).ShouldContain($"'https://127.0.0.1:{port}' + location.pathname");
+        (await plain.PostAsJsonAsync("/api/session", new { name = "nobody", password = "wrong" }).Code()).ShouldBe("https-required");
+        (await plain.GetAsync("/API/log/keys").Code()).ShouldBe("https-required");
+        (await plain.GetAsync("/health/live")).StatusCode.ShouldBe(HttpStatusCode.OK);
+
+        using var authority = X509Certificate2.CreateFromPem(await plain.GetStringAsync("/qingjian-ca.crt"));
+        using var computer = Phone(authority);
+        (await computer.GetAsync($"https://127.0.0.1:{port}/api/log/keys")).StatusCode.ShouldBe(HttpStatusCode.OK);
+        (await computer.GetAsync($"http://127.0.0.1:{port}/api/log/keys")).StatusCode.ShouldBe(HttpStatusCode.OK, "the machine itself needs no TLS");
+        using var untrusting = Phone(null);
+        await Should.ThrowAsync<HttpRequestException>(() => untrusting.GetAsync($"https://127.0.0.1:{port}/reachable"));
+    }
+
+    [Theory]
+    [InlineData("http://0.0.0.0:8080", "", true)]
+    [InlineData("http://127.0.0.1:8080; http://*:80", "", true)]
+    [InlineData("http://192.0.2.5:8080", "", true)]
+    [InlineData("http://192.0.2.5:8080", "192.0.2.6", false)]
+    [InlineData("http://127.0.0.1:8080;http://localhost:1;http://[::1]:2", "", false)]
+    public void The_program_ends_TLS_itself_where_the_network_reaches_it_without_a_proxy(string urls, string proxies, bool wanted) =>
+        LocalTls.IsWanted(new ConfigurationBuilder().AddInMemoryCollection([new("Urls", urls), new("Proxy:TrustedNetworks", proxies)]).Build()).ShouldBe(wanted);
+
+    [Fact]
+    public void The_authority_is_kept_for_its_owner_alone_and_vouches_for_one_name_or_address()
+    {
+        var authority = host.Services.GetRequiredService<LocalAuthorities>().At(IPAddress.Loopback);
+        var again = new LocalAuthority(PhoneHost.Name, host.Services.GetRequiredService<HouseStore>(), host.Clock);
         again.Fingerprint.ShouldBe(authority.Fingerprint);
         if (!OperatingSystem.IsWindows())
             File.GetUnixFileMode(Path.Combine(host.Folder, "keys", "tls", $"{PhoneHost.Name}.pem")).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
@@ -80,6 +116,12 @@ public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
         Believed(names => names.AddDnsName(PhoneHost.Name)).ShouldBeTrue();
         Believed(names => names.AddDnsName("other.test")).ShouldBeFalse();
         Believed(names => names.AddIpAddress(IPAddress.Loopback)).ShouldBeFalse();
+
+        authority = again = new("192.0.2.5", host.Services.GetRequiredService<HouseStore>(), host.Clock);
+        Believed(names => names.AddIpAddress(IPAddress.Parse("192.0.2.5"))).ShouldBeTrue();
+        Believed(names => names.AddIpAddress(IPAddress.Parse("192.0.2.6"))).ShouldBeFalse();
+        Believed(names => names.AddIpAddress(IPAddress.IPv6Loopback)).ShouldBeFalse();
+        Believed(names => names.AddDnsName(PhoneHost.Name)).ShouldBeFalse();
 
         bool Believed(Action<SubjectAlternativeNameBuilder> name)
         {
@@ -94,7 +136,7 @@ public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
     }
 
     [Theory]
-    [InlineData("192.168.1.5")]
+    [InlineData("192.168")]
     [InlineData("cn")]
     [InlineData("https://qingjian.local")]
     [InlineData("清鉴.local")]
@@ -103,6 +145,13 @@ public sealed class LocalTlsTests(PhoneHost host) : IClassFixture<PhoneHost>
         var options = new HttpsOptions { Enabled = true, Name = name };
         options.Validate(new ValidationContext(options)).ShouldHaveSingleItem().ErrorMessage!.ShouldContain("主机名");
     }
+
+    private static HttpClient FromNetwork(int port) =>
+        new()
+        {
+            BaseAddress = new Uri($"http://127.0.0.1:{port}"),
+            DefaultRequestHeaders = { { "X-Forwarded-For", "192.0.2.7" }, { "X-Forwarded-Proto", "http" } },
+        };
 
     private X509ChainPolicy Trusting(X509Certificate2? authority)
     {

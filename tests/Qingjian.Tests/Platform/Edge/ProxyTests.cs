@@ -46,8 +46,33 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
     [Fact]
     public async Task A_foreign_page_is_still_refused()
     {
+        using var browser = Through("127.0.0.9", "http");
+        (await browser.PostAsJsonAsync("/api/session", new { name = "a", password = "b" }).Code()).ShouldBe("foreign-origin");
+    }
+
+    [Fact]
+    public async Task A_proxy_without_TLS_gets_nothing_but_the_health_checks()
+    {
         using var browser = Through("203.0.113.9", "http");
-        (await browser.PostAsJsonAsync("/api/session", new { name = "a", password = "b" })).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
+        (await browser.GetAsync("/sign-in").Code()).ShouldBe("https-required");
+        (await browser.PostAsJsonAsync("/api/session", new { name = await Account(), password = "Right-Pass-2026" }).Code()).ShouldBe("https-required");
+        (await browser.GetAsync("/health/live")).StatusCode.ShouldBe(HttpStatusCode.OK);
+    }
+
+    [Theory]
+    [InlineData("10.0.0.5", "https", false)]
+    [InlineData("10.0.0.5", "http", true)]
+    [InlineData("::ffff:10.0.0.5", null, false)]
+    [InlineData("10.0.0.6", null, true)]
+    [InlineData("10.0.0.6", "https", true)]
+    public async Task Only_a_named_proxy_can_vouch_for_the_encryption(string from, string? scheme, bool unencrypted)
+    {
+        var app = new ApplicationBuilder(new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(Configuration("10.0.0.5")).BuildServiceProvider());
+        app.UseForwarded();
+        var http = new DefaultHttpContext { Request = { Scheme = "http" }, Connection = { RemoteIpAddress = IPAddress.Parse(from) } };
+        (http.Request.Headers["X-Forwarded-For"], http.Request.Headers["X-Forwarded-Proto"]) = ("203.0.113.7", scheme);
+        await app.Build()(http);
+        Proxies.CameUnencrypted(http).ShouldBe(unencrypted);
     }
 
     [Theory]

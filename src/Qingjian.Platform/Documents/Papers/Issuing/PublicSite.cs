@@ -28,6 +28,9 @@ public sealed class PublicSite(IConfiguration settings, IHttpContextAccessor rea
         return origin is null ? null : origin + path;
     }
 
+    /// <summary>Full address of a page for a code that is shown on a screen and not kept. Without the setting it is the one of the present request.</summary>
+    public string AddressOnScreen(string path) => Address(path) ?? $"{reached.HttpContext!.Request.Scheme}://{reached.HttpContext.Request.Host}{path}";
+
     /// <summary>An address as a QR code, PNG.</summary>
     public static byte[] Picture(string address) => Pictures.Code(address);
 }

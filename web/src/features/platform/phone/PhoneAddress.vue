@@ -14,7 +14,7 @@ const load = useLoad(() => get('/api/phone-address'))
     <LoadState :load="load" :rows="4">
       <template #default="{ data }">
         <p v-if="!data.field.startsWith('https:')" class="card" role="status">
-          本系统现在没有启用 HTTPS，手机不能拍照、定位和离线工作。请系统管理员按<RouterLink to="/manual/install">安装手册</RouterLink>设置域名和加密访问。
+          本系统现在只有服务器自己能打开，手机连不上。请系统管理员按<RouterLink to="/manual/install">安装手册</RouterLink>对单位网络开放。
         </p>
         <div v-else class="codes">
           <section v-if="data.fingerprint" class="card">
