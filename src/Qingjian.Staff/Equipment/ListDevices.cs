@@ -98,7 +98,7 @@ internal static partial class ListDevices
             .Where(d => d.State != Scrapped)
             .Under(TabsAt(db.Now), query.State)
             .ToPage(query, Register.Orders, stop);
-        return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.AddressOf(d, site))));
+        return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.LabelOf(d, site))));
     }
 
     private static async Task<Results<Ok<Row>, ProblemHttpResult>> Scan(string? text, StaffDb db, CancellationToken stop)

@@ -28,8 +28,10 @@ internal static class OpenArchive
     }
 
     /// <summary>The number stands in it for the field app, which reads it without a network.</summary>
-    public static string AddressOf(Device device, PublicSite site) =>
-        site.Address($"/public/equipment/{device.LabelCode}?n={Uri.EscapeDataString(device.Number)}")!;
+    public static string PathOf(Device device) => $"/public/equipment/{device.LabelCode}?n={Uri.EscapeDataString(device.Number)}";
+
+    /// <summary>What the code of a printed label holds: the public address of the archive, or without one the number for the field app.</summary>
+    public static string LabelOf(Device device, PublicSite site) => site.Address(PathOf(device)) ?? $"QJ:E:{device.Number}";
 
     private static async Task<Results<Ok<Archive>, ProblemHttpResult>> Read(string code, StaffDb db, CancellationToken stop) =>
         await Find(db, code, stop) is { } d

@@ -70,7 +70,8 @@ internal static class ReadDevice
             return Problems.NotFound();
         var scans = db.Set<LabelScan>().Where(scan => scan.DeviceId == id);
         var last = await scans.OrderByDescending(scan => scan.At).FirstOrDefaultAsync(stop);
-        return TypedResults.Ok(new Today(device.CalibrationOn(db.Today), OpenArchive.AddressOf(device, site), await scans.CountAsync(stop), last?.At));
+        var address = site.AddressOnScreen(OpenArchive.PathOf(device));
+        return TypedResults.Ok(new Today(device.CalibrationOn(db.Today), address, await scans.CountAsync(stop), last?.At));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Certificate(

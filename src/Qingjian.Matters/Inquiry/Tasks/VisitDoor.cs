@@ -45,7 +45,7 @@ internal static class VisitDoor
             return Problems.NotFound();
         if (task.NotOfCrew(db.Caller) is { } why)
             return why.ToProblem();
-        var address = site.Address($"/public/visit/{code}")!;
+        var address = site.AddressOnScreen($"/public/visit/{code}");
         return TypedResults.File(PublicSite.Picture(address), "image/png");
     }
 

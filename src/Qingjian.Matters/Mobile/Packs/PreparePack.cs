@@ -178,7 +178,7 @@ internal sealed class PreparePack(
                     digest,
                     BeginInspection.Known(task, firm, new(0, null, null, null), hearsay.Contains(task.Id)),
                     drafts.GetValueOrDefault(task.InspectionId ?? ""),
-                    task.VisitCode is { } code ? site.Address($"/public/visit/{code}") : null,
+                    task.VisitCode is { } code ? site.AddressOnScreen($"/public/visit/{code}") : null,
                     near && firm is not null ? await look.At(firm, stop) : null,
                     near && firm is not null ? await data.Of(firm.Id, db.Now, stop) : [],
                     task.ClueId is null ? null : await CauseOf(responses[task.Id].FirstOrDefault(), stop),

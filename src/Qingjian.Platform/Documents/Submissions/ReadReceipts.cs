@@ -46,7 +46,7 @@ internal static class ReadReceipts
                     new(receipt.Id, receipt.Number, receipt.EnterpriseId, receipt.Title, receipt.At, receipt.SignedBy, receipt.FilledBy),
                     ReadPaper.PaperSheet.Of(PaperContent.FromJson(receipt.Content)),
                     receipt.ContentSha256,
-                    site.CheckAddress(receipt.Number, receipt.ContentSha256)
+                    site.AddressOnScreen(PublicSite.CheckPath(receipt.Number, receipt.ContentSha256))
                 )
             )
             : Problems.NotFound();

@@ -14,7 +14,7 @@ public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServic
     public OpeningLack? Address() =>
         now[SiteSettings.AddressKey] is { Length: > 0 }
             ? null
-            : Lack("没有对外地址", "文书上的验证二维码会印成办案人员所用的内网地址，当事人扫不开，印出后不能再改。", "填写对外地址", "address");
+            : Lack("没有对外地址", "文书上不印核验二维码，企业的口令条上没有网址。", "填写对外地址", "address");
 
     public async Task<OpeningLack?> Messages(CancellationToken stop) =>
         await SiteSettings.Messages(desk, scope.GetRequiredService<PlatformDb>(), now, stop) is { Channels: 0, NotUsed: false }

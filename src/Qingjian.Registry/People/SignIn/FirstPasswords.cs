@@ -3,7 +3,8 @@ using Microsoft.AspNetCore.Identity;
 namespace Qingjian.Registry.People.SignIn;
 
 /// <summary>What is printed for one account. The password stands in this answer alone: only its hash is stored.</summary>
-/// <param name="Address">Where an enterprise signs in, whose computers are not those of the office; null for the bureau's own people.</param>
+/// <param name="Address">Where an enterprise signs in, whose computers are not those of the office: empty without a public address, and null
+/// for the bureau's own people.</param>
 internal sealed record PasswordSlip(string AccountId, string Name, string Unit, IReadOnlyList<string> Posts, string UserName, string Password, string? Address);
 
 /// <summary>Draws first passwords, which have to be changed at the first sign-in.</summary>
@@ -35,7 +36,7 @@ internal sealed class FirstPasswords(SignInDb db, UserManager<Account> users, Po
             [.. posts.Select(post => post.Title).Distinct()],
             account.UserName!,
             password,
-            posts.Any(post => post.EnterpriseId is not null) ? site.Address("") : null
+            posts.Any(post => post.EnterpriseId is not null) ? site.Address("") ?? "" : null
         );
     }
 }

@@ -91,8 +91,13 @@ public abstract class EquipmentTests(HostFixture host)
         await keeper.Take(device, "amend", new { needsCalibration = true, location = "2号柜" }).Done();
         (await keeper.Box("todo")).ShouldBeEmpty();
 
+        var withoutAddress = (await keeper.Read("/api/equipment/labels")).Each("items", "address").Single();
+        withoutAddress.ShouldBe("QJ:E:ZB611000-0001");
+        using var administrator = await host.As(Role.SystemAdministrator, "000000");
+        await administrator.Set("public-address", new { address = "https://sthjj.example.test" }).Done();
         var address = (await keeper.Read("/api/equipment/labels")).Each("items", "address").Single();
-        foreach (var typed in new[] { address, address.ToUpperInvariant().Replace('/', '、'), " ｚｂ611000－0001", "QJ:E:ZB611000-0001:2026-12-31:检测仪" })
+        address.ShouldStartWith("https://sthjj.example.test/public/equipment/");
+        foreach (var typed in new[] { withoutAddress, address, address.ToUpperInvariant().Replace('/', '、'), " ｚｂ611000－0001", "QJ:E:ZB611000-0001:2026-12-31:检测仪" })
             device.ShouldEndWith((await keeper.Read($"/api/equipment/scanned?text={Uri.EscapeDataString(typed)}")).Id());
         (await county.GetAsync("/api/equipment/scanned?text=ZB611000-0001").Code()).ShouldBe("equipment-unknown");
 

@@ -14,7 +14,7 @@ import { useSealed } from './useSealed'
 
 /** Am I finished? What is sealed, what the server has, and what waits. */
 const { book } = defineProps<{ book: Notebook }>()
-const { row, check } = useSealed(book)
+const { row, check, sheetDigest } = useSealed(book)
 const waiting = computed(() => unconfirmed.value.filter(file => file.notebookId === book.id))
 const sum = (of: (file: typeof waiting.value[number]) => number) => waiting.value.reduce((all, file) => all + of(file), 0)
 const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等重新登录' : '正在传')
@@ -25,13 +25,13 @@ const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等�
     <div v-if="row" class="pad">
       <div>
         <h2>{{ row.abandoned ? '这次记录已作废' : book.writes ? '笔录已封存' : '您这边的记录已结束' }}</h2>
-        <p v-if="check" class="hint">{{ row.standing?.record ?? (row.standing?.obstacle || row.found ? '编号入卷时给' : '编号联网后给') }}</p>
+        <p v-if="sheetDigest" class="hint">{{ row.standing?.record ?? (row.standing?.obstacle || row.found ? '编号入卷时给' : '编号联网后给') }}</p>
       </div>
       <p class="line">
-        <b class="with-icon"><Icon name="done" :size="28" class="good" />{{ check ? `${signersText(book.visit)}，` : '' }}不能再改</b>
+        <b class="with-icon"><Icon name="done" :size="28" class="good" />{{ sheetDigest ? `${signersText(book.visit)}，` : '' }}不能再改</b>
         <span class="hint">{{ book.visit.closedAt && minuteText(book.visit.closedAt).slice(11) }}</span>
       </p>
-      <b v-if="!notesWait(row)" class="with-icon"><Icon name="done" :size="28" class="good" />服务器收到{{ check ? '笔录' : '记录' }}</b>
+      <b v-if="!notesWait(row)" class="with-icon"><Icon name="done" :size="28" class="good" />服务器收到{{ sheetDigest ? '笔录' : '记录' }}</b>
       <template v-if="row.receipt">
         <p class="line">
           <b class="with-icon"><Icon name="done" :size="28" class="good" />证据传完，已有回执</b>
@@ -41,7 +41,7 @@ const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等�
       </template>
       <div v-else class="note waits">
         <h3>{{ notesWait(row) ? '还没交给服务器' : waiting.length ? `还差 ${waiting.length} 份没传完` : '等服务器的回执' }}</h3>
-        <p v-if="notesWait(row)" class="line"><span>{{ check ? '笔录和签名' : '记录' }}</span><b>{{ why }}</b></p>
+        <p v-if="notesWait(row)" class="line"><span>{{ sheetDigest ? '笔录和签名' : '记录' }}</span><b>{{ why }}</b></p>
         <template v-if="waiting.length">
           <p class="line"><span>{{ filesText(waiting) }}，{{ sizeText(sum(file => file.size)) }}</span><b>{{ why }}</b></p>
           <progress v-if="sum(file => file.sent)" :value="sum(file => file.sent)" :max="sum(file => file.parts)" />
@@ -51,7 +51,7 @@ const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等�
       <p v-if="row.found" class="note">{{ row.standing?.sighting ? outcomeOf(row) : row.abandoned ? '联网后，所见登记为线索' : '联网后自动报局领导补办审批' }}</p>
       <p v-if="row.refused" class="note bad">服务器未接收：{{ row.refused }}</p>
       <p v-else-if="row.standing?.obstacle && !row.abandoned" class="note">尚未入卷：{{ row.standing.obstacle }}记录不会丢，由派发任务的负责人处理。</p>
-      <RouterLink v-if="check && book.visit.content.found" :to="`/visits/${book.id}/order`" class="button"><Icon name="paper" />当场责令改正</RouterLink>
+      <RouterLink v-if="sheetDigest && book.visit.content.found" :to="`/visits/${book.id}/order`" class="button"><Icon name="paper" />当场责令改正</RouterLink>
       <RouterLink :to="`/visits/${book.id}/evidence`" class="line plain each">逐份看 {{ book.visit.exhibits.length }} 份证据<Icon name="next"
         :size="18" /></RouterLink>
       <div v-if="check" class="receipt">
@@ -60,7 +60,7 @@ const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等�
       </div>
     </div>
     <template #actions>
-      <RouterLink v-if="check" :to="`/visits/${book.id}/print`" class="button"><Icon name="print" />打印</RouterLink>
+      <RouterLink v-if="sheetDigest" :to="`/visits/${book.id}/print`" class="button"><Icon name="print" />打印</RouterLink>
       <RouterLink to="/" class="button filled">去下一家<Icon name="onward" /></RouterLink>
     </template>
   </Screen>

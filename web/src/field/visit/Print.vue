@@ -56,9 +56,9 @@ const print = () => window.print()
                 <img v-if="one.fileId && drawn[one.fileId]" :src="drawn[one.fileId]" alt="签名" class="drawn">
                 {{ one.reason ? `${one.reason} 见证：${one.witness}` : one.code ? '（已在本人手机上扫码签名）' : '' }} {{ clockText(one.at) }}
               </p>
-              <div v-if="check" class="check">
-                <Code :text="check" label="核验码" />
-                <p>笔录交到服务器后，扫码可以核对。<br>所签文本的摘要（SHA-256）：{{ sheetDigest }}</p>
+              <div v-if="sheetDigest" :class="{ check }">
+                <Code v-if="check" :text="check" label="核验码" />
+                <p><template v-if="check">笔录交到服务器后，扫码可以核对。<br></template>所签文本的摘要（SHA-256）：{{ sheetDigest }}</p>
               </div>
             </div>
             <ShownSketch :book="book" />

@@ -185,7 +185,7 @@ public static class ReadPaper
             paper.OwnerId,
             shown.Find(p => p.Id == paper.CorrectsId).Link,
             [.. shown.Where(p => p.Id != paper.CorrectsId).Select(p => p.Link)],
-            site.CheckAddress(paper.Number, paper.ContentSha256)
+            site.AddressOnScreen(PublicSite.CheckPath(paper.Number, paper.ContentSha256))
         )
         {
             ForParty = paper.ForParty,

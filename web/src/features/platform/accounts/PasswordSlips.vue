@@ -37,7 +37,7 @@ async function close() {
         <b>{{ plainText(slip.name) }}</b>
         <span class="hint">{{ [slip.unit === slip.name ? '' : slip.unit, slip.posts.join('、')].filter(Boolean).map(plainText).join(' · ') }}</span>
         <dl>
-          <dt>网址</dt><dd>{{ slip.address ?? address }}</dd>
+          <dt>网址</dt><dd>{{ (slip.address ?? address) || '请向生态环境部门询问' }}</dd>
           <dt>账号</dt><dd class="typed" data-slip="account">{{ slip.userName }}</dd>
           <dt>初始口令</dt><dd class="typed" data-slip="password">{{ slip.password }}</dd>
         </dl>
