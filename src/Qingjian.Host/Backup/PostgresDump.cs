@@ -47,7 +47,7 @@ internal static class PostgresDump
     private static async Task Run(string program, string database, string[] arguments, Action<Stream>? take, CancellationToken stop)
     {
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = take is not null };
-        foreach (var (name, value) in Address(new NpgsqlConnectionStringBuilder(database)))
+        foreach (var (name, value) in Address(PostgresServers.Settings(database)))
             if (!string.IsNullOrEmpty(value))
                 start.Environment[name] = value;
         try
@@ -73,27 +73,35 @@ internal static class PostgresDump
         }
     }
 
-    // A cluster names several, each perhaps with a port of its own: a:5432,[::1]:5433.
-    private static IEnumerable<(string Host, string Port)> Servers(NpgsqlConnectionStringBuilder to) =>
-        from server in (to.Host ?? "").Split(',', StringSplitOptions.TrimEntries)
-        let colon = server.LastIndexOf(':')
-        select colon > 0 && (server[colon - 1] == ']' || colon == server.IndexOf(':', StringComparison.Ordinal))
-            ? (server[..colon].Trim('[', ']'), server[(colon + 1)..])
-            : (server.Trim('[', ']'), to.Port.ToString(CultureInfo.InvariantCulture));
+    // Without a file of its own the driver trusts the system's authorities. libpq does so only when it is given their file.
+    private static string? RootCertificate(NpgsqlConnectionStringBuilder to) =>
+        to.RootCertificate is not null || to.SslMode != SslMode.VerifyFull
+            ? to.RootCertificate
+            : Array.Find(
+                [
+                    Environment.GetEnvironmentVariable("PGSSLROOTCERT"),
+                    Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".postgresql", "root.crt"),
+                    "/etc/ssl/certs/ca-certificates.crt",
+                    "/etc/pki/tls/certs/ca-bundle.crt",
+                ],
+                File.Exists
+            );
 
     // In the environment, where other users of the machine do not see the password.
-    private static Dictionary<string, string?> Address(NpgsqlConnectionStringBuilder to) =>
+    internal static Dictionary<string, string?> Address(NpgsqlConnectionStringBuilder to) =>
         new()
         {
-            ["PGHOST"] = string.Join(',', Servers(to).Select(server => server.Host)),
-            ["PGPORT"] = string.Join(',', Servers(to).Select(server => server.Port)),
+            ["PGHOST"] = string.Join(',', PostgresServers.Servers(to).Select(server => server.Host)),
+            ["PGPORT"] = string.Join(',', PostgresServers.Servers(to).Select(server => server.Port)),
             ["PGTARGETSESSIONATTRS"] = to.TargetSessionAttributes,
             ["PGCONNECT_TIMEOUT"] = to.Timeout.ToString(CultureInfo.InvariantCulture),
             ["PGUSER"] = to.Username,
             ["PGPASSWORD"] = to.Password,
             ["PGPASSFILE"] = to.Passfile,
             ["PGDATABASE"] = to.Database,
-            ["PGSSLROOTCERT"] = to.RootCertificate,
+            ["PGCHANNELBINDING"] = to.ChannelBinding == ChannelBinding.Require ? "require" : null,
+            ["PGGSSENCMODE"] = to.GssEncryptionMode == GssEncryptionMode.Require ? "require" : null,
+            ["PGSSLROOTCERT"] = RootCertificate(to),
             ["PGSSLCERT"] = to.SslCertificate,
             ["PGSSLKEY"] = to.SslKey,
             ["PGSSLMODE"] = to.SslMode switch

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Npgsql;
+using Qingjian.Platform.Edge;
 
 namespace Qingjian.Platform.Storage;
 
@@ -63,7 +64,7 @@ public sealed class PostgresServers : DbDataSource
     }
 
     /// <summary>Reads a connection string that the bureau gave. GSS encryption is off unless it is asked for: the driver would try it first,
-    /// which logs errors or hangs on a machine without Kerberos.</summary>
+    /// which logs errors or hangs on a machine without Kerberos. A server on another machine has to prove who it is, whatever the string says.</summary>
     /// <exception cref="ArgumentException">It cannot be read.</exception>
     public static NpgsqlConnectionStringBuilder Settings(string address)
     {
@@ -71,8 +72,36 @@ public sealed class PostgresServers : DbDataSource
         // ContainsKey is true of every key that the driver knows.
         if (!settings.ShouldSerialize("GSS Encryption Mode") && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("PGGSSENCMODE")))
             settings.GssEncryptionMode = GssEncryptionMode.Disable;
+        // Kerberos authenticates the server by itself.
+        if (Servers(settings).All(server => IsThisMachine(server.Host)) || settings.GssEncryptionMode == GssEncryptionMode.Require)
+            return settings;
+        // With channel binding the server proves that it knows the password and holds the key of its certificate. Only SCRAM can do that.
+        if (settings.ChannelBinding == ChannelBinding.Require)
+            (settings.SslMode, settings.RequireAuth) = (settings.SslMode < SslMode.Require ? SslMode.Require : settings.SslMode, "ScramSHA256");
+        else
+            settings.SslMode = SslMode.VerifyFull;
         return settings;
+
+        static bool IsThisMachine(string host) => host is "" or ['/' or '@', ..] || Networks.IsLoopback(host);
     }
+
+    /// <summary>The servers of a connection string. A cluster names several, each perhaps with a port of its own: <c>a:5432,[::1]:5433</c>.</summary>
+    public static IEnumerable<(string Host, string Port)> Servers(NpgsqlConnectionStringBuilder settings) =>
+        from server in (settings.Host ?? "").Split(',', StringSplitOptions.TrimEntries)
+        let colon = server.LastIndexOf(':')
+        select colon > 0 && (server[colon - 1] == ']' || colon == server.IndexOf(':', StringComparison.Ordinal))
+            ? (server[..colon].Trim('[', ']'), server[(colon + 1)..])
+            : (server.Trim('[', ']'), settings.Port.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>Whether a connection failed because the server did not prove who it is. The driver says so only in words.</summary>
+    public static bool IsUnverified(Exception fault) =>
+        fault is NpgsqlException and not PostgresException
+        && (
+            fault.InnerException is System.Security.Authentication.AuthenticationException
+            || ((string[])["No SSL enabled", "channel binding", "authentication method"]).Any(words =>
+                fault.Message.Contains(words, StringComparison.OrdinalIgnoreCase)
+            )
+        );
 
     /// <summary>The version of the primary.</summary>
     public async Task<Version> ServerVersion(CancellationToken stop)
@@ -169,7 +198,7 @@ public sealed class PostgresServers : DbDataSource
     private Exception Absence()
     {
         var faults = servers.Select(server => server.Fault).OfType<Exception>().ToList();
-        return faults.Find(fault => fault is PostgresException { IsTransient: false })
+        return faults.Find(fault => fault is PostgresException { IsTransient: false } || IsUnverified(fault))
             ?? new NpgsqlException("No suitable host was found: none of the servers is the primary.", new IOException("No primary.", faults.FirstOrDefault()));
     }
 

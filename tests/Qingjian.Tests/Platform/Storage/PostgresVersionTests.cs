@@ -73,5 +73,30 @@ public sealed class PostgresVersionTests(PostgresHost host) : IClassFixture<Post
         new NpgsqlConnectionStringBuilder(connection.ConnectionString).GssEncryptionMode.ShouldBe(used);
     }
 
+    [Theory]
+    [InlineData("Host=localhost,127.0.0.11:5433,[::1]:5434,/run/postgresql", "prefer", null)]
+    [InlineData("Host=db.example.test", "verify-full", null)]
+    [InlineData("Host=127.0.0.1,192.0.2.5:5433;SSL Mode=Disable", "verify-full", null)]
+    [InlineData("Host=192.0.2.5;SSL Mode=Require", "verify-full", null)]
+    [InlineData("Host=192.0.2.5;SSL Mode=Require;Channel Binding=Require", "require", "require")]
+    [InlineData("Host=192.0.2.5;SSL Mode=Disable;Channel Binding=Require", "require", "require")]
+    public void A_server_on_another_machine_has_to_prove_who_it_is_to_the_program_and_to_pg_dump(string given, string mode, string? binding)
+    {
+        var settings = PostgresServers.Settings(given);
+        settings.RequireAuth.ShouldBe(binding is null ? null : "ScramSHA256");
+        var variables = Qingjian.Host.Backup.PostgresDump.Address(settings);
+        (variables["PGSSLMODE"], variables["PGCHANNELBINDING"]).ShouldBe((mode, binding));
+    }
+
+    [Theory]
+    [InlineData("SSL Mode=VerifyFull")]
+    [InlineData("Channel Binding=Require;Require Auth=ScramSHA256")]
+    public async Task A_server_that_does_not_prove_it_is_refused_with_what_to_do(string demand)
+    {
+        await using var servers = new PostgresServers($"{Store.Postgres.ConnectionString};{demand}");
+        var fault = await Should.ThrowAsync<NpgsqlException>(() => servers.ServerVersion(default));
+        Qingjian.Host.PostgresFaults.Say(fault).ShouldContain("请为它启用 SSL");
+    }
+
     private async Task<bool> IsOld() => (await Store.Postgres.ServerVersion(default)).Major < 15;
 }
