@@ -43,6 +43,7 @@ public static class SignInModule
         IdentityService.Add(services, configuration);
         services.AddSingleton<Policies.Memory>().AddScoped<Policies>().AddSingleton<CallRates>().AddScoped<SecondFactors>();
         services.AddScoped<Tallies>().AddScoped<CredentialChecker>().AddScoped<FailedSignIns>().AddScoped<IInboxSource, GuessingInbox>();
+        services.AddScoped<IInboxSource, GraceInbox>();
         services.AddRecurring<SumFailedSignIns>(FailedSignIns.Window);
         services
             .AddLife<RegistryDb, ApiKey>(ApiKeyLife.Table)

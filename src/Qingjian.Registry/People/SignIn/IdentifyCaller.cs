@@ -59,7 +59,7 @@ internal static class IdentifyCaller
                 .ToProblem(StatusCodes.Status401Unauthorized);
         var own = http.Request.Path.StartsWithSegments("/api/session");
         if (!own && session.PasswordDue(account, policy, now))
-            return Refusal.Of("password-due", "首次登录、口令被重设或到期后，须先修改口令才能继续。").ToProblem(StatusCodes.Status403Forbidden);
+            return Refusal.Of("password-due", "首次登录，或者口令被重设、到期、过于简单时，须先修改口令才能继续。").ToProblem(StatusCodes.Status403Forbidden);
         if (!own && session.FactorDue(account, policy, caller))
             return Refusal.Of("factor-due", "按登录策略，您须先设置动态码才能继续。请刷新页面，按提示设置。").ToProblem(StatusCodes.Status403Forbidden);
         // A token was made without the second factor, perhaps before there was one.

@@ -11,6 +11,7 @@ internal static class OpenSession
         CredentialChecker door,
         Sessions sessions,
         FailedSignIns failures,
+        Policies policies,
         HttpContext http,
         CancellationToken stop
     )
@@ -24,11 +25,11 @@ internal static class OpenSession
             await failures.Sum(null);
             return Problems.Make429();
         }
-        return (await door.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(
-            out var admitted,
-            out var why
-        )
-            ? TypedResults.Ok(await sessions.Open(admitted, outside: false, http, stop))
-            : why.ToProblem(StatusCodes.Status401Unauthorized);
+        if (!(await door.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var admitted, out var why))
+            return why.ToProblem(StatusCodes.Status401Unauthorized);
+        // Only now can a password that was chosen under a laxer policy be judged. It still lets him in, to change it.
+        if (PasswordRules.Weakness(await policies.InForce(stop), request.Password) is not null)
+            admitted.Account.MustChange = true;
+        return TypedResults.Ok(await sessions.Open(admitted, outside: false, http, stop));
     }
 }

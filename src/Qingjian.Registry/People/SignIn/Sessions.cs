@@ -121,6 +121,8 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     public async Task<SessionView> Open(CredentialChecker.Admitted admitted, bool outside, HttpContext http, CancellationToken stop)
     {
         var (account, posts, by) = admitted;
+        if (!options.Value.Demo)
+            await policies.BeginGrace(stop);
         var (policy, secret, now, agent) = (await policies.InForce(stop), NewSecret(), clock.GetUtcNow(), http.Request.Headers.UserAgent.ToString());
         var session = new Session
         {

@@ -15,6 +15,7 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
     public DbSet<OldPassword> OldPasswords => Set<OldPassword>();
     public DbSet<Session> Sessions => Set<Session>();
     public DbSet<KeptPolicy> Policies => Set<KeptPolicy>();
+    public DbSet<PolicyGrace> Grace => Set<PolicyGrace>();
     public DbSet<SecondFactor> Factors => Set<SecondFactor>();
     public DbSet<RecoveryCode> RecoveryCodes => Set<RecoveryCode>();
     public DbSet<SignInTally> Tallies => Set<SignInTally>();

@@ -20,12 +20,18 @@ internal static class ChangePolicy
         var row = await db.Policies.SingleOrDefaultAsync(stop) ?? db.Policies.Add(new()).Entity;
         if (row.Version != request.Version)
             return Problems.ChangedByOther();
+        var inForce = (await policies.Read(stop)).Rules;
+        if (PolicyLines.All.FirstOrDefault(line => line.IsKept && line.MeetsLevelThree(inForce) && !line.MeetsLevelThree(policy)) is { } lowered)
+            return Refusal.OfField("policy-lowered", lowered.Field, $"“{lowered.Word}”不能低于等级保护三级的要求，请改回。").ToProblem();
+        // From now on the saved policy holds as it is.
+        if (await policies.LevelThreeOn(stop) <= db.Today)
+            db.Grace.RemoveRange(await db.Grace.ToListAsync(stop));
         var changes = PolicyLines
-            .All.Where(line => line.Says(row.Rules) != line.Says(policy))
-            .Select(line => $"{line.Word}：{line.Says(row.Rules)} → {line.Says(policy)}")
+            .All.Where(line => line.Says(inForce) != line.Says(policy))
+            .Select(line => $"{line.Word}：{line.Says(inForce)} → {line.Says(policy)}")
             .ToList();
         // Most roles are only counted in those words; the trail has to tell which.
-        if (!row.Rules.FactorRoles.SequenceEqual(policy.FactorRoles))
+        if (!inForce.FactorRoles.SequenceEqual(policy.FactorRoles))
             changes.Add($"角色代码：{string.Join(' ', policy.FactorRoles.Select(role => $"{role}").DefaultIfEmpty("无"))}");
         row.Rules = policy;
         await db.Commit(

@@ -25,10 +25,14 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
         string[] words = [account.DisplayName, .. posts.Select(p => p.OrganisationName), .. Product];
         if (words.Any(word => word.Length > 1 && text.Contains(word, StringComparison.OrdinalIgnoreCase)))
             return "口令不能包含姓名、单位名称或产品名称。";
-        return (policy.RefusesWeak || policy.Profile == PasswordProfile.Asvs) && WeakPasswords.MadeOf(text) is { } parts
+        return Weakness(policy, text);
+    }
+
+    /// <summary>Why the policy refuses this password as easy to guess; null when it does not.</summary>
+    internal static string? Weakness(SignInPolicy policy, string password) =>
+        (policy.RefusesWeak || policy.Profile == PasswordProfile.Asvs) && WeakPasswords.MadeOf(Narrow(password)) is { } parts
             ? $"这个口令容易被猜到：它主要由{parts}组成。请换成几个不相干的词，或者加长。"
             : null;
-    }
 
     /// <summary>What is asked of somebody with these posts, as a sentence.</summary>
     internal static string Wanted(SignInPolicy policy, IReadOnlyList<Post> posts) => Wanted(policy, IsAdministrator(posts));

@@ -8,13 +8,27 @@ internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider
     public async Task<SignInPolicy> InForce(CancellationToken stop) =>
         memory.Last is { } last && clock.GetElapsedTime(last.At) < Fresh ? last.Row.Rules : (await Read(stop)).Rules;
 
-    /// <summary>As it is stored now.</summary>
+    /// <summary>As it is stored now, raised to level 3 once the grace of an upgraded installation has ended.</summary>
     public async Task<KeptPolicy> Read(CancellationToken stop)
     {
         var asked = clock.GetTimestamp();
         var row = await db.Policies.AsNoTracking().SingleOrDefaultAsync(stop) ?? new();
+        if (await LevelThreeOn(stop) <= db.Today)
+            row.Rules = PolicyLines.AtLevelThree(row.Rules);
         memory.Keep(new(row, asked));
         return row;
+    }
+
+    /// <summary>The day from which an upgraded installation is held to level 3; null for others.</summary>
+    public Task<DateOnly?> LevelThreeOn(CancellationToken stop) => db.Grace.Select(grace => grace.LevelThreeOn).SingleOrDefaultAsync(stop);
+
+    /// <summary>Begins the grace if it has not begun. One that began while the clock was ahead is shortened to its proper length.</summary>
+    public async Task BeginGrace(CancellationToken stop)
+    {
+        DateOnly? latest = db.Today.AddDays(PolicyGrace.Days);
+        var waiting = db.Grace.Where(grace => grace.LevelThreeOn == null || grace.LevelThreeOn > latest);
+        if (await waiting.AnyAsync(stop))
+            await waiting.ExecuteUpdateAsync(set => set.SetProperty(grace => grace.LevelThreeOn, latest), stop);
     }
 
     internal sealed record Look(KeptPolicy Row, long At);

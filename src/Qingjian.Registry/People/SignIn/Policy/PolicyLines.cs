@@ -9,6 +9,11 @@ internal static class PolicyLines
     internal sealed record Line(string Field, string Word, Func<SignInPolicy, string> Says, Func<SignInPolicy, SignInPolicy>? Raise)
     {
         public Func<SignInPolicy, Refusal?>? Fault { get; init; }
+
+        /// <summary>Once it meets level 3, it cannot be set below that.</summary>
+        public bool IsKept { get; init; }
+
+        public bool MeetsLevelThree(SignInPolicy policy) => Says(policy) == Says(Raise?.Invoke(policy) ?? policy);
     }
 
     private static readonly (Role Role, string Word)[] Guarded =
@@ -26,14 +31,17 @@ internal static class PolicyLines
         Number("leastLengthOfAdministrators", "管理员口令最短", "个字符", 12, 64, p => p.LeastLengthOfAdministrators, null),
         Number("passwordDays", "口令使用期", "天", 0, 730, p => p.PasswordDays, p => p with { PasswordDays = AtMost(p.PasswordDays, 90) }),
         Number("remembered", "不能重用的旧口令", "个", 0, 12, p => p.Remembered, p => p with { Remembered = Math.Max(p.Remembered, 5) }),
-        new("refusesWeak", "拒绝弱口令", p => OnOff(p.RefusesWeak), p => p with { RefusesWeak = true }),
+        new("refusesWeak", "拒绝弱口令", p => OnOff(p.RefusesWeak), p => p with { RefusesWeak = true }) { IsKept = true },
         new(
             "factorRoles",
             "须用动态码的角色",
             p => RolesOf(p.FactorRoles),
             p => p with { FactorRoles = [.. p.FactorRoles.Union(Guarded.Select(g => g.Role)).Order()] }
-        ),
-        new("factorOutside", "办公网以外须用动态码", p => OnOff(p.FactorOutside), p => p with { FactorOutside = true }),
+        )
+        {
+            IsKept = true,
+        },
+        new("factorOutside", "办公网以外须用动态码", p => OnOff(p.FactorOutside), p => p with { FactorOutside = true }) { IsKept = true },
         new("officeNetworks", "办公网", p => p.OfficeNetworks.Length > 0 ? p.OfficeNetworks : "所有内网地址", null),
         new("codeHash", "动态码算法", p => p.CodeHash.InChinese(), null),
         new("asksAgain", "授权前再次验证身份", p => OnOff(p.AsksAgain), p => p with { AsksAgain = true }),

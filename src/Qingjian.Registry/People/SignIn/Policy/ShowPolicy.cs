@@ -7,7 +7,8 @@ internal static class ShowPolicy
 
     /// <param name="LevelThree">The same policy with each setting raised that falls short.</param>
     /// <param name="Address">Where the caller comes from, as the house sees it.</param>
-    internal sealed record View(SignInPolicy Policy, long Version, SignInPolicy LevelThree, IReadOnlyList<Check> Checks, string? Address);
+    /// <param name="LevelThreeOn">The coming day on which the policy is raised by itself; null when there is none.</param>
+    internal sealed record View(SignInPolicy Policy, long Version, SignInPolicy LevelThree, IReadOnlyList<Check> Checks, string? Address, DateOnly? LevelThreeOn);
 
     /// <param name="Field">The setting of the policy; null for what has to be mended elsewhere.</param>
     internal sealed record Check(string? Field, string Word, string Now, string Wanted, bool Met);
@@ -26,7 +27,7 @@ internal static class ShowPolicy
         [
             .. from line in PolicyLines.All
             where line.Raise is not null
-            select new Check(line.Field, line.Word, line.Says(policy), line.Says(raised), line.Says(policy) == line.Says(raised)),
+            select new Check(line.Field, line.Word, line.Says(policy), line.Says(raised), line.MeetsLevelThree(policy)),
             new(null, "应设而未设动态码的账号", $"{bare}个", "0个；本人下次登录时设置", bare == 0),
             new(null, "安全管理员", $"{guards}人", "至少2人，丢了手机可以互相重置", guards >= 2),
             new(null, "三员分立", small ? "允许管理员兼任" : "不兼任", "不兼任；由局领导在“管理员兼任”中决定", !small),
@@ -34,6 +35,7 @@ internal static class ShowPolicy
             new(null, "口令散列", $"{rounds}轮", $"至少{LeastRounds}轮；由系统管理员配置", rounds >= LeastRounds),
             new(null, "演示账号", demo ? "有，口令是公开的" : "无", "无；正式使用请另建数据目录", !demo),
         ];
-        return TypedResults.Ok(new View(policy, row.Version, raised, checks, db.Caller.Address));
+        var due = await policies.LevelThreeOn(stop);
+        return TypedResults.Ok(new View(policy, row.Version, raised, checks, db.Caller.Address, due > today ? due : null));
     }
 }

@@ -47,7 +47,7 @@ internal sealed record SignInPolicy(
     int ExportsPerHour
 )
 {
-    /// <summary>What holds until a policy is saved: it asks nothing new of the people and scripts of an upgraded house.</summary>
+    /// <summary>What holds in a demo city, and during the <see cref="PolicyGrace"/> of an upgraded installation that never saved a policy.</summary>
     public static SignInPolicy Initial { get; } =
         new(
             PasswordProfile.Djcp3,

@@ -78,6 +78,7 @@ async function raise() {
           <h2>对照等级保护三级</h2>
           <p><b class="figure">{{ checks.length - short.length }}</b> / {{ checks.length }} 项达到</p>
           <el-progress :percentage="Math.round(100 - 100 * short.length / checks.length)" :show-text="false" :stroke-width="8" aria-label="达到的比例" />
+          <p v-if="data.levelThreeOn && short.some(check => check.field)">{{ data.levelThreeOn }} 起，不达标的各项自动设为三级。</p>
           <el-button v-if="short.some(check => check.field)" type="primary" plain @click="raise">一键设为三级</el-button>
           <ul>
             <li v-for="check in short" :key="check.word">

@@ -1,0 +1,31 @@
+using Qingjian.Platform.Inbox;
+
+namespace Qingjian.Registry.People.SignIn;
+
+/// <summary>During the <see cref="PolicyGrace"/>, tells those who will need a second factor to set it up, and the security administrator what is coming.
+/// </summary>
+internal sealed class GraceInbox(SignInDb db, Policies policies) : IInboxSource
+{
+    private const string Kind = "账号";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || db.Caller.Role is not { } role || await policies.LevelThreeOn(stop) is not { } day || day <= db.Today)
+            return InboxSlice.Empty;
+        var (policy, me) = (await policies.InForce(stop), db.Caller.PersonId);
+        List<InboxItem> items = [];
+        if (
+            PolicyLines.AtLevelThree(policy).WantsFactor(role, db.Caller.Address)
+            && await db.Accounts.AnyAsync(account => account.PersonId == me && !account.TwoFactorEnabled, stop)
+        )
+            items.Add(Item("second-factor", "您登录时须用动态码", "设置动态码", "/factor"));
+        if (db.Caller.May(Duty.ManagePeople) && !PolicyLines.All.All(line => line.MeetsLevelThree(policy)))
+            items.Add(Item("level-three", "登录策略自动提高到等级保护三级", "核对办公网", "/sign-in-policy"));
+        return new([.. items.Take(most)], items.Count);
+
+        InboxItem Item(string id, string what, string step, string path) =>
+            new(Kind, id, $"{day:M月d日}起，{what}", step, "登录防护", BeijingTime.EndOf(day.AddDays(-PolicyGrace.Days - 1)), null, "需留意", path);
+    }
+}

@@ -1,0 +1,75 @@
+using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Audit;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry.People.SignIn;
+using Qingjian.Tests.Fixtures;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Registry.People.SignIn;
+
+public abstract class PolicyGraceTests(HostFixture host)
+{
+    private const string Path = "/api/sign-in-policy",
+        Weak = "Huanbao@2026",
+        Strong = "Tongzi-ban9-Qiao";
+
+    [Fact]
+    public async Task An_upgraded_installation_is_at_level_three_thirty_days_after_the_first_sign_in_and_everybody_still_gets_in()
+    {
+        host.Clock.SetBeijing(2027, 3, 1);
+        var (head, officer) = (await host.NewAccount(Role.BureauLeader), await host.NewAccount());
+        // The row that the migration leaves where there are accounts.
+        await host.InScope(async scope =>
+        {
+            var db = scope.GetRequiredService<SignInDb>();
+            db.Grace.Add(new());
+            await db.Commit(new Act("test.upgrade", "sign-in-policy", "test", "测试"), default);
+            return true;
+        });
+        using var before = await host.SignedIn(officer);
+        await before.PostAsJsonAsync("/api/session/password", new { old = Visitors.Password, @new = Weak }).Done();
+        (await before.Box("todo")).ShouldBeEmpty();
+
+        host.Clock.SetBeijing(2027, 3, 30);
+        using var told = await host.SignedIn(head);
+        (await told.Box("todo")).ShouldContain("second-factor");
+        using var security = await host.As(Role.SecurityAdministrator);
+        (await security.Box("todo")).ShouldContain("level-three");
+        (await security.Read(Path)).Text("levelThreeOn").ShouldBe("2027-03-31");
+
+        host.Clock.SetBeijing(2027, 3, 31);
+        using var leader = await host.SignedIn(head);
+        (await leader.GetAsync("/api/inbox?box=todo").Code()).ShouldBe("factor-due");
+        await host.SetUpFactor(leader);
+        (await leader.Box("todo")).ShouldNotContain("second-factor");
+        using var after = host.Browser();
+        (await after.Enter(officer, password: Weak)).ShouldBe("");
+        using (var again = host.Browser())
+        {
+            (await again.Enter(officer, password: Weak)).ShouldBe("");
+            (await again.GetAsync("/api/inbox?box=todo").Code()).ShouldBe("password-due");
+        }
+        await after.PostAsJsonAsync("/api/session/password", new { old = Weak, @new = Strong }).Done();
+        (await after.Box("todo")).ShouldBeEmpty();
+
+        using var guard = await host.SignedIn(await host.NewAccount(Role.SecurityAdministrator));
+        await host.SetUpFactor(guard);
+        var policy = (await guard.Read(Path)).GetProperty("policy").Deserialize<SignInPolicy>(HouseJson.Options)!;
+        (await Save(policy with { RefusesWeak = false })).ShouldBe("policy-lowered");
+        (await Save(policy with { FactorOutside = false })).ShouldBe("policy-lowered");
+        (await Save(policy with { FactorRoles = [Role.BureauLeader] })).ShouldBe("policy-lowered");
+        (await Save(policy with { ExportsPerHour = 50 })).ShouldBe("");
+        (await guard.Read(Path)).GetProperty("policy").GetProperty("exportsPerHour").GetInt32().ShouldBe(50);
+
+        Task<string> Save(SignInPolicy wanted) => guard.PutAsJsonAsync(Path, new { policy = wanted, version = 0 }, HouseJson.Options).Outcome();
+    }
+}
+
+[Trait("run", "full")]
+public sealed class PolicyGraceOnSqlite(SqliteHost host) : PolicyGraceTests(host), IClassFixture<SqliteHost>;
+
+[Retold]
+public sealed class PolicyGraceOnPostgres(PostgresHost host) : PolicyGraceTests(host), IClassFixture<PostgresHost>;
