@@ -11,7 +11,7 @@ public static class ExchangeModule
     /// <summary>Registers the room.</summary>
     public static IServiceCollection AddExchange(this IServiceCollection services)
     {
-        services.AddOptions<SensorThingsOptions>().BindConfiguration("SensorThings").ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<SensorThingsOptions>().BindChecked("SensorThings").ValidateOnStart();
         TellWebhooks.Add(services);
         return services.AddScoped<Places>().AddScoped<SeriesReader>().AddScoped<Catalogue>().AddUpward();
     }

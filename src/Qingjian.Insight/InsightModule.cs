@@ -102,7 +102,7 @@ public static class InsightModule
         services.AddOptions<PublicOptions>().Configure(house => house.Address = configuration["Site:PublicAddress"] ?? "");
         services.AddAnalysis().AddBoards().AddCanvassing();
         services.AddMessageKind("report.sent", "分析报告");
-        services.AddOptions<ReportOptions>().Bind(configuration.GetSection("Reports")).ValidateDataAnnotations();
+        services.AddOptions<ReportOptions>().BindChecked("Reports");
         services.AddSetting<ReportOptions>(ReportSettings.Group).FollowSettings<PublicOptions>();
         services.AddScoped<AreaOffices>().AddScoped<DraftReport>().AddRecurring<DraftDueReports>(TimeSpan.FromMinutes(10));
         return services

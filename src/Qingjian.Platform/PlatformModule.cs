@@ -44,8 +44,7 @@ public static class PlatformModule
     {
         services
             .AddOptions<HouseOptions>()
-            .Bind(configuration.GetSection("Storage"))
-            .ValidateDataAnnotations()
+            .BindChecked("Storage")
             .ValidateOnStart()
             .PostConfigure<Microsoft.Extensions.Hosting.IHostEnvironment>(
                 (house, program) =>
@@ -89,8 +88,8 @@ public static class PlatformModule
         services.AddSecrets();
         services.AddSigning(configuration);
         services.AddSettings().AddSettingsPage();
-        services.AddEvidenceLog(configuration).AddScoped<IKeptEvidence, Lives.KeptSteps>();
-        services.AddMessages(configuration);
+        services.AddEvidenceLog().AddScoped<IKeptEvidence, Lives.KeptSteps>();
+        services.AddMessages();
         services.AddScoped(all => new Lives.StepProofs(
             all.GetRequiredService<PlatformDb>(),
             all.GetRequiredService<HouseLog>(),

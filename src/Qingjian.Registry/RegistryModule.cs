@@ -43,8 +43,8 @@ public static class RegistryModule
     /// <summary>Registers the room.</summary>
     public static IServiceCollection AddRegistry(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<RegistryOptions>().Bind(configuration.GetSection("Registry")).ValidateDataAnnotations().ValidateOnStart();
-        services.AddOptions<MapOptions>().Bind(configuration.GetSection("Map")).ValidateDataAnnotations();
+        services.AddOptions<RegistryOptions>().BindChecked("Registry").ValidateOnStart();
+        services.AddOptions<MapOptions>().BindChecked("Map");
         services.AddSetting<MapOptions>(MapOptions.Setting);
         services.AddModuleDb<RegistryDb>("registry");
         services.AddSingleton(new ViewOver("platform_segment", "registry_labelled", "registry_label"));
@@ -83,7 +83,7 @@ public static class RegistryModule
             )
             .AddRecurring<WatchListings>(TimeSpan.FromHours(1));
         services.AddScoped<IEntries, EntryQuestions>().AddScoped<Renewals>().AddScoped<IInboxSource, RenewalInbox>();
-        services.AddCameras(configuration);
+        services.AddCameras();
         services.AddScoped<Grounds>().AddScoped<IListings, ListingQuestions>();
         services
             .AddAttachments<RegistryDb, Entry>(nameof(Entry.Files), Duty.ReadSources)

@@ -19,7 +19,7 @@ public static class SignInModule
     /// <summary>Registers sign-in; its migrations lie with Registry's.</summary>
     public static IServiceCollection AddSignIn(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<AccessOptions>().Bind(configuration.GetSection("SignIn")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<AccessOptions>().BindChecked("SignIn").ValidateOnStart();
         services.AddModuleDb<SignInDb>("registry").AddSingleton<SetupCode>().AddScoped<ISuperiors, Superiors>();
         services.AddScoped<IOffice, OfficeQuestions>().AddScoped<IInboxSource, WaitingPostInbox>();
         services.AddIdentityCore<Account>(identity => identity.User.AllowedUserNameCharacters = null!).AddPasswordValidator<PasswordRules>();

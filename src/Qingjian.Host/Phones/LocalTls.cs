@@ -26,7 +26,7 @@ internal static class LocalTls
 
     public static IServiceCollection AddLocalTls(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<HttpsOptions>().Bind(configuration.GetSection("Https")).ValidateDataAnnotations();
+        services.AddOptions<HttpsOptions>().BindChecked("Https");
         if (!Background.Wanted || !IsWanted(configuration))
             return services;
         services.AddSingleton<LocalAuthorities>().AddOptions<KestrelServerOptions>().Configure<LocalAuthorities>(Configure);

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Flags;
@@ -23,11 +22,11 @@ namespace Qingjian.Monitoring;
 public static class JudgingModule
 {
     /// <summary>Registers judging. Needs the line's readings and Registry.</summary>
-    public static IServiceCollection AddJudging(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddJudging(this IServiceCollection services)
     {
         services.AddModuleDb<MonitoringDb>("monitoring");
-        services.AddOptions<JudgementOptions>().Bind(configuration.GetSection("Judgement")).ValidateDataAnnotations().ValidateOnStart();
-        services.AddOptions<LawOptions>().Bind(configuration.GetSection("Law")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<JudgementOptions>().BindChecked("Judgement").ValidateOnStart();
+        services.AddOptions<LawOptions>().BindChecked("Law").ValidateOnStart();
         services
             .AddSingleton<LawInForce>()
             .AddSingleton<ILawInForce>(all => all.GetRequiredService<LawInForce>())

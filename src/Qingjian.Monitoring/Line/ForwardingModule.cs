@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Platform;
 using Qingjian.Platform.Running;
@@ -9,12 +8,11 @@ namespace Qingjian.Monitoring;
 public static class ForwardingModule
 {
     /// <summary>Registers it.</summary>
-    public static IServiceCollection AddForwarding(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddForwarding(this IServiceCollection services)
     {
         services
             .AddOptions<ForwardingOptions>()
-            .Bind(configuration.GetSection("Forwarding"))
-            .ValidateDataAnnotations()
+            .BindChecked("Forwarding")
             .Validate(options => options.IsValid, "Forwarding:Networks 只能写 IP 地址和网段，用逗号分开，如 10.20.0.0/16,10.5.0.7")
             .ValidateOnStart();
         services.AddSingleton<Destinations>().AddSingleton<PacketScan>().AddSingleton<AwaitedPackets>();

@@ -32,9 +32,9 @@ public static class GatewayModule
     /// <summary>Registers the gateway; it opens its port when the program starts.</summary>
     public static IServiceCollection AddGateway(this IServiceCollection services, IConfiguration configuration)
     {
-        services.AddOptions<GatewayOptions>().Bind(configuration.GetSection("Gateway")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<GatewayOptions>().BindChecked("Gateway").ValidateOnStart();
         services.AddOptions<ReadingOptions>().Bind(configuration.GetSection("Readings"));
-        services.AddOptions<BackfillOptions>().Bind(configuration.GetSection("Backfill")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<BackfillOptions>().BindChecked("Backfill").ValidateOnStart();
         services.AddSingleton<StopsOfSources>().AddSingleton<PullBack>();
         services.AddSingleton<IRawStore>(all =>
             all.GetRequiredService<HouseStore>() is { Kind: StorageKind.Postgres } house

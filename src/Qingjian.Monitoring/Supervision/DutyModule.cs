@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Supervision.DutyDesk;
 using Qingjian.Platform.Messages;
@@ -9,9 +8,9 @@ namespace Qingjian.Monitoring;
 public static class DutyModule
 {
     /// <summary>Registers the desk. Needs supervision.</summary>
-    public static IServiceCollection AddDuty(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddDuty(this IServiceCollection services)
     {
-        services.AddOptions<DutyOptions>().Bind(configuration.GetSection("Duty")).ValidateDataAnnotations().ValidateOnStart();
+        services.AddOptions<DutyOptions>().BindChecked("Duty").ValidateOnStart();
         services.Hears<VerdictReached, RaiseAlarm>().Hears<LinkSilent, RaiseAlarm>().Hears<SupervisionEvent, RaiseAlarm>().Hears<OrderUnanswered, RaiseAlarm>();
         services.Hears<OrderDecided, EndAlarms>();
         services.AddMessageKind("duty.unattended", "警情无人处置");

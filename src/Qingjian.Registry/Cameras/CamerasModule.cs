@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
 using Qingjian.Platform.Settings;
@@ -9,12 +8,11 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>视频监控: the cameras of sources, their live pictures and their clips.</summary>
 internal static class CamerasModule
 {
-    public static void AddCameras(this IServiceCollection services, IConfiguration configuration)
+    public static void AddCameras(this IServiceCollection services)
     {
         services
             .AddOptions<CameraOptions>()
-            .Bind(configuration.GetSection("Cameras"))
-            .ValidateDataAnnotations()
+            .BindChecked("Cameras")
             .Validate(
                 cameras => cameras.IsValid,
                 "Cameras:Networks 应为摄像机的地址（例如 10.0.0.5）或者网段（例如 10.0.0.0/24），用逗号隔开，不写域名，也不能包括所有地址。"

@@ -15,8 +15,7 @@ internal static class HomeModule
     {
         services
             .AddOptions<BorderServiceOptions>()
-            .BindConfiguration("Map:Borders")
-            .ValidateDataAnnotations()
+            .BindChecked("Map:Borders")
             .Validate(mine => Networks.AreReadable(mine.Networks), "Map:Borders:Networks 应为地址或者网段，用逗号隔开。")
             .ValidateOnStart();
         services.AddScoped<IHome, HomeQuestions>().AddScoped<IInstallationArea, HomeQuestions>();

@@ -10,8 +10,7 @@ internal static class WebhooksModule
     {
         services
             .AddOptions<WebhookOptions>()
-            .BindConfiguration("Webhooks")
-            .ValidateDataAnnotations()
+            .BindChecked("Webhooks")
             .Validate(mine => Networks.AreReadable(mine.Networks), "Webhooks:Networks takes addresses and networks such as 10.5.0.7,10.20.0.0/24.")
             .ValidateOnStart();
         services.AddSingleton(all =>

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 
@@ -6,9 +5,9 @@ namespace Qingjian.Platform.EvidenceLog;
 
 internal static class EvidenceLogModule
 {
-    public static IServiceCollection AddEvidenceLog(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddEvidenceLog(this IServiceCollection services)
     {
-        services.AddOptions<LogOptions>().Bind(configuration.GetSection("Evidence")).ValidateDataAnnotations();
+        services.AddOptions<LogOptions>().BindChecked("Evidence");
         services.AddSingleton<HouseLog>().AddSingleton<Sequencer>().AddSingleton<ObjectWords>();
         services.AddSingleton<SharedLog>().AddSingleton<SharedSequencer>().AddSingleton<CheckShared>();
         services.AddScoped(all => new MoveEntries(

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Inbox;
@@ -9,12 +8,11 @@ namespace Qingjian.Platform.Messages;
 
 internal static class MessagesModule
 {
-    public static IServiceCollection AddMessages(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddMessages(this IServiceCollection services)
     {
         services
             .AddOptions<MessageOptions>()
-            .Bind(configuration.GetSection("Messages"))
-            .ValidateDataAnnotations()
+            .BindChecked("Messages")
             .Validate(mine => Networks.AreReadable(mine.Networks), "Messages:Networks 应为地址或者网段，用逗号隔开，例如 10.5.0.7,10.20.0.0/24。")
             .ValidateOnStart();
         services.AddSingleton<Certificates>().AddSingleton<MailServer>().AddSingleton<Courier>().AddSingleton<SendMessages>();

@@ -1,0 +1,30 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Qingjian.Host.Phones;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Platform.Storage;
+
+public sealed class SettingCheckTests
+{
+    [Fact]
+    public void A_value_out_of_range_is_refused_in_Chinese_under_the_name_of_its_setting()
+    {
+        Fault<MapOptions>("Map", "CacheMegabytes", "-1").ShouldBe("Map:CacheMegabytes 应在 0 到 16384 之间");
+        Fault<HouseOptions>("Storage", "ReserveMegabytes", "1").ShouldBe("Storage:ReserveMegabytes 不能小于 16");
+        Fault<HouseOptions>("Storage", "Folder", " ").ShouldBe("Storage:Folder 不能为空");
+        Fault<HttpsOptions>("Https", "Address", "here").ShouldBe("Https:Address“here”不是 IP 地址");
+    }
+
+    private static string Fault<T>(string section, string key, string value)
+        where T : class
+    {
+        var settings = new ConfigurationBuilder().AddInMemoryCollection([new($"{section}:{key}", value)]).Build();
+        using var services = new ServiceCollection().AddSingleton<IConfiguration>(settings).AddOptions<T>().BindChecked(section).Services.BuildServiceProvider();
+        return Should.Throw<OptionsValidationException>(() => services.GetRequiredService<IOptions<T>>().Value).Failures.ShouldHaveSingleItem();
+    }
+}
