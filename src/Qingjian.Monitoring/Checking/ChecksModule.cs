@@ -5,7 +5,6 @@ using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Morning;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.Settings;
 using Qingjian.Platform.SettingsPage;
 
 namespace Qingjian.Monitoring;
@@ -41,7 +40,6 @@ public static class ChecksModule
             .AddScoped<CompareStop>()
             .AddScoped<DraftQuestion>()
             .AddScoped<DecideMorning>()
-            .AddSetting(MorningSettings.Group)
             .AddLife<MonitoringDb, DataQuestion>(DataQuestionLife.Table)
             .AddAttachments<MonitoringDb, DataQuestion>(nameof(DataQuestion.FileIds), Duty.ReadOrders);
         services.Corrects<DataQuestion>(it => it.NotCorrected("企业已经读到问题；问错的撤回后重新问。").WithdrawnBy("withdraw"));
@@ -68,7 +66,6 @@ public static class ChecksModule
         ListReminders.Map(app.MapGroup("/api/reminders").WithTags("checks"));
         DecideMorning.Map(app.MapGroup("/api/morning").WithTags("checks"));
         app.MapGroup("/api/data-questions").WithTags("checks").MapLife(DataQuestionLife.Table, ListDataQuestions.Register);
-        MorningSettings.Map(app.SettingRoutes());
         app.MapFeedback();
     }
 }

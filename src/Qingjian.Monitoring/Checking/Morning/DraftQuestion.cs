@@ -1,10 +1,9 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 
 /// <summary>The words in which an enterprise is asked. They name no check, no threshold and no suspicion.</summary>
-internal sealed class DraftQuestion(MonitoringDb db, Rulebook book, IConfiguration settings)
+internal sealed class DraftQuestion(MonitoringDb db, Rulebook book)
 {
     public int AnswerHours => book.SupervisionOn(db.Today)?.EnterpriseAnswerHours ?? 24;
 
@@ -12,9 +11,9 @@ internal sealed class DraftQuestion(MonitoringDb db, Rulebook book, IConfigurati
         $"{(matter.Leading.Factor.Length > 0 ? matter.Leading.FactorName : "")}"
         + (matter.Scored.Cause.Kind == AnomalyKind.Maintenance ? matter.Scored.Cause.Name : "监测数据异常");
 
-    /// <summary>Null where the bureau does not ask, because a question would warn whoever tampers.</summary>
+    /// <summary>Null for a cause that suggests tampering, because a question would warn the enterprise.</summary>
     public string? Of(GatheredMatter matter) =>
-        matter.Scored.Cause.Kind == AnomalyKind.Tampering && !MorningSettings.AsksAboutTampering(settings)
+        matter.Scored.Cause.Kind == AnomalyKind.Tampering
             ? null
             : $"你单位{matter.Leading.OutletName}在{BeijingTime.ClockOf(matter.Findings[0].FromAt):M月d日H时}"
                 + $"至{BeijingTime.ClockOf(matter.Findings.Max(f => f.ToAt)):M月d日H时}期间出现{SubjectOf(matter)}。{matter.Scored.Cause.Ask}";

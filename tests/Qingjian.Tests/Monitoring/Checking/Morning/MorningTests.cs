@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Judgement;
 using Qingjian.Matters;
@@ -22,7 +21,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Checking.Morning;
 
-[Drives(typeof(AnswerQuestion), typeof(DecideMorning), typeof(MorningSettings))]
+[Drives(typeof(AnswerQuestion), typeof(DecideMorning))]
 public abstract class MorningTests(HostFixture host)
 {
     [Fact]
@@ -30,12 +29,11 @@ public abstract class MorningTests(HostFixture host)
     {
         const string firm = "夜排印染";
         using var engineer = await Begin("6101", firm);
-        await AllowQuestions(true);
         using var plant = await host.As(Role.Enterprise, "610102", enterpriseId: firm);
         using var stranger = await host.As(Role.MonitoringEngineer, "619900");
-        var hit = await host.Hit(firm, "P23", weighed: false);
+        var hit = await host.Hit(firm, "P01", weighed: false);
         host.Clock.Advance(TimeSpan.FromDays(1));
-        await host.Hit(firm, "D12", weighed: false);
+        await host.Hit(firm, "P02", weighed: false);
         var matter = await Only(engineer);
         var which = new { keys = new[] { matter.Text("key") } };
         (matter.Text("stage"), matter.GetProperty("hits").GetArrayLength()).ShouldBe(("unasked", 2));
@@ -123,14 +121,13 @@ public abstract class MorningTests(HostFixture host)
     {
         string[] firms = [.. Enumerable.Range(0, 13).Select(number => $"砖厂{number}")];
         using var engineer = await Begin("6105", firms);
-        await AllowQuestions(true);
         var ids = new List<string>();
         foreach (var (at, firm) in firms[..12].Index())
-            ids.Add(await host.Hit(firm, "P09", 0.6m - at * 0.01m, weighed: false));
+            ids.Add(await host.Hit(firm, "P01", 0.6m - at * 0.01m, weighed: false));
         (await Listed()).ShouldBe(firms[..10]);
         string[] keys = [.. (await Matters(engineer)).Select(matter => matter.Text("key"))];
         await engineer.PostAsJsonAsync("/api/morning/clue", new { keys = keys[..2] }).Done();
-        await host.Hit(firms[12], "P09", weighed: false);
+        await host.Hit(firms[12], "P01", weighed: false);
         var asked = await engineer.PostAsJsonAsync("/api/morning/ask", new { keys = keys[1..4] }).Done();
         (asked.GetProperty("done").GetInt32(), asked.Each("refused", "key").Single()).ShouldBe((2, keys[1]));
         await Normal(engineer, keys[4..], "2027-01-20").Done();
@@ -241,16 +238,16 @@ public abstract class MorningTests(HostFixture host)
     }
 
     [Fact]
-    public async Task Nobody_asks_about_tampering_unless_the_bureau_allows_it_and_a_question_can_be_withdrawn()
+    public async Task Nobody_asks_about_tampering_and_a_question_can_be_withdrawn()
     {
         const string firm = "复制钢铁";
         using var engineer = await Begin("6103", firm);
-        MorningSettings.AsksAboutTampering(new ConfigurationBuilder().Build()).ShouldBeFalse();
-        await host.Hit(firm, "P13", weighed: false);
+        var tampering = await host.Hit(firm, "P13", weighed: false);
         var which = new { keys = new[] { (await Only(engineer)).Text("key") } };
-        await AllowQuestions(false);
         (await engineer.PostAsJsonAsync("/api/morning/ask", which).Code()).ShouldBe("morning-tampering");
-        await AllowQuestions(true);
+        await engineer.PostAsJsonAsync("/api/findings/set-aside", new { ids = new[] { tampering }, reason = "重复上传" }).Done();
+        await host.Hit(firm, "P01", weighed: false);
+        which = new { keys = new[] { (await Only(engineer)).Text("key") } };
         await engineer.PostAsJsonAsync("/api/morning/ask", which).Done();
         await engineer.Take($"/api{(await Only(engineer)).GetProperty("question").Text("path")}", "withdraw", new { reason = "问错了企业" }).Done();
         (await Stage(engineer)).ShouldBe("unasked");
@@ -362,12 +359,6 @@ public abstract class MorningTests(HostFixture host)
         await Keep("旧重", Until(12, "P09", 0.7m), version: new DateOnly(2026, 12, 26));
         await Keep("新轻", Until(12, "P09", 0.55m));
         (await Matters(engineer, "clue")).Select(matter => matter.Text("enterpriseId")).ShouldBe(["旧重", "新轻"]);
-    }
-
-    private async Task AllowQuestions(bool askAboutTampering)
-    {
-        using var administrator = await host.As(Role.SystemAdministrator, "000000");
-        await administrator.Set("morning", new { askAboutTampering }).Done();
     }
 
     private static PatternHit Until(int day, string code, decimal score) => new(code, "a34013", new(2027, 1, 8), new(2027, 1, day), 10, 5, score, "连续数日");

@@ -16,7 +16,6 @@ import ManySetting from './ManySetting.vue'
 import MapSetting from './MapSetting.vue'
 import MediaSetting from './MediaSetting.vue'
 import MessageSetting from './MessageSetting.vue'
-import MorningSetting from './MorningSetting.vue'
 import PartsSetting from './PartsSetting.vue'
 import PublicUploadSetting from './PublicUploadSetting.vue'
 import ReportSetting from './ReportSetting.vue'
@@ -41,7 +40,6 @@ const start = useLoad(() => get('/api/settings/start'))
       <MessageSetting />
       <CameraSetting />
       <AssistantSetting />
-      <MorningSetting />
       <ReportSetting />
       <PublicUploadSetting />
       <CheckpointSetting />
