@@ -7,6 +7,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Host.Settings;
 using Shouldly;
 using Xunit;
 
@@ -68,17 +69,21 @@ public abstract class MainLineTests(HostFixture host)
         words.ShouldContain("王执法");
         words.ShouldContain("个案检查");
         words.ShouldContain("检查前由机关负责人签批");
-        using (
-            var docx = DocumentFormat.OpenXml.Packaging.WordprocessingDocument.Open(
+        // Three signatures and the photo on its sheet. The check code needs a public address: the one that the officer uses is never printed.
+        (await Pictures()).ShouldBe((4, false));
+        using var administrator = await host.As(Qingjian.Platform.Access.Role.SystemAdministrator, "000000");
+        await administrator.Set("public-address", new { address = "https://sthjj.example.test" }).Done();
+        (await Pictures()).ShouldBe((4, true));
+
+        async Task<(int InBody, bool InHead)> Pictures()
+        {
+            using var docx = DocumentFormat.OpenXml.Packaging.WordprocessingDocument.Open(
                 new MemoryStream(await wang.GetByteArrayAsync($"/api/inspections/{record}/docx")),
                 false
-            )
-        )
-        {
-            // Three signatures and the photo on its sheet.
-            docx.MainDocumentPart!.ImageParts.Count().ShouldBe(4);
-            docx.MainDocumentPart.HeaderParts.ShouldAllBe(head => head.ImageParts.Any());
+            );
+            return (docx.MainDocumentPart!.ImageParts.Count(), docx.MainDocumentPart.HeaderParts.Any(head => head.ImageParts.Any()));
         }
+
         using var anybody = host.Anonymous();
         var check = await anybody.GetFromJsonAsync<JsonElement>(
             $"/api/public/papers/check?digest={digest}&number={Uri.EscapeDataString(then.GetProperty("inspections")[0].GetProperty("number").GetString()!)}"

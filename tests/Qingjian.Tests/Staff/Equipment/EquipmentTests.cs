@@ -10,6 +10,7 @@ using Qingjian.Staff.Equipment.Models;
 using Qingjian.Staff.Library;
 using Qingjian.Staff.Standard;
 using Qingjian.Tests.Fixtures;
+using Qingjian.Tests.Host.Settings;
 using Shouldly;
 using Xunit;
 

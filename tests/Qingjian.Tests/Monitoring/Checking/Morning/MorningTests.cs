@@ -11,7 +11,6 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
-using Qingjian.Tests.Host.Settings;
 using Qingjian.Tests.Insight.Models;
 using Qingjian.Tests.Matters.Corrections;
 using Qingjian.Tests.Monitoring.Supervision.Orders;

@@ -30,7 +30,7 @@ public abstract class PolicyGraceTests(HostFixture host)
             return true;
         });
         using var before = await host.SignedIn(officer);
-        await before.PostAsJsonAsync("/api/session/password", new { old = Visitors.Password, @new = Weak }).Done();
+        await before.PostAsJsonAsync("/api/session/password", new { current = Visitors.Password, password = Weak }).Done();
         (await before.Box("todo")).ShouldBeEmpty();
 
         host.Clock.SetBeijing(2027, 3, 30);
@@ -47,12 +47,8 @@ public abstract class PolicyGraceTests(HostFixture host)
         (await leader.Box("todo")).ShouldNotContain("second-factor");
         using var after = host.Browser();
         (await after.Enter(officer, password: Weak)).ShouldBe("");
-        using (var again = host.Browser())
-        {
-            (await again.Enter(officer, password: Weak)).ShouldBe("");
-            (await again.GetAsync("/api/inbox?box=todo").Code()).ShouldBe("password-due");
-        }
-        await after.PostAsJsonAsync("/api/session/password", new { old = Weak, @new = Strong }).Done();
+        (await after.GetAsync("/api/inbox?box=todo").Code()).ShouldBe("password-due");
+        await after.PostAsJsonAsync("/api/session/password", new { current = Weak, password = Strong }).Done();
         (await after.Box("todo")).ShouldBeEmpty();
 
         using var guard = await host.SignedIn(await host.NewAccount(Role.SecurityAdministrator));
