@@ -37,6 +37,10 @@ internal static class CommandLine
                 () => ConfirmDate.Run(today, settings)
             ),
             ("confirm-date", _) => Refuse("confirm-date 后面要写今天的日期，例如：confirm-date 2027-01-05"),
+            ("reset-factor", [var userName, .. var settings]) when !IsOption(userName) => Startup.Guard("重置动态码", () =>
+                ResetFactor.Run(userName, settings)
+            ),
+            ("reset-factor", _) => Refuse("reset-factor 后面要写安全管理员的账号，例如：reset-factor anquan"),
             ("move", _) => Startup.Guard("迁移", () => MoveHouse.Run(rest, Console.Out)),
             ("backup" or "restore", _) => Refuse($"{command} 后面要写备份目录，例如：{command} /srv/backup/2026-12-23"),
             _ => Refuse($"没有“{command}”这个命令。--help 列出全部命令。"),
@@ -71,6 +75,7 @@ internal static class CommandLine
             new-key FILE                makes the master key of a new cluster
             can-undo [settings]         says whether the version before can still open the data (exit code 0) or not (1)
             confirm-date YYYY-MM-DD     says which day it is today, and so ends the hold after a jump of the clock (exit code 1: the clock differs)
+            reset-factor USER           removes the second factor of a security administrator, who then sets up a new one
             move --to CONNECTION        carries a SQLite house to an empty PostgreSQL database: first beside the running house (exit code 2),
                                         then once more with the house stopped (0)
 

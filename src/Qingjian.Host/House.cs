@@ -29,6 +29,8 @@ internal static class House
         builder.Configuration.AddEnvironmentVariables("QINGJIAN_").AddCommandLine(args);
         builder.WebHost.ConfigureKestrel(HttpLimits.Apply);
         furnish?.Invoke(builder);
+        // With ASPNETCORE_FORWARDEDHEADERS_ENABLED, which many container images set, the framework would believe everybody to be a proxy.
+        builder.Configuration["ForwardedHeaders_Enabled"] = "false";
         if (builder.Configuration.GetValue<bool>("Demo:Enabled"))
             (builder.Configuration["SignIn:Demo"], builder.Configuration["Registry:DivisionNames:611000"]) = ("true", "演示市");
         // The demo can be walked on any day: years without a notice are filled in provisionally and marked 暂定.

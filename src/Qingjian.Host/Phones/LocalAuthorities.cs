@@ -10,9 +10,8 @@ internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, HouseStor
 
     /// <param name="own">The address of this machine that somebody connects to.</param>
     public LocalAuthority At(IPAddress own) =>
-        byHost.GetOrAdd(
-            options.Value.Host ?? (own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : new IPAddress(own.GetAddressBytes())).ToString(),
-            host => new(host, house, clock)
+        byHost.GetOrAdd(options.Value.Host ?? (own.IsIPv4MappedToIPv6 ? own.MapToIPv4() : new IPAddress(own.GetAddressBytes())).ToString(), host =>
+            new(host, house, clock)
         );
 
     /// <summary>The ways to the port that was opened last for the network, the likeliest first.</summary>

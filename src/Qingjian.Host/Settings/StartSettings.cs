@@ -12,13 +12,7 @@ internal static class StartSettings
     /// <param name="FixedBy">Where it is given; null where the default holds.</param>
     internal sealed record Row(string Name, string Value, string Why, string? FixedBy);
 
-    public static Ok<List<Row>> List(
-        SettingsDesk desk,
-        IConfiguration now,
-        HouseStore house,
-        IOptions<LogOptions> log,
-        IOptions<GatewayOptions> gateway
-    ) =>
+    public static Ok<List<Row>> List(SettingsDesk desk, IConfiguration now, HouseStore house, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>
         TypedResults.Ok<List<Row>>([
             new("数据目录", Path.GetFullPath(house.Folder), "页面上的设置就保存在数据里。", desk.FixedBy("Storage:Folder")),
             new("数据库", house.Kind == StorageKind.Embedded ? "内置数据库" : "PostgreSQL", "以后要换，用迁移命令。", desk.FixedBy("Storage:Kind")),

@@ -39,7 +39,7 @@ internal static class CameraSettings
         return TypedResults.Ok(new View(state, now.Networks, now.BufferHours, now.BufferGigabytes, now.ClipGigabytes));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, HttpContext http, CancellationToken stop)
     {
         if (AskedFields.Fault(choice) is { } fault)
             return fault.ToProblem();
@@ -48,6 +48,9 @@ internal static class CameraSettings
             return Refusal
                 .OfField("camera-networks", "networks", $"“{wrong}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。")
                 .ToProblem();
+        // Enterprises type the addresses of their cameras, and must not have the server call the computers of the office.
+        if (http.Connection.RemoteIpAddress is { } own && Array.Find(parts, part => Networks.Read(part)!.Value.Contains(own)) is { } office)
+            return Refusal.OfField("camera-networks", "networks", $"“{office}”包含您这台办公电脑（{own}）。请缩小网段，或者逐个填写摄像机的地址。").ToProblem();
         var networks = string.Join(',', parts);
         var said =
             $"网段 {(parts.Length == 0 ? "无" : networks)}；循环录像 {choice.BufferHours} 小时、{choice.BufferGigabytes} GB；自动留存 {choice.ClipGigabytes} GB";

@@ -38,7 +38,7 @@ internal sealed partial class Courier : IDisposable
                     certificates.Accept(((SslStream)line).TargetHostName, certificate, errors),
             },
         };
-        options.Value.Line.Guard(handler, httpsOnly: false);
+        options.Value.Line.Guard(handler, httpsOnly: true);
         http = new(new TextAnswers(handler, 4 << 20)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 

@@ -71,7 +71,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
                 EncryptedPorts.Contains(settings.Port) ? SecureSocketOptions.SslOnConnect
                 : settings.StartTls ? SecureSocketOptions.StartTls
                 : SecureSocketOptions.None;
-            var connection = await options.Value.Line.Connect(settings.Host, settings.Port, listedOnly: false, stop);
+            var connection = await options.Value.Line.Connect(settings.Host, settings.Port, listedOnly: !IsEncrypted(settings), stop);
             await server.ConnectAsync(connection, settings.Host, settings.Port, security, stop);
             return server;
         }

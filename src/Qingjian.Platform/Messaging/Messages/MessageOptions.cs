@@ -20,7 +20,7 @@ public sealed class MessageOptions
     public int AnswerSeconds { get; set; } = 20;
 
     /// <summary>Inner addresses and networks of mail servers and gateways, with commas between: 10.5.0.7,10.20.0.0/24. Channels reach only these and
-    /// public addresses, and use no proxy.</summary>
+    /// public addresses, and use no proxy. Without TLS they reach only these.</summary>
     public string Networks { get; set; } = "";
 
     internal OutwardLine Line => new(Networks);

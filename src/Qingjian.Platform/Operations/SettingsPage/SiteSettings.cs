@@ -50,10 +50,10 @@ internal static class SiteSettings
         if (
             typed.Length > LongestAddress
             || !Uri.TryCreate(typed, UriKind.Absolute, out var uri)
-            || uri.Scheme is not ("http" or "https")
+            || uri.Scheme != Uri.UriSchemeHttps
             || uri.UserInfo.Length > 0
         )
-            return Wrong("请填写以 https:// 或者 http:// 开头的网址，例如 https://sthjj.example.gov.cn。");
+            return Wrong("请填写以 https:// 开头的网址，例如 https://sthjj.example.gov.cn。");
         if (uri.IsLoopback || uri.Host is "0.0.0.0" or "[::]")
             return Wrong("这个地址只有服务器自己能打开。请填写企业和群众在自己的手机上能打开的网址。");
         // Whoever copies it from the public site brings that page along.

@@ -25,7 +25,12 @@ internal static class OpenSession
             await failures.Sum(null);
             return Problems.Make429();
         }
-        if (!(await door.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var admitted, out var why))
+        if (
+            !(await door.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(
+                out var admitted,
+                out var why
+            )
+        )
             return why.ToProblem(StatusCodes.Status401Unauthorized);
         // Only now can a password that was chosen under a laxer policy be judged. It still lets him in, to change it.
         if (PasswordRules.Weakness(await policies.InForce(stop), request.Password) is not null)

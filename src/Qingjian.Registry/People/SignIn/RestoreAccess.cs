@@ -30,6 +30,19 @@ internal static class RestoreAccess
         return TypedResults.NoContent();
     }
 
+    /// <summary>For the only security administrator, whom nobody can help on a page. It is the right of whoever runs the server.</summary>
+    public static async Task<Refusal?> ResetFactorOnServer(string userName, IServiceProvider scope, CancellationToken stop)
+    {
+        var db = scope.GetRequiredService<SignInDb>();
+        var account = await scope.GetRequiredService<Microsoft.AspNetCore.Identity.UserManager<Account>>().FindByNameAsync(userName);
+        if (account is null || !(await db.PostsOf(account, stop)).Exists(post => post.Role == Role.SecurityAdministrator))
+            return Refusal.Of("no-security-administrator", $"“{userName}”不是安全管理员的账号。其他人的动态码请安全管理员在页面上重置。");
+        await ForgetFactor(account, db, scope.GetRequiredService<SecondFactors>(), stop);
+        await db.Commit(new Act("factor.reset", "account", account.Id, $"重置动态码 {account.UserName}") { Reason = "在服务器上执行命令" }, stop);
+        await scope.GetRequiredService<CredentialChecker>().Unlock(account);
+        return null;
+    }
+
     /// <summary>Removes the second factor of an account with its sessions; the caller commits.</summary>
     internal static async Task ForgetFactor(Account account, SignInDb db, SecondFactors factors, CancellationToken stop)
     {

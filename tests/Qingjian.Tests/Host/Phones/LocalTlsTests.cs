@@ -21,8 +21,7 @@ public sealed class PhoneHost() : HostFixture(StorageKind.Embedded)
 {
     public const string Name = "qingjian.test";
 
-    protected override IEnumerable<KeyValuePair<string, string?>> Settings =>
-        [new("Https:Enabled", "true"), new("Https:Name", Name), new("Https:Port", "0")];
+    protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Https:Enabled", "true"), new("Https:Name", Name), new("Https:Port", "0")];
 }
 
 /// <summary>The settings that <c>qingjian setup</c> writes on Enter, as earlier versions did too.</summary>
@@ -101,7 +100,9 @@ public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFix
     [InlineData("http://192.0.2.5:8080", "192.0.2.6", false)]
     [InlineData("http://127.0.0.1:8080;http://localhost:1;http://[::1]:2", "", false)]
     public void The_program_ends_TLS_itself_where_the_network_reaches_it_without_a_proxy(string urls, string proxies, bool wanted) =>
-        LocalTls.IsWanted(new ConfigurationBuilder().AddInMemoryCollection([new("Urls", urls), new("Proxy:TrustedNetworks", proxies)]).Build()).ShouldBe(wanted);
+        LocalTls
+            .IsWanted(new ConfigurationBuilder().AddInMemoryCollection([new("Urls", urls), new("Proxy:TrustedNetworks", proxies)]).Build())
+            .ShouldBe(wanted);
 
     [Fact]
     public void The_authority_is_kept_for_its_owner_alone_and_vouches_for_one_name_or_address()

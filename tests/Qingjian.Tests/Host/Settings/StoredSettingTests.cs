@@ -28,6 +28,7 @@ public abstract class StoredSettingTests(HostFixture host)
             mails.Value.Address.ShouldBe("");
             foreach (var slip in (string[])["sthjj.example.test", "http://127.0.0.1:8080", "https://example.test/qingjian", "ftp://example.test"])
                 (await admin.Set("public-address", new { address = slip }).Code()).ShouldBe("public-address", slip);
+            (await admin.Set("public-address", new { address = "http://sthjj.example.test" }).Code()).ShouldBe("public-address");
             await admin.Set("public-address", new { address = " https：//sthjj.example.test/public/complaint " }).Done();
             mails.Value.Address.ShouldBe("https://sthjj.example.test");
             (await admin.PutAsJsonAsync("/api/settings/public-address", new { version = 0, address = "" }).Refused()).Status.ShouldBe(409);

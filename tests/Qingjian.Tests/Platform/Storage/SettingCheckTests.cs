@@ -24,7 +24,11 @@ public sealed class SettingCheckTests
         where T : class
     {
         var settings = new ConfigurationBuilder().AddInMemoryCollection([new($"{section}:{key}", value)]).Build();
-        using var services = new ServiceCollection().AddSingleton<IConfiguration>(settings).AddOptions<T>().BindChecked(section).Services.BuildServiceProvider();
+        using var services = new ServiceCollection()
+            .AddSingleton<IConfiguration>(settings)
+            .AddOptions<T>()
+            .BindChecked(section)
+            .Services.BuildServiceProvider();
         return Should.Throw<OptionsValidationException>(() => services.GetRequiredService<IOptions<T>>().Value).Failures.ShouldHaveSingleItem();
     }
 }

@@ -333,7 +333,9 @@ public abstract partial class CameraTests
     public async Task The_networks_are_set_on_a_page_which_cannot_open_the_machine_itself()
     {
         using var admin = await host.As(Role.SystemAdministrator);
-        foreach (var wrong in new[] { "127.0.0.1", "0.0.0.0/0", "video.example.test" })
+        admin.DefaultRequestHeaders.Remove("X-Forwarded-For");
+        admin.DefaultRequestHeaders.Add("X-Forwarded-For", "198.51.100.7");
+        foreach (var wrong in new[] { "127.0.0.1", "0.0.0.0/0", "video.example.test", "198.51.100.0/24" })
             (await Set(0, wrong).Code()).ShouldBe("camera-networks");
         await Set(0, "192.0.2.0/28，192.0.2.77").Done();
         (await admin.Read("/api/settings/cameras")).Text("networks").ShouldBe("192.0.2.0/28,192.0.2.77");

@@ -98,7 +98,16 @@ public abstract class EquipmentTests(HostFixture host)
         await administrator.Set("public-address", new { address = "https://sthjj.example.test" }).Done();
         var address = (await keeper.Read("/api/equipment/labels")).Each("items", "address").Single();
         address.ShouldStartWith("https://sthjj.example.test/public/equipment/");
-        foreach (var typed in new[] { withoutAddress, address, address.ToUpperInvariant().Replace('/', '、'), " ｚｂ611000－0001", "QJ:E:ZB611000-0001:2026-12-31:检测仪" })
+        foreach (
+            var typed in new[]
+            {
+                withoutAddress,
+                address,
+                address.ToUpperInvariant().Replace('/', '、'),
+                " ｚｂ611000－0001",
+                "QJ:E:ZB611000-0001:2026-12-31:检测仪",
+            }
+        )
             device.ShouldEndWith((await keeper.Read($"/api/equipment/scanned?text={Uri.EscapeDataString(typed)}")).Id());
         (await county.GetAsync("/api/equipment/scanned?text=ZB611000-0001").Code()).ShouldBe("equipment-unknown");
 

@@ -8,7 +8,14 @@ internal static class ShowPolicy
     /// <param name="LevelThree">The same policy with each setting raised that falls short.</param>
     /// <param name="Address">Where the caller comes from, as the house sees it.</param>
     /// <param name="LevelThreeOn">The coming day on which the policy is raised by itself; null when there is none.</param>
-    internal sealed record View(SignInPolicy Policy, long Version, SignInPolicy LevelThree, IReadOnlyList<Check> Checks, string? Address, DateOnly? LevelThreeOn);
+    internal sealed record View(
+        SignInPolicy Policy,
+        long Version,
+        SignInPolicy LevelThree,
+        IReadOnlyList<Check> Checks,
+        string? Address,
+        DateOnly? LevelThreeOn
+    );
 
     /// <param name="Field">The setting of the policy; null for what has to be mended elsewhere.</param>
     internal sealed record Check(string? Field, string Word, string Now, string Wanted, bool Met);

@@ -62,6 +62,21 @@ public abstract class PolicyGraceTests(HostFixture host)
 
         Task<string> Save(SignInPolicy wanted) => guard.PutAsJsonAsync(Path, new { policy = wanted, version = 0 }, HouseJson.Options).Outcome();
     }
+
+    [Fact]
+    public async Task A_command_resets_the_second_factor_of_a_security_administrator_and_of_nobody_else()
+    {
+        var (guard, head) = (await host.NewAccount(Role.SecurityAdministrator), await host.NewAccount(Role.BureauLeader));
+        foreach (var (account, exitCode, signIn) in new[] { (guard, 0, ""), (head, 1, "code-wanted") })
+        {
+            using var browser = await host.SignedIn(account);
+            await host.SetUpFactor(browser);
+            (await Qingjian.Host.CommandLine.Run(["reset-factor", account.UserName!, .. host.CommandSettings])).ShouldBe(exitCode);
+            using var later = host.Browser();
+            (await later.Enter(account)).ShouldBe(signIn);
+        }
+        (await host.Trail(guard.Id)).ShouldContain(row => row.Reason == "在服务器上执行命令");
+    }
 }
 
 [Trait("run", "full")]

@@ -16,7 +16,7 @@ const save = () => call('PUT', '/api/settings/cameras', form.value!)
     <p v-if="view.networks">循环录像保存 {{ view.bufferHours }} 小时，最多 {{ view.bufferGigabytes }} GB；每 30 天最多自动留存 {{ view.clipGigabytes }} GB。</p>
   </SettingRow>
   <ActDialog v-if="form" v-model="form" v-model:open="open" title="摄像机" verb="保存" :save="save" @done="load.reload">
-    <FormField v-slot="{ id }" field="networks" label="摄像机和视频平台的网段" hint="例如 10.20.0.0/16,10.5.0.7。企业也能填写摄像机地址，所以不要把办公网段写进来。">
+    <FormField v-slot="{ id }" field="networks" label="摄像机和视频平台的网段" hint="例如 10.20.0.0/16,10.5.0.7。只填摄像机和视频平台的地址，不含办公电脑。">
       <el-input :id="id" v-model="form.networks" type="textarea" :rows="2" />
     </FormField>
     <FormField v-slot="{ id }" field="bufferHours" label="循环录像保存小时数" required hint="日均值在次日判定，企业也常在次日才标记，建议不少于 36 小时。">
