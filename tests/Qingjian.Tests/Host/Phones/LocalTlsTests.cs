@@ -77,6 +77,7 @@ public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFix
     [Fact]
     public async Task A_port_that_was_plain_to_the_network_serves_TLS_for_its_bare_address_and_leads_bookmarks_there()
     {
+        office.Clock.Set(host.Clock.GetUtcNow());
         var port = new Uri(office.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Last()).Port;
         using var plain = FromNetwork(port);
         foreach (var bookmark in new[] { "/", "/sign-in", "/cases/1?tab=papers", "/field/" })

@@ -122,16 +122,16 @@ public abstract class MorningTests(HostFixture host)
         using var engineer = await Begin("6105", firms);
         var ids = new List<string>();
         foreach (var (at, firm) in firms[..12].Index())
-            ids.Add(await host.Hit(firm, "P01", 0.6m - at * 0.01m, weighed: false));
+            ids.Add(await host.Hit(firm, "P09", 0.6m - at * 0.01m, weighed: false));
         (await Listed()).ShouldBe(firms[..10]);
         string[] keys = [.. (await Matters(engineer)).Select(matter => matter.Text("key"))];
         await engineer.PostAsJsonAsync("/api/morning/clue", new { keys = keys[..2] }).Done();
-        await host.Hit(firms[12], "P01", weighed: false);
-        var asked = await engineer.PostAsJsonAsync("/api/morning/ask", new { keys = keys[1..4] }).Done();
-        (asked.GetProperty("done").GetInt32(), asked.Each("refused", "key").Single()).ShouldBe((2, keys[1]));
+        await host.Hit(firms[12], "P09", weighed: false);
+        var more = await engineer.PostAsJsonAsync("/api/morning/clue", new { keys = keys[1..4] }).Done();
+        (more.GetProperty("done").GetInt32(), more.Each("refused", "key").Single()).ShouldBe((2, keys[1]));
         await Normal(engineer, keys[4..], "2027-01-20").Done();
         (await Listed()).ShouldBe(firms[..10]);
-        (await Matters(engineer)).Select(matter => matter.Text("stage")).Distinct().ShouldBe(["clue", "asked", "normal"]);
+        (await Matters(engineer)).Select(matter => matter.Text("stage")).Distinct().ShouldBe(["clue", "normal"]);
         (await Matters(engineer, "rest&q=砖厂12")).ShouldHaveSingleItem();
 
         host.Clock.SetBeijing(2027, 1, 13, 8);

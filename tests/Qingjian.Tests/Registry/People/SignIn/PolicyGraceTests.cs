@@ -41,6 +41,8 @@ public abstract class PolicyGraceTests(HostFixture host)
         (await security.Read(Path)).Text("levelThreeOn").ShouldBe("2027-03-31");
 
         host.Clock.SetBeijing(2027, 3, 31);
+        // A program keeps the policy for five real seconds.
+        await host.InScope(scope => scope.GetRequiredService<Policies>().Read(default));
         using var leader = await host.SignedIn(head);
         (await leader.GetAsync("/api/inbox?box=todo").Code()).ShouldBe("factor-due");
         await host.SetUpFactor(leader);
