@@ -16,7 +16,7 @@ const save = () => call('PUT', '/api/settings/public-address', form.value!)
 <template>
   <SettingRow v-slot="{ view }" name="address" title="对外地址" purpose="文书上的验证二维码和消息里的链接，都打开这个网址。" verb="填写对外地址" :load="load" @edit="edit">
     <p v-if="view.address"><a :href="`${view.address}/public/`" target="_blank" rel="noopener">{{ view.address }}</a></p>
-    <p v-else><StateTag word="未设置" tone="near" /> 文书上会印办案人员当时所用的地址，当事人可能打不开。</p>
+    <p v-else><StateTag word="未设置" tone="near" /> 文书上不印核验二维码。</p>
   </SettingRow>
   <ActDialog v-if="form" v-model="form" v-model:open="open" title="对外地址" verb="保存" next="已经制发的文书不变。" :save="save" @done="load.reload">
     <FormField v-slot="{ id }" field="address" label="对外地址" hint="企业和群众在自己的手机上能打开的网址。保存后请用手机试一次。">
