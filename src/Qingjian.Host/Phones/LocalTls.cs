@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Qingjian.Platform;
-using Qingjian.Platform.Edge;
 using QRCoder;
 
 namespace Qingjian.Host.Phones;

@@ -1,6 +1,3 @@
-using Qingjian.Platform;
-using Qingjian.Platform.Edge;
-
 namespace Qingjian.Host.Phones;
 
 /// <summary>Answers what came over the network in plain HTTP. Only the health checks are served. A browser gets the guide to trusting the

@@ -5,7 +5,6 @@ using Qingjian.Monitoring.Checking.Interventions;
 using Qingjian.Monitoring.Checking.Morning;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Messages;
-using Qingjian.Platform.SettingsPage;
 
 namespace Qingjian.Monitoring;
 

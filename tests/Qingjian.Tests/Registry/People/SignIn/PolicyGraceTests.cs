@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Audit;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.People.SignIn;
 using Qingjian.Tests.Fixtures;
