@@ -32,6 +32,8 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         var day = BeijingTime.DayOf(ask.At);
         if (!(await Accredited(thing, ask, day, work.Stop)).Try(out var item, out var why))
             return why;
+        if (item.Unit.Length == 0 && !ItemName.Same(item.Name, "pH"))
+            return Refusal.OfField("lab-unit", "item", $"认定项目{item.Name}未登记单位。请先在监测站页面补登单位；没有单位的项目填写“无量纲”。");
         foreach (var (field, reading) in new[] { ("value", ask.Value), ("duplicate", ask.Duplicate) })
             if (await results.Impossible(thing, item, field, reading, work.Stop) is { } impossible)
                 return impossible;

@@ -91,6 +91,8 @@ internal static class KeepAccreditation
     private static string UnitOf(string typed) =>
         UnitText.Normalise(typed) switch
         {
+            // An empty cell does not say 无量纲.
+            _ when typed.Length == 0 => "",
             "degree" => typed,
             ['u', .. var rest] => UnitText.Shown($"μ{rest}"),
             var unit => UnitText.Shown(unit),

@@ -92,7 +92,7 @@ public abstract partial class LaboratoryTests(HostFixture host)
             监测站,类别,产品/项目/参数,,方法,单位,有效期
             监测站,类别,序号,名称,方法,单位,有效期
             汉台站,水和废水,1.1,pH,电极法 HJ 1147-2020,无量纲,2029-12-31
-            汉台站,水和废水,1.2,总汞,原子荧光法 HJ 694-2014,μg/L,2029-12-31
+            汉台站,水和废水,1.2,总汞,原子荧光法 HJ 694-2014,,2029-12-31
             """;
         (await analyst.Accredit(laboratoryId, "1.1", "无", "2027-01-01").Code()).ShouldBe("accredited-name");
         await analyst.TakeIn(await Lists.AsPage(analyst, "accredited-items", renewal, changes: true));
@@ -129,6 +129,8 @@ public abstract partial class LaboratoryTests(HostFixture host)
         (await analyst.Take(sample, "submit").Code()).ShouldBe("lab-no-analysis");
         (await Analyse("铅", 1).Code()).ShouldBe("lab-item");
         (await Analyse("氨氮", 1, method: "水杨酸法").Code()).ShouldBe("lab-method");
+        await analyst.TakeIn(await Lists.AsPage(analyst, "accredited-items", "监测站,类别,项目,方法,单位,有效期\n汉台站,水和废水,总铜,原子吸收法,,2029-12-31"));
+        (await Analyse("总铜", 1).Code()).ShouldBe("lab-unit");
         (await Analyse("总磷", 1).Code()).ShouldBe("lab-accreditation");
         (await Analyse("氨氮", 1, with: lapsed).Code()).ShouldBe("lab-calibration");
         (await Analyse("氨氮", -1).Code()).ShouldBe("laboratory-value");
