@@ -1,10 +1,11 @@
 using Qingjian.Ambient.Contract;
+using Qingjian.Ambient.Quality;
 using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Release;
 
 /// <summary>Finds the sites that measure the same place, and lays their means side by side.</summary>
-internal sealed class ComparePlaces(ISites sites, SiteLaw law, ToleranceLaw tolerances)
+internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law, ToleranceLaw tolerances)
 {
     /// <summary>What several departments measure; differences first.</summary>
     public async Task<List<PlaceFigures>> Shared(string? division, DaySpan days, CancellationToken stop) =>
@@ -23,7 +24,7 @@ internal sealed class ComparePlaces(ISites sites, SiteLaw law, ToleranceLaw tole
             foreach (var place in Places(ofKind, tolerance?.NearbyMetres).Where(place => place.Count >= leastSites))
             {
                 var ids = place.ConvertAll(site => site.Id);
-                var hours = (await sites.Readings(ids, SitePeriod.Hour, days.Since, days.Until, stop)).ToLookup(reading => reading.SiteId);
+                var hours = (await SoundHours(place, days, stop)).ToLookup(reading => reading.SiteId);
                 var samples = (await sites.Readings(ids, SitePeriod.Sample, days.Since, days.Until, stop)).ToLookup(reading => reading.SiteId);
                 foreach (var factor in network.Factors)
                 {
@@ -44,6 +45,22 @@ internal sealed class ComparePlaces(ISites sites, SiteLaw law, ToleranceLaw tole
             }
         }
         return [.. found.OrderByDescending(each => each.Differs()).ThenByDescending(each => each.Allowed is not null)];
+    }
+
+    // Hours that wait for a review count here no more than in a rank.
+    private async Task<IEnumerable<SiteReading>> SoundHours(List<AmbientSite> place, DaySpan days, CancellationToken stop)
+    {
+        var hours = await sites.Readings(place.ConvertAll(site => site.Id), SitePeriod.Hour, days.Since, days.Until, stop);
+        if (place[0].Kind != SiteKind.Air)
+            return hours;
+        var waiting = (
+            from site in await siteDays.Of(place, days.From, days.To, stop)
+            from day in site
+            from suspect in day.Suspects
+            from hour in suspect.Hours
+            select (site.Key, BeijingTime.StartOf(day.Day).AddHours(hour), suspect.Code)
+        ).ToHashSet();
+        return hours.Select(hour => hour with { Values = hour.Values.Where(value => !waiting.Contains((hour.SiteId, hour.At, value.Key))).ToDictionary() });
     }
 
     // A site joins the nearest place that another department began; the bureau's sites begin theirs first, those in use before those they replaced.

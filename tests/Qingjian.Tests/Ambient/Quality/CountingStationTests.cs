@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Quality;
+using Qingjian.Ambient.Release;
 using Qingjian.Ambient.Sites;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Ambient.Sites;
@@ -73,6 +74,10 @@ public abstract class CountingStationTests(HostFixture host)
         await Purpose(city, "city", null, id).Done();
         (await Fine(city)).ShouldBe([20, 30, 40, 30]);
         (await Waiting(city)).ShouldBe(["工地 constant 720", "工地 inverted 720"], ignoreOrder: true);
+        var month = new DaySpan(new(2026, 11, 1), new(2026, 11, 30));
+        var released = (await host.InScope(all => all.GetRequiredService<ComparePlaces>().All(Zhenan, month, default))).ConvertAll(place => place.Key);
+        released.ShouldNotContain($"{id}/a34004");
+        released.ShouldContain(key => key.EndsWith("/a34004"));
         // While it counts, its county cannot take it out by naming another department.
         var change = new
         {

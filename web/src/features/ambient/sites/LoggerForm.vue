@@ -12,17 +12,21 @@ const emit = defineEmits<{ done: [] }>()
 
 const filled = () => ({
   version: props.file.version, mn: props.file.site.mn ?? '', password: '', labelsEnd: props.file.labelsEnd,
-  units: Object.fromEntries(props.file.sending.map(factor => [factor.code, factor.unit])),
+  units: Object.fromEntries(props.file.sending.map(factor => [factor.code, props.file.site.mn ? factor.unit : ''])),
 })
 const model = ref(filled())
 watch(open, now => { if (now) model.value = filled() })
+// A first logger has no unit chosen beforehand: a wrong one would go unnoticed into ranks and bulletins.
+const check = () => ({ units: model.value.mn && Object.values(model.value.units).includes('') ? ['请为每个因子选择报文中的单位。'] : undefined })
 const save = () => call('PUT', `/api/sites/${props.file.site.id}/logger`, {
-  ...model.value, password: model.value.password || (props.file.site.mn ? null : ''),
+  ...model.value, units: Object.fromEntries(Object.entries(model.value.units).filter(([, unit]) => unit)),
+  password: model.value.password || (props.file.site.mn ? null : ''),
 })
 </script>
 
 <template>
-  <ActDialog v-model="model" v-model:open="open" title="设置数采仪" verb="保存" :save="save" wide next="单位对以后收到的报文生效。" @done="emit('done')">
+  <ActDialog v-model="model" v-model:open="open" title="设置数采仪" verb="保存" :save="save" :check="check" wide
+    next="单位对以后收到的报文生效。" @done="emit('done')">
     <FormField v-slot="{ id }" field="mn" label="设备唯一标识（MN）" :hint="`按 HJ 212 上传小时数据，系统编码 ST=${file.systemType}。清空即取消数采仪。`">
       <el-input :id="id" v-model="model.mn" />
     </FormField>
@@ -30,7 +34,7 @@ const save = () => call('PUT', `/api/sites/${props.file.site.id}/logger`, {
       <el-input :id="id" v-model="model.password" type="password" show-password autocomplete="new-password" />
     </FormField>
     <el-checkbox v-model="model.labelsEnd">报文的数据时间是小时的结束（标准规定为开始）</el-checkbox>
-    <FormField v-if="file.sending.length" v-slot="{ id }" field="units" label="报文中的单位" hint="报文不带单位。很多站点不用标准的缺省单位，请逐项与运维人员核对。">
+    <FormField v-if="file.sending.length" v-slot="{ id }" field="units" label="报文中的单位" required hint="报文不带单位，请按运维人员提供的设置逐项选择。">
       <div :id="id" class="units">
         <label v-for="factor in file.sending" :key="factor.code">
           <span>{{ factor.name }}</span>
