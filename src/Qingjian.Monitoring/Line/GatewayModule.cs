@@ -19,6 +19,7 @@ using Qingjian.Monitoring.Line.Storage;
 using Qingjian.Platform;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Overview;
 using Qingjian.Platform.Running;
 using Qingjian.Platform.Undo;
@@ -93,7 +94,7 @@ public static class GatewayModule
             .AddRecurring<WatchOutages>(WatchOutages.Every)
             .AddScoped<IHealthSource, OutagePart>();
         services.AddScoped<ReadOutages>().AddScoped<OutageRecounts>().AddScoped<OutageGuards>();
-        services.AddSingleton<KeyPlan>();
+        services.AddSingleton<KeyPlan>().AddScoped<IInboxSource, KeyInbox>();
         services
             .AddLife<MonitoringDb, LoggerEnrolment>(LoggerEnrolmentLife.Table)
             .Corrects<LoggerEnrolment>(it => it.CorrectedBy("assign").WithdrawnBy("refuse"))

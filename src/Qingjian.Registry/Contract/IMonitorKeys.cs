@@ -13,6 +13,9 @@ public interface IMonitorKeys
     /// <summary>Takes that wish back. A key that was sent stays accepted.</summary>
     Task<bool> Cancel(Station station, CancellationToken stop);
 
+    /// <summary>Notes whether the logger sends to another platform under the same key.</summary>
+    Task<bool> StateSharing(Station station, bool isShared, CancellationToken stop);
+
     /// <summary>Stores a key before it is sent, if the stored keys are still those of <paramref name="station"/>.</summary>
     Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken stop);
 

@@ -100,6 +100,9 @@ public sealed record Station(
     /// <summary>How often a key was sent since the last change, or since a person last asked for one.</summary>
     public int KeyTries { get; init; }
 
+    /// <summary>Whether it sends to another platform under the same key; null until a person has said so.</summary>
+    public bool? KeyShared { get; init; }
+
     /// <summary>Its registered password does not open, because a sealing key is missing; <see cref="Password"/> is empty and means nothing.</summary>
     public bool PasswordLost { get; init; }
 

@@ -41,6 +41,9 @@ internal sealed class Monitor : IScoped, IOfEnterprise, IVersioned
 
     /// <inheritdoc cref="Station.KeyTries"/>
     public int KeyTries { get; set; }
+
+    /// <inheritdoc cref="Station.KeyShared"/>
+    public bool? KeyShared { get; set; }
     public ProtocolEdition Edition { get; set; }
     public Medium Medium { get; set; }
 

@@ -43,6 +43,14 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
         return await Commit(row, "monitor.key.cancel", $"取消更换数采仪{row.Mn}的密钥", stop);
     }
 
+    public async Task<bool> StateSharing(Station station, bool isShared, CancellationToken stop)
+    {
+        if (await Find(station, stop) is not { } row)
+            return false;
+        row.KeyShared = isShared;
+        return await Commit(row, "monitor.key.sharing", $"确认数采仪{row.Mn}的密钥{(isShared ? "与其他平台共用" : "仅本平台使用")}", stop);
+    }
+
     public async Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken stop)
     {
         if (await Find(station, stop) is not { } row)

@@ -22,7 +22,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             SELECT id, mn, name, enterprise_id, (SELECT e.name FROM registry_enterprise e WHERE e.id = m.enterprise_id), division, state, edition, medium,
               system_type, crc_mode, accept_wrong_length, accept_wrong_password, rtd_interval, min_interval, data_time_is_period_end, successor_id,
               sealed_password, sealed_key, sealed_key_before, sealed_key_next, key_since, key_wanted_by, key_sent_at, key_tries,
-              (SELECT e.state FROM registry_enterprise e WHERE e.id = m.enterprise_id)
+              (SELECT e.state FROM registry_enterprise e WHERE e.id = m.enterprise_id), key_shared
             FROM registry_monitor m WHERE {wanted}
             """,
             row => (Station: StationOf(row), Password: row.GetString(17), Key: row.TextOrNull(18), KeyBefore: row.TextOrNull(19), KeyNext: row.TextOrNull(20)),
@@ -97,6 +97,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             KeyWantedBy = row.TextOrNull(22),
             KeySentAt = row.IsDBNull(23) ? null : row.Instant(23),
             KeyTries = row.GetInt32(24),
+            KeyShared = row.IsDBNull(26) ? null : row.GetBoolean(26),
             Idle = row.Member<EnterpriseState>(25) != EnterpriseState.Operating,
         };
 

@@ -53,6 +53,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         ["POST /api/corrections"] = (n => n >= 1, "the correction; where it takes effect at once, also each thing and each act that goes along"),
         ["POST /api/corrections/{id}/approve"] = (n => n >= 2, "the same"),
         ["POST /api/logger-keys/change"] = (_ => true, "each logger whose key can be changed, perhaps none"),
+        ["POST /api/logger-keys/sharing"] = (n => n >= 1, "each logger"),
         ["POST /api/logger-keys/cancel"] = (_ => true, "each logger whose change was waiting, perhaps none"),
         ["POST /api/links/{id}/commands"] = (n => n is 1 or 2, "the command; a new key is stored before it is sent"),
         ["POST /api/sources/misplaced/settle"] = (n => n >= 1, "each source"),

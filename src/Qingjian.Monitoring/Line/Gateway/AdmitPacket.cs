@@ -18,7 +18,8 @@ internal readonly record struct Admission(string? Reason, string Detail, RawMark
 /// right, and every leniency allowed by an engineer for this monitor.</summary>
 internal static class AdmitPacket
 {
-    public static Admission Decide(in Frame frame, in Packet packet, Station? station, Rulings rulings, DateTimeOffset now)
+    /// <param name="allowPlain">A person vouches for a plain packet of a logger that has a key.</param>
+    public static Admission Decide(in Frame frame, in Packet packet, Station? station, Rulings rulings, DateTimeOffset now, bool allowPlain = false)
     {
         if (station is null)
             return Admission.Refuse(RefusalReasons.UnknownMn, UnknownText(frame));
@@ -55,15 +56,23 @@ internal static class AdmitPacket
                 return Admission.Refuse(RefusalReasons.WrongPassword, "访问密码 PW 与登记的不一致;请核对数采仪设置或修改登记");
             marks |= RawMarks.WrongPassword;
         }
+        if ((station.HasKey || station.KeyLost) && !frame.WasEncrypted && IsToBeEncrypted(packet) && !(now < station.KeySince && station.KeyBefore.IsEmpty))
+        {
+            if (!allowPlain)
+                return Admission.Refuse(RefusalReasons.Unencrypted, "该数采仪已登记密钥，报文却未加密；核实来源之前不入库、不判定");
+            marks |= RawMarks.Unencrypted;
+        }
+        if (station.State != MonitorState.Active)
+            marks |= RawMarks.Inactive;
+        // It comes last and keeps the marks, because a person may let the time stand.
         if (DataTimes.Window(packet, now, rulings) != Finding.None)
             return Admission.Refuse(
                 RefusalReasons.OutsideTimeWindow,
                 $"数据时间 {packet.DataTime:yyyy-MM-dd HH:mm:ss} 超出允许范围(早于 {Times.ToLocal(rulings.OldestAt(now)):yyyy-MM-dd HH:mm} 或晚于当前 {rulings.NewestDataTime.TotalMinutes:0} 分钟);请校准数采仪时钟"
-            );
-        if (station.State != MonitorState.Active)
-            marks |= RawMarks.Inactive;
-        if (station.HasKey && !frame.WasEncrypted && IsToBeEncrypted(packet) && !(now < station.KeySince && station.KeyBefore.IsEmpty))
-            marks |= RawMarks.Unencrypted;
+            ) with
+            {
+                Marks = marks,
+            };
         return new Admission(null, "", marks);
     }
 

@@ -108,10 +108,6 @@ public sealed class GatewayOptions
     [Range(typeof(TimeSpan), "00:00:05", "1.00:00:00")]
     public TimeSpan ClockLimit { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>After how many days the SM4 key of a logger is changed without anybody asking; 0 for never.</summary>
-    [Range(0, 3650)]
-    public int KeyDays { get; set; } = 90;
-
     /// <summary>Requests for an MN (1001) that may wait for a decision; 0 takes none.</summary>
     [Range(0, 1000)]
     public int MostEnrolments { get; set; } = 500;

@@ -122,10 +122,7 @@ internal sealed class GatewayService(
     {
         foreach (ref readonly var entry in batch.Entries)
         {
-            if (
-                entry is { Cn: 1014, Outcome: not RawOutcome.Repeat, Line: Link asking, Owner: StationSession { Key: { } key } }
-                && !entry.Marks.HasFlag(RawMarks.Unencrypted)
-            )
+            if (entry is { Cn: 1014, Outcome: not RawOutcome.Repeat, Line: Link asking, Owner: StationSession { Key: { } key } })
                 asking.AskedUnder = key;
             if (entry.Cn != 1013 || entry.Outcome == RawOutcome.Repeat || entry.Line is not Link link)
                 continue;

@@ -52,12 +52,11 @@ internal static class ListLinks
         VisibleStations stations,
         LinkBoard links,
         KnownAddresses addresses,
-        KeyPlan keys,
         Rulebook book,
         TimeProvider clock
     )
     {
-        var rows = Rows(query with { State = null }, stations, links, addresses, keys, book, clock);
+        var rows = Rows(query with { State = null }, stations, links, addresses, book, clock);
         var counts = rows.GroupBy(row => row.State).ToDictionary(group => CamelCase(group.Key), group => group.Count());
         counts["all"] = rows.Count;
         counts["warned"] = rows.Count(row => row.Warnings.Count > 0);
@@ -97,13 +96,12 @@ internal static class ListLinks
         VisibleStations stations,
         LinkBoard links,
         KnownAddresses addresses,
-        KeyPlan keys,
         Rulebook book,
         TimeProvider clock,
         CancellationToken stop
     )
     {
-        var rows = Sort(Rows(query, stations, links, addresses, keys, book, clock).Where(row => InState(row, query.State)), query.Sort).ToList();
+        var rows = Sort(Rows(query, stations, links, addresses, book, clock).Where(row => InState(row, query.State)), query.Sort).ToList();
         return await sheet.Answer("数采仪链路", query, Columns, rows, new Act("link.export", "list", "links", $"导出数采仪链路 {rows.Count} 条"), stop);
     }
 
@@ -119,15 +117,7 @@ internal static class ListLinks
             _ => "从未上报",
         };
 
-    private static List<LinkRow> Rows(
-        ListQuery query,
-        VisibleStations stations,
-        LinkBoard links,
-        KnownAddresses addresses,
-        KeyPlan keys,
-        Rulebook book,
-        TimeProvider clock
-    )
+    private static List<LinkRow> Rows(ListQuery query, VisibleStations stations, LinkBoard links, KnownAddresses addresses, Rulebook book, TimeProvider clock)
     {
         var now = clock.GetUtcNow();
         var found = stations.All;
@@ -142,21 +132,13 @@ internal static class ListLinks
                 || station.Mn.Contains(text, StringComparison.OrdinalIgnoreCase)
                 || station.EnterpriseName.Contains(text, StringComparison.OrdinalIgnoreCase)
             );
-        return [.. found.Select(station => Row(station, links.Find(station.Mn)?.Look(station, now), stations, addresses, keys, book, now))];
+        return [.. found.Select(station => Row(station, links.Find(station.Mn)?.Look(station, now), stations, addresses, book, now))];
     }
 
-    internal static LinkRow Row(
-        Station station,
-        LinkView? link,
-        VisibleStations stations,
-        KnownAddresses addresses,
-        KeyPlan keys,
-        Rulebook book,
-        DateTimeOffset now
-    )
+    internal static LinkRow Row(Station station, LinkView? link, VisibleStations stations, KnownAddresses addresses, Rulebook book, DateTimeOffset now)
     {
         var day = BeijingTime.DayOf(now);
-        List<string> ofLine = link is null ? [] : Warnings(station, link, addresses, keys, book.PatternsOn(day), now);
+        List<string> ofLine = link is null ? [] : Warnings(station, link, addresses, book.PatternsOn(day), now);
         return new LinkRow(
             station.MonitorId,
             station.Mn,
@@ -187,14 +169,14 @@ internal static class ListLinks
 
     internal static string NameOf(int command) => Hj212.Commands.NameOf(command) ?? string.Create(CultureInfo.InvariantCulture, $"未知命令 {command}");
 
-    private static List<string> Warnings(Station station, LinkView link, KnownAddresses addresses, KeyPlan keys, PatternRule? checks, DateTimeOffset now)
+    private static List<string> Warnings(Station station, LinkView link, KnownAddresses addresses, PatternRule? checks, DateTimeOffset now)
     {
         var warnings = new List<string>();
         if (link.ClonedAt is { } cloned && now - cloned < TimeSpan.FromDays(1))
             warnings.Add("同一 MN 来自两个地址，疑似克隆数采仪");
         if (link.UnencryptedWarning(now) is { } unencrypted)
             warnings.Add(unencrypted);
-        if (keys.Warning(station, now) is { } stuck)
+        if (KeyPlan.Warning(station, now) is { } stuck)
             warnings.Add(stuck);
         foreach (var (peer, last) in link.Peers)
             if (now - last < TimeSpan.FromDays(1) && !addresses.Trusts(link.Mn, peer))

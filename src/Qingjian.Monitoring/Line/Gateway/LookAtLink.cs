@@ -3,7 +3,6 @@ using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Line.Gateway.Addresses;
 using Qingjian.Monitoring.Line.Gateway.Commands;
-using Qingjian.Monitoring.Line.Keys;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Gateway;
@@ -41,7 +40,6 @@ internal static class LookAtLink
         VisibleStations stations,
         LinkBoard links,
         KnownAddresses addresses,
-        KeyPlan keys,
         GatewayDb db,
         Rulebook book,
         TimeProvider clock,
@@ -55,7 +53,7 @@ internal static class LookAtLink
         var clocks = await ClocksTold(id, db, stop);
         return TypedResults.Ok(
             new LinkFile(
-                ListLinks.Row(station, link, stations, addresses, keys, book, now),
+                ListLinks.Row(station, link, stations, addresses, book, now),
                 EditionOf(link?.LastVersion ?? ProtocolVersion.Auto),
                 [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.NameOf(count.Key), count.Value))],
                 link is null ? [] : [.. link.Findings.Select(found => Of(found.Key, found.Value)).OrderByDescending(found => found.LastAt)],

@@ -222,14 +222,14 @@ internal sealed class StationSession : IDisposable
         {
             if (admission.Reason == RefusalReasons.OutsideTimeWindow)
                 link!.HeardOutOfTime(packet, now);
+            else if (admission.Reason == RefusalReasons.Unencrypted)
+                link!.CameUnencrypted(now);
             desk.Quarantine(this, frame.Raw, admission.Reason!, admission.Detail, packet.Mn, packet.Command, now);
             return AfterRefusal;
         }
         link!.Heard(packet, frame.Findings | packet.Findings, this, now);
         if (frame.WasEncrypted)
             (Key, link.Key, KeyUsedAt) = (codec.LastTried, codec.LastTried, now.ToUnixTimeMilliseconds());
-        else if (admission.Marks.HasFlag(RawMarks.Unencrypted))
-            link.CameUnencrypted(now);
         desk.Hears.Heard(station!, packet);
         var entry = RawEntry.Of(packet, frame, station!, admission.Marks | source, PeerBytes, now.ToUnixTimeMilliseconds());
         (entry.Owner, entry.Line) = (this, link);

@@ -36,7 +36,7 @@ internal sealed class ChangeKeys(
             if (link.AskedUnder is not null)
                 await NoteRequest(link, stop);
             var now = clock.GetUtcNow();
-            if (stations.Find(seen.Mn) is not { } station || !plan.IsWanted(station, now) || now < KeyPlan.NotBefore(station))
+            if (stations.Find(seen.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.NotBefore(station))
                 continue;
             // Only to a connection that has shown the present key: 9012 is plain, and anybody who knows the password could forge it.
             if (link.SessionThat(each => each.Key?.Is(station.Key) == true && addresses.MaySpeakTo(station, each.Peer)) is not { } session)

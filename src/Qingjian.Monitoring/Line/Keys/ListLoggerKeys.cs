@@ -1,4 +1,5 @@
 using Qingjian.Monitoring.Line.Gateway;
+using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Line.Keys;
@@ -22,6 +23,9 @@ internal enum LoggerKeyState
 
     [Says("启用时间不详", Tone.Paused)]
     AgeUnknown,
+
+    [Says("待确认是否共用", Tone.Near)]
+    Unstated,
 }
 
 /// <summary>加密密钥: the loggers that have a key, with its age and where its change stands. The keys themselves are never shown.</summary>
@@ -41,7 +45,8 @@ internal static class ListLoggerKeys
         DateTimeOffset? Since,
         DateTimeOffset? DueAt,
         string? WantedBy,
-        DateTimeOffset? UnencryptedAt
+        DateTimeOffset? UnencryptedAt,
+        bool? Shared
     );
 
     private static readonly Register<Row, Row> Register = new("加密密钥", Duty.ReadReadings, ("logger-key.export", "list", "logger-keys"), Rows)
@@ -57,7 +62,21 @@ internal static class ListLoggerKeys
         ["state"] = new("状态"),
         ["note"] = new("说明", 36) { None = "无" },
         ["since"] = new("启用时间") { None = "不详" },
-        ["dueAt"] = new("到期时间") { None = "不自动更换" },
+        ["dueAt"] = new("到期时间") { None = "不详" },
+        ["shared"] = new(
+            "密钥用途",
+            row =>
+                row.Shared switch
+                {
+                    true => "与其他平台共用",
+                    false => "仅本平台使用",
+                    null => null,
+                },
+            16
+        )
+        {
+            None = "未确认",
+        },
         ["unencryptedAt"] = new("最近未加密报文") { None = "没有" },
         ["wantedBy"] = new("要求更换", 14) { None = "无", Hidden = true },
         ["mn"] = new("MN", 31) { Hidden = true },
@@ -65,10 +84,11 @@ internal static class ListLoggerKeys
 
     public static void Map(RouteGroupBuilder keys) => Register.Map<Filter>(keys);
 
-    private static async Task<List<Row>> Rows(
+    public static async Task<List<Row>> Rows(
         Filter filter,
         VisibleStations stations,
         LinkBoard links,
+        IRawStore raw,
         KeyPlan plan,
         TimeProvider clock,
         CancellationToken stop
@@ -80,7 +100,8 @@ internal static class ListLoggerKeys
             where
                 (station.HasKey || station.KeyLost) && (filter.Monitor is { Length: > 0 } one ? station.MonitorId == one : station.State == MonitorState.Active)
             let link = links.Find(station.Mn)?.Look(station, now)
-            let standing = StandingOf(station, plan.IsWanted(station, now), obstacles(station), link?.UnencryptedWarning(now), now)
+            let plain = link?.UnencryptedAt is null ? 0 : raw.CountQuarantine(QuarantineQuery.PlainOf(station.Mn))
+            let standing = StandingOf(station, KeyPlan.IsWanted(station, now), obstacles(station), plain, now)
             select new Row(
                 station.MonitorId,
                 station.Division,
@@ -90,15 +111,20 @@ internal static class ListLoggerKeys
                 standing.State,
                 standing.Note,
                 station.KeySince,
-                plan.DueAt(station),
+                KeyPlan.DueAt(station),
                 station.KeyWantedBy,
-                link?.UnencryptedAt
+                link?.UnencryptedAt,
+                station.KeyShared
             );
         return [.. rows];
     }
 
-    private static (LoggerKeyState State, string Note) StandingOf(Station station, bool wanted, string? obstacle, string? unencrypted, DateTimeOffset now)
+    private static (LoggerKeyState State, string Note) StandingOf(Station station, bool wanted, string? obstacle, int plain, DateTimeOffset now)
     {
+        if (plain > 0)
+            return (LoggerKeyState.Unencrypted, $"{plain}条未加密的报文在隔离区，未参与判定；请核实来源后放行或忽略");
+        if (obstacle == KeyPlan.Unstated)
+            return (LoggerKeyState.Unstated, obstacle);
         if (obstacle is not null && (wanted || station.KeyLost))
             return (LoggerKeyState.Blocked, obstacle);
         var next =
@@ -109,8 +135,6 @@ internal static class ListLoggerKeys
             return (LoggerKeyState.Unconfirmed, $"新旧密钥都能用，经过见指令记录{(wanted ? $"；{next}" : "")}");
         if (wanted)
             return (LoggerKeyState.Waiting, next);
-        if (unencrypted is not null)
-            return (LoggerKeyState.Unencrypted, unencrypted);
         return station.KeySince is null ? (LoggerKeyState.AgeUnknown, "更换一次后开始计算期限") : (LoggerKeyState.Current, "");
     }
 }

@@ -7,10 +7,15 @@ namespace Qingjian.Monitoring.Line.Gateway.Quarantine;
 /// <summary>释放、忽略与厂商后缀: what an engineer may do with held packets.</summary>
 internal static class ReleaseQuarantined
 {
-    /// <param name="AllowTime">The device time was looked at and may stand though it lies outside the window.</param>
-    internal sealed record Release(IReadOnlyList<string?> Ids, bool AllowTime, string Reason);
+    private const int MostPlain = 20_000;
 
-    internal sealed record Dismiss(IReadOnlyList<string?> Ids, string Reason);
+    /// <param name="AllowTime">The device time was looked at and may stand though it lies outside the window.</param>
+    /// <param name="AllowPlain">Plain packets of loggers that have a key were verified to be theirs.</param>
+    /// <param name="PlainOf">MNs whose held plain packets are meant too, up to 20,000 packets in one call.</param>
+    internal sealed record Release(IReadOnlyList<string?> Ids, bool AllowTime, string Reason, bool AllowPlain = false, IReadOnlyList<string?>? PlainOf = null);
+
+    /// <param name="PlainOf">MNs whose held plain packets are meant too, up to 20,000 packets in one call.</param>
+    internal sealed record Dismiss(IReadOnlyList<string?> Ids, string Reason, IReadOnlyList<string?>? PlainOf = null);
 
     internal sealed record KnowSuffix(string Suffix, string Note);
 
@@ -34,16 +39,19 @@ internal static class ReleaseQuarantined
         CancellationToken stop
     )
     {
-        var held = Find(request.Ids, raw, stations, visible);
+        var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
         if (held.Count == 0)
             return Problems.NotFound();
-        var result = await replay.Run(held, request.AllowTime, stop);
+        var result = await replay.Run(held, request.AllowTime, stop, request.AllowPlain);
         await db.Commit(
             new Act(
                 "quarantine.release",
                 "quarantine",
                 held[0].Id.ToString(CultureInfo.InvariantCulture),
-                string.Create(CultureInfo.InvariantCulture, $"重放隔离报文 {held.Count} 条，入库 {result.Released} 条")
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"重放隔离报文 {held.Count} 条，入库 {result.Released} 条{(request.AllowPlain ? "，已核实未加密报文的来源" : "")}"
+                )
             )
             {
                 Reason = request.Reason,
@@ -51,6 +59,7 @@ internal static class ReleaseQuarantined
             stop
         );
         live.Raise("quarantine");
+        live.Raise("inbox");
         return TypedResults.Ok(result);
     }
 
@@ -64,7 +73,7 @@ internal static class ReleaseQuarantined
         CancellationToken stop
     )
     {
-        var held = Find(request.Ids, raw, stations, visible);
+        var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
         if (held.Count == 0)
             return Problems.NotFound();
         raw.SetQuarantineState([.. held.Select(entry => entry.Id)], QuarantineState.Dismissed);
@@ -81,6 +90,7 @@ internal static class ReleaseQuarantined
             stop
         );
         live.Raise("quarantine");
+        live.Raise("inbox");
         return TypedResults.NoContent();
     }
 
@@ -120,12 +130,27 @@ internal static class ReleaseQuarantined
         TypedResults.Ok(await db.MakersSuffixes.AsNoTracking().OrderBy(row => row.Id).ToListAsync(stop));
 
     // A null is passed over like any id that names nothing: a refusal at the commit would come after the packets have moved.
-    private static List<QuarantineEntry> Find(IReadOnlyList<string?> ids, IRawStore raw, IStations stations, VisibleStations visible) =>
+    private static List<QuarantineEntry> Find(
+        IReadOnlyList<string?> ids,
+        IReadOnlyList<string?>? plainOf,
+        IRawStore raw,
+        IStations stations,
+        VisibleStations visible
+    ) =>
         [
             .. ids.Take(1000)
                 .Select(id => long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? raw.FindQuarantined(number) : null)
                 .OfType<QuarantineEntry>()
-                .Where(entry => entry.State != QuarantineState.Released && ListQuarantine.MaySee(entry, stations, visible)),
+                .Where(entry => entry.State != QuarantineState.Released && ListQuarantine.MaySee(entry, stations, visible))
+                .Concat(
+                    (plainOf ?? [])
+                        .Take(1000)
+                        .Select(mn => visible.OfMn(mn ?? ""))
+                        .OfType<Station>()
+                        .SelectMany(station => raw.ListQuarantine(QuarantineQuery.PlainOf(station.Mn) with { Take = MostPlain }))
+                        .Take(MostPlain)
+                )
+                .DistinctBy(entry => entry.Id),
         ];
 }
 

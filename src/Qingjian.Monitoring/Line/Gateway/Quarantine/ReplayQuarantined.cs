@@ -64,7 +64,8 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
     }
 
     /// <param name="allowTime">A person has looked at the device time and lets it stand.</param>
-    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken stop)
+    /// <param name="allowPlain">A person vouches for plain packets of loggers that have a key.</param>
+    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken stop, bool allowPlain = false)
     {
         var (released, refused) = (0, new Dictionary<string, int>(StringComparer.Ordinal));
         foreach (var part in held.OrderBy(entry => entry.ReceivedAt).Chunk(AtOnce))
@@ -74,7 +75,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             foreach (var entry in part)
             {
                 await gateway.Commits.Room(forKept: true).WaitAsync(stop);
-                var reason = Admit(entry, allowTime, waiting);
+                var reason = Admit(entry, allowTime, allowPlain, waiting);
                 if (reason is null)
                     done.Add(entry.Id);
                 else
@@ -101,7 +102,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             }
         );
 
-    private string? Admit(QuarantineEntry entry, bool allowTime, Waiting waiting)
+    private string? Admit(QuarantineEntry entry, bool allowTime, bool allowPlain, Waiting waiting)
     {
         using var frames = new FrameReader(rules.Rulings, rules.NewArrivalCodec());
         var input = new ReadOnlySequence<byte>(entry.Bytes);
@@ -112,7 +113,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         var station = stations.Find(packet.Mn);
         // The window is about the moment of reception, not of release.
         var at = DateTimeOffset.FromUnixTimeMilliseconds(entry.ReceivedAt);
-        var admission = AdmitPacket.Decide(frame, packet, station, rules.Rulings, at);
+        var admission = AdmitPacket.Decide(frame, packet, station, rules.Rulings, at, allowPlain);
         if (!admission.IsAdmitted && !(allowTime && admission.Reason == RefusalReasons.OutsideTimeWindow))
             return admission.Reason;
         var packed = RawEntry.Of(packet, frame, station!, admission.Marks | RawMarks.Released, entry.Peer, entry.ReceivedAt);

@@ -40,6 +40,15 @@ internal sealed record QuarantineQuery
     public long Until { get; init; } = long.MaxValue;
     public int Skip { get; init; }
     public int Take { get; init; } = 20;
+
+    /// <summary>The plain packets of a logger with a key about which nobody has decided.</summary>
+    public static QuarantineQuery PlainOf(string mn) =>
+        new()
+        {
+            Mn = mn,
+            Reason = RefusalReasons.Unencrypted,
+            State = QuarantineState.Held,
+        };
 }
 
 /// <summary>An MN nobody has registered, as its quarantined packets show it.</summary>

@@ -27,7 +27,7 @@ internal enum RawMarks
     /// <summary>Came from an address this monitor had not used before.</summary>
     SourceUnverified = 64,
 
-    /// <summary>Came in plain text, although its logger has a key and this kind of packet is to be encrypted.</summary>
+    /// <summary>Came in plain text, although its logger has a key and this kind of packet is to be encrypted. Only a person admits one.</summary>
     Unencrypted = 128,
 }
 

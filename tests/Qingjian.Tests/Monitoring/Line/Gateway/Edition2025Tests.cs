@@ -82,10 +82,10 @@ public abstract partial class Edition2025Tests(HostFixture host)
         await Takes();
 
         logger.Dispose();
-        var (plan, station) = (host.Services.GetRequiredService<KeyPlan>(), StationOf(logger.Mn));
+        var station = StationOf(logger.Mn);
         var due = station.KeySince!.Value.AddDays(90);
-        plan.IsWanted(station, due).ShouldBeTrue();
-        plan.Warning(station, due).ShouldBeNull();
+        KeyPlan.IsWanted(station, due).ShouldBeTrue();
+        KeyPlan.Warning(station, due).ShouldBeNull();
         host.Clock.Advance(TimeSpan.FromDays(91));
         var warnings = (await engineer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings");
         warnings[0].GetString().ShouldStartWith("密钥到期后没有换成");
@@ -122,9 +122,9 @@ public abstract partial class Edition2025Tests(HostFixture host)
         await KeyIs(engineer, took, "current");
         (KeyOf(one.Mn), KeyOf(other.Mn)).ShouldBe((taken, First));
         await KeyIs(engineer, missed, "unconfirmed");
-        var (plan, once) = (host.Services.GetRequiredService<KeyPlan>(), StationOf(other.Mn));
-        plan.Warning(once, once.KeySentAt!.Value).ShouldBeNull();
-        plan.Warning(once, once.KeySentAt.Value.AddHours(1)).ShouldBe("更换密钥没有得到确认");
+        var once = StationOf(other.Mn);
+        KeyPlan.Warning(once, once.KeySentAt!.Value).ShouldBeNull();
+        KeyPlan.Warning(once, once.KeySentAt.Value.AddHours(1)).ShouldBe("更换密钥没有得到确认");
         (await ByHand(engineer, missed, "Abcdefgh12345678").Code()).ShouldBe("key-unsettled");
 
         host.Clock.Advance(TimeSpan.FromHours(1));
@@ -202,25 +202,78 @@ public abstract partial class Edition2025Tests(HostFixture host)
     }
 
     [Fact]
-    public async Task A_plain_packet_of_a_logger_with_a_key_is_answered_and_marked_whatever_edition_it_claims()
+    public async Task A_key_is_changed_only_once_a_person_has_said_that_no_other_platform_uses_it()
     {
-        var (_, monitor, logger) = await Encrypting();
-        using var line = logger;
-        using var officer = await host.As(Role.SupervisionOfficer, "611000");
-        async Task<string[]> Warnings() =>
-            [.. (await officer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings").EnumerateArray().Select(each => each.GetString()!)];
-        logger.Exchange(9015, "", 9013);
-        (await Warnings()).ShouldBeEmpty();
+        var engineer = await host.Engineer();
+        var (_, _, monitor, mn) = await host.NewMonitor(engineer, First, keyShared: null);
+        Task<HttpResponseMessage> State(HttpClient who, bool? shared) =>
+            who.PostAsJsonAsync("/api/logger-keys/sharing", new { ids = new[] { monitor }, shared });
+        host.Clock.Advance(TimeSpan.FromDays(91));
+        using var logger = new Logger2025(host, mn);
+        logger.Report(First);
+        await KeyIs(engineer, monitor, "unstated");
+        (await engineer.Box("todo")).ShouldContain("logger-keys-unstated");
+        (await engineer.Read("/api/logger-keys?state=unstated")).Each("items", "id").ShouldContain(monitor);
+        (await Change(engineer, monitor)).Each("refused", "why").ShouldBe([KeyPlan.Unstated]);
+        (await State(engineer, null).Code()).ShouldBe("keys-sharing");
+        using var foreign = await host.Engineer("611026");
+        (await State(foreign, false).Refused()).Status.ShouldBe(404);
 
-        logger.Report(null);
-        logger.Exchange(2011, logger.Values, 9014, flag: 5);
-        logger.Exchange(1014, "SKCreateTime=20261118100000000", 9013);
-        var packets = (await officer.Read($"/api/packets?monitor={monitor}")).GetProperty("items").EnumerateArray();
-        packets
-            .Select(each => string.Concat(each.GetProperty("marks").EnumerateArray()))
-            .ShouldBe(["应加密而未加密", "应加密而未加密", "应加密而未加密", "", ""], ignoreOrder: true);
-        (await Warnings()).ShouldHaveSingleItem().ShouldContain("未加密的报文");
-        await KeyIs(officer, monitor, "unencrypted");
+        await State(engineer, true).Done();
+        (await KeyIs(engineer, monitor, "blocked")).Text("note").ShouldStartWith("密钥与其他平台共用");
+        (await engineer.Box("todo")).ShouldNotContain("logger-keys-unstated");
+        // Keys are sent every two seconds.
+        await Task.Delay(TimeSpan.FromSeconds(3));
+        logger.Report(First);
+        StationOf(mn).KeySentAt.ShouldBeNull();
+
+        await State(engineer, false).Done();
+        logger.Execute(logger.ReceiveKey(First).Qn);
+        await KeyIs(engineer, monitor, "current");
+        KeyOf(mn).ShouldNotBe(First);
+    }
+
+    [Fact]
+    public async Task Plain_packets_of_a_logger_with_a_key_wait_in_the_quarantine_until_a_person_vouches_for_them()
+    {
+        var (engineer, monitor, logger) = await Encrypting();
+        using var line = logger;
+        async Task<List<string>> Marks() =>
+            [.. (await engineer.Read($"/api/packets?monitor={monitor}")).GetProperty("items").EnumerateArray().Select(each => $"{each.GetProperty("marks")}")];
+        logger.Exchange(9015, "", 9013);
+
+        // Whatever edition they claim, none is answered: the next answer is that to the encrypted packet.
+        logger.Send(2011, logger.Values);
+        logger.Send(2011, logger.Values, flag: 5);
+        logger.Send(1014, "SKCreateTime=20261118100000000");
+        logger.Report(First);
+        var held = await GatewayHosts.Until(() => engineer.Read($"/api/quarantine?q={logger.Mn}&state=held"), seen => seen.Each("items", "id").Count == 3);
+        held.Each("items", "reason").ShouldBe(["unencrypted", "unencrypted", "unencrypted"]);
+        (await Marks()).Count.ShouldBe(3);
+        (await KeyIs(engineer, monitor, "unencrypted")).Text("note").ShouldStartWith("3条");
+        (await engineer.Box("todo")).ShouldContain("logger-keys-unencrypted");
+        (await engineer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings").ToString().ShouldContain("未加密的报文");
+
+        Task<HttpResponseMessage> Release(HttpClient who, bool allowPlain) =>
+            who.PostAsJsonAsync(
+                "/api/quarantine/release",
+                new
+                {
+                    ids = Array.Empty<string>(),
+                    plainOf = new[] { logger.Mn },
+                    allowTime = true,
+                    allowPlain,
+                    reason = "运维确认",
+                }
+            );
+        (await Release(engineer, false).Done()).GetProperty("stillHeld").GetProperty("unencrypted").GetInt32().ShouldBe(3);
+        using var foreign = await host.Engineer("611026");
+        (await Release(foreign, true).Refused()).Status.ShouldBe(404);
+        await engineer.PostAsJsonAsync("/api/quarantine/dismiss", new { ids = held.Each("items", "id").Take(1), reason = "来源不明" }).Done();
+        (await Release(engineer, true).Done()).GetProperty("released").GetInt32().ShouldBe(2);
+        (await Marks()).Count(marks => marks.Contains("应加密而未加密")).ShouldBe(2);
+        await KeyIs(engineer, monitor, "current");
+        (await engineer.Box("todo")).ShouldNotContain("logger-keys-unencrypted");
     }
 }
 

@@ -43,12 +43,13 @@ internal static class GatewayHosts
         this HostFixture host,
         HttpClient engineer,
         string? key = null,
-        string? mn = null
+        string? mn = null,
+        bool? keyShared = false
     )
     {
         mn ??= NextMn();
         var enterprise = await engineer.NewEnterprise($"网关测试{mn[^6..]}有限公司");
-        var (outlet, monitor) = await host.Equip(engineer, enterprise, mn, key);
+        var (outlet, monitor) = await host.Equip(engineer, enterprise, mn, key, keyShared: keyShared);
         return (enterprise, outlet, monitor, mn);
     }
 
@@ -59,7 +60,8 @@ internal static class GatewayHosts
         string enterprise,
         string mn,
         string? key = null,
-        string code = "DA001"
+        string code = "DA001",
+        bool? keyShared = false
     )
     {
         var outlet = (await engineer.PostAsJsonAsync($"/api/sources/{enterprise}/outlets", RegistryHosts.Outlet(code)).Done()).Id();
@@ -77,6 +79,8 @@ internal static class GatewayHosts
                 .Done()
         ).Id();
         await host.Services.GetRequiredService<IStations>().Reload(default);
+        if (key is not null && keyShared is not null)
+            await engineer.PostAsJsonAsync("/api/logger-keys/sharing", new { ids = new[] { monitor }, shared = keyShared }).Done();
         return (outlet, monitor);
     }
 

@@ -7,7 +7,7 @@ import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dateText } from '@/ui/words'
-import { askKeys } from './keys'
+import { askKeys, stateSharing } from './keys'
 
 /** Where the key of one logger stands, with the buttons that change it. */
 const props = defineProps<{ monitor: string }>()
@@ -21,6 +21,11 @@ async function ask(what: 'change' | 'cancel') {
   refusal.value = (await askKeys(what, [props.monitor]))[0]?.why
   await load.reload()
 }
+
+async function state(shared: boolean) {
+  refusal.value = (await stateSharing(shared, [props.monitor]))[0]?.why
+  await load.reload()
+}
 </script>
 
 <template>
@@ -29,6 +34,8 @@ async function ask(what: 'change' | 'cancel') {
     <span v-if="row.since">{{ dateText(row.since) }} 启用{{ row.dueAt ? `，${dateText(row.dueAt)} 到期` : '' }}</span>
     <span v-if="row.note">{{ row.note }}</span>
     <span v-if="session.may('sendCommands')">
+      <el-button v-if="row.shared !== false" size="small" @click="state(false)">确认仅本平台使用</el-button>
+      <el-button v-if="row.shared !== true" size="small" @click="state(true)">登记为与其他平台共用</el-button>
       <el-button size="small" @click="ask('change')">更换密钥</el-button>
       <el-button v-if="row.wantedBy" size="small" @click="ask('cancel')">取消更换</el-button>
     </span>

@@ -1,53 +1,29 @@
 <script setup lang="ts">
-import { ElMessageBox } from 'element-plus'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
 import TableColumn from '@/ui/TableColumn.vue'
-import { act, sayDone } from '@/ui/say'
+import { act } from '@/ui/say'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { numberText, plainText, shortText } from '@/ui/words'
 import HeldPacket from './HeldPacket.vue'
+import { dismissHeld, reasonFor, releaseHeld, sayReplayed } from './quarantine'
 
 type HeldRow = Schemas['ListQuarantineHeldRow']
-type ReplayResult = Schemas['ReplayResult']
 
 const strangers = useLoad(() => get('/api/quarantine/strangers'))
 const dropped = useLoad(() => get('/api/quarantine/dropped'))
 useLive(['packets', 'quarantine'], () => { void strangers.reload(); void dropped.reload() })
 
-function told(result: ReplayResult) {
-  const held = Object.values(result.stillHeld).reduce((sum, one) => sum + one, 0)
-  sayDone(held === 0 ? `已重放入库 ${result.released} 条` : `已重放入库 ${result.released} 条，仍有 ${held} 条不符合要求，留在隔离区`)
-}
-
-async function reasonFor(title: string): Promise<string | undefined> {
-  try {
-    const { value } = await ElMessageBox.prompt('请写明理由，将记入审计记录', title, {
-      confirmButtonText: title, cancelButtonText: '取消', inputPattern: /\S{2,}/, inputErrorMessage: '请填写理由',
-    })
-    return value
-  }
-  catch {
-    return undefined
-  }
-}
-
 async function release(rows: HeldRow[], reload: () => Promise<void>) {
-  const allowTime = rows.some(row => row.reason === 'time-window')
-  const reason = await reasonFor('重放')
-  if (!reason) return
-  const result = await act(() => call('POST', '/api/quarantine/release', { ids: rows.map(row => row.id), allowTime, reason }))
-  if (result) told(result)
+  await releaseHeld({ ids: rows.map(row => row.id) }, rows.some(row => row.reason === 'time-window'))
   await reload()
 }
 
 async function dismiss(rows: HeldRow[], reload: () => Promise<void>) {
-  const reason = await reasonFor('忽略')
-  if (!reason) return
-  await act(() => call('POST', '/api/quarantine/dismiss', { ids: rows.map(row => row.id), reason }), '已忽略')
+  await dismissHeld({ ids: rows.map(row => row.id) })
   await reload()
 }
 
@@ -55,7 +31,7 @@ async function allow(suffix: string, reload: () => Promise<void>) {
   const note = await reasonFor(`放行后缀 ${suffix}`)
   if (!note) return
   const result = await act(() => call('POST', '/api/quarantine/suffixes', { suffix, note }))
-  if (result) told(result)
+  if (result) sayReplayed(result)
   await reload()
 }
 </script>
@@ -69,7 +45,7 @@ async function allow(suffix: string, reload: () => Promise<void>) {
         <el-option value="mn-unknown" label="MN 未登记" /><el-option value="pw-wrong" label="访问密码错误" /><el-option value="crc-wrong" label="校验错误" />
         <el-option value="crc-modbus" label="Modbus 校验" /><el-option value="length-wrong" label="长度字段错误" /><el-option value="suffix-unknown" label="未知后缀" />
         <el-option value="time-window" label="数据时间越界" /><el-option value="key-lost" label="平台密钥丢失" />
-        <el-option value="enrolment-refused" label="入网申请未受理" />
+        <el-option value="enrolment-refused" label="入网申请未受理" /><el-option value="unencrypted" label="应加密而未加密" />
       </el-select>
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
     </template>
