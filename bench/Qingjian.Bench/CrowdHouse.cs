@@ -5,6 +5,7 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Qingjian.Host;
+using Qingjian.Monitoring;
 using Qingjian.Monitoring.Line.Gateway;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Papers;
@@ -276,5 +277,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
         }
         OutletIds = outlets;
         await Services.GetRequiredService<IStations>().Reload(default);
+        await Services.SeedDemoStandards(default);
+        await Services.SeedDemoFlowBases(default);
     }
 }

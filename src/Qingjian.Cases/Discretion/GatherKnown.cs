@@ -7,7 +7,7 @@ using Qingjian.Matters.Past;
 namespace Qingjian.Cases.Discretion;
 
 /// <summary>Reads the circumstances of a case where they already lie: clue, readings, record, registry, earlier decisions, complaints.</summary>
-internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entries, IStations stations, IReadings readings)
+internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entries, IStations stations, IReadings readings, IFlowBases bases)
 {
     private const string SewagePlant = "4620";
     private const int RepeatYears = 2,
@@ -62,7 +62,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             from reading in readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(first), BeijingTime.StartOf(one.ActTo.AddDays(1)))
             where station.OutletOf(GreatestFlow.CodeOf(water), BeijingTime.DayOf(reading.Time)) is { Record: true } binding && binding.OutletId == outlet
             select reading;
-        if (GreatestFlow.Of(hours, water) is not { } most)
+        if (GreatestFlow.Of(hours, water ? null : await bases.ConversionOf(outlet, stop)) is not { } most)
             return null;
         KnownSource[] source = [new("企业档案", $"/sources/{file.EnterpriseId}")];
         var day = BeijingTime.InChinese(most.Day);

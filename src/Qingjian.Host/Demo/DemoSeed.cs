@@ -16,6 +16,8 @@ internal static class DemoSeed
     {
         var past = app.Services.GetRequiredService<TimeProvider>() as DemoClock;
         await app.Services.SeedDemoCity(CityFile(app), CancellationToken.None, past?.Present);
+        await app.Services.SeedDemoStandards(CancellationToken.None);
+        await app.Services.SeedDemoFlowBases(CancellationToken.None);
         if (past is null)
             await RecentDays(app, hasPlayed: false);
     }

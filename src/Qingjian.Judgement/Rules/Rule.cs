@@ -48,9 +48,12 @@ public sealed record Rule(
         : Checked is null && Path.StartsWith("uploaded/", StringComparison.Ordinal) ? Provenance.OwnSetting
         : Provenance.Setting;
 
-    /// <summary>No paper may rest on it until the legal desk has confirmed it: what was written from memory, and the settings that decide whether
-    /// something is a violation, which the bureau has to make its own.</summary>
-    public bool NeedsConfirming => Trust == Trust.Memory && (!Setting || (Kind is "rulings" or "persistence" && Supplements is null));
+    /// <summary>No paper may rest on it until the legal desk has confirmed it: what was written from memory, the settings that decide whether
+    /// something is a violation, which the bureau has to make its own, and the shipped standards.</summary>
+    public bool NeedsConfirming => IsShippedStandard || (Trust == Trust.Memory && (!Setting || (Kind is "rulings" or "persistence" && Supplements is null)));
+
+    /// <summary>An emission standard that did not come through the bureau's pages. However well it was copied, it may lack its amendments.</summary>
+    public bool IsShippedStandard => Kind == "limits" && Path.StartsWith("limits/", StringComparison.Ordinal);
 
     /// <summary>Of a file of rulings: the path of the one whose answers it words more fully.</summary>
     public string? Supplements { get; init; }

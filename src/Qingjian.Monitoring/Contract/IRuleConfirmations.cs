@@ -1,12 +1,13 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>Whether rules written from memory were confirmed by the legal desk. A paper that rests on an unconfirmed one cannot be issued.</summary>
+/// <summary>Whether shipped standards and rules written from memory were confirmed by the legal desk.
+/// A paper that rests on an unconfirmed one cannot be issued.</summary>
 public interface IRuleConfirmations
 {
     /// <summary>Whether the law file with this digest (64 hex digits) was confirmed.</summary>
     Task<bool> IsConfirmed(string digest, CancellationToken stop);
 
-    /// <summary>Of these digests, the law files of trust <c>memory</c> that nobody has confirmed yet, by path. Digests of permits and
+    /// <summary>Of these digests, the law files that need a confirmation and lack it, by path. Digests of permits and
     /// of files that are not loaded are left out.</summary>
     Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken stop);
 }

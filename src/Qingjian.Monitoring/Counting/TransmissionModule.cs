@@ -4,6 +4,7 @@ using Qingjian.Monitoring.Counting.Means;
 using Qingjian.Monitoring.Counting.Transmission;
 using Qingjian.Monitoring.Judging.Spans;
 using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Inbox;
 
 namespace Qingjian.Monitoring;
 
@@ -20,6 +21,9 @@ public static class TransmissionModule
             .AddScoped<IEmissionChanges, EmissionChanges>()
             .AddScoped<MeasureAmounts>()
             .AddScoped<AmountRows>()
+            .AddScoped<FlowBases>()
+            .AddScoped<IFlowBases, FlowBases>()
+            .AddScoped<IInboxSource, FlowBasisInbox>()
             .AddScoped<IYearAmounts, YearAmounts>()
             .AddScoped<IEmittedAmounts, EmittedAmounts>()
             .AddScoped<CountDays>()
@@ -31,6 +35,15 @@ public static class TransmissionModule
         services.AddRecurring<CloseAmounts>(TimeSpan.FromMinutes(5));
         services.AddRecurring<CloseMeans>(TimeSpan.FromMinutes(5));
         return services;
+    }
+
+    /// <summary>Records the basis of each gas flow of the demo city, unless one is recorded already.</summary>
+    public static async Task SeedDemoFlowBases(this IServiceProvider services, CancellationToken cancellationToken)
+    {
+        await using var scope = services.CreateAsyncScope();
+        var all = scope.ServiceProvider;
+        all.GetRequiredService<CallerContext>().Current = Caller.System with { Name = "市监控中心" };
+        await SeedFlowBases.Run(all.GetRequiredService<MonitoringDb>(), all.GetRequiredService<FlowBases>(), cancellationToken);
     }
 
     /// <summary>Maps the module's endpoints.</summary>
@@ -46,6 +59,7 @@ public static class TransmissionModule
         ListAmounts.Map(amounts);
         AmountSeries.Map(amounts);
         SetFlowBasis.Map(amounts);
+        ListFlowBases.Map(app.MapGroup("/api/flow-bases").WithTags("amounts"));
 
         ShowMeans.Map(app.MapGroup("/api/means").WithTags("readings"));
     }

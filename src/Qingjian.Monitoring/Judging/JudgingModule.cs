@@ -14,6 +14,7 @@ using Qingjian.Platform;
 using Qingjian.Platform.Guide;
 using Qingjian.Platform.Inbox;
 using Qingjian.Platform.Undo;
+using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring;
@@ -107,6 +108,15 @@ public static class JudgingModule
 
     /// <summary>Gives the rules that were put in force while the house ran to the law; once at start, after the migrations.</summary>
     public static Task RecallRules(this IServiceProvider services, CancellationToken stop) => services.GetRequiredService<EnactedDrafts>().Renew(stop);
+
+    /// <summary>Confirms the shipped standards of the demo city's outlets.</summary>
+    public static async Task SeedDemoStandards(this IServiceProvider services, CancellationToken stop)
+    {
+        await using var scope = services.CreateAsyncScope();
+        var all = scope.ServiceProvider;
+        all.GetRequiredService<CallerContext>().Current = Caller.System with { Name = "市局法规科", PostTitle = "法制审核" };
+        await SeedStandards.Run(all.GetRequiredService<MonitoringDb>(), all.GetRequiredService<ILawInForce>().Book, all.GetRequiredService<ISources>(), stop);
+    }
 
     /// <summary>Maps the module's endpoints.</summary>
     public static void MapJudging(this IEndpointRouteBuilder app)

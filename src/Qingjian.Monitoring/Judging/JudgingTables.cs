@@ -37,6 +37,7 @@ internal static class JudgingTables
             review.Property(r => r.FileIds).AsJson();
         });
         model.Entity<RuleConfirmation>().HasKey(c => c.Digest);
+        model.Entity<HeldOrder>().Property(held => held.Standards).AsJson();
         model.Entity<RuleDraft>().Ignore(d => d.File).Ignore(d => d.Uploaded);
         model.Entity<DraftTrial>();
         model.Entity<DraftDifference>().HasKey(d => d.Position);

@@ -35,6 +35,7 @@ public static class SupervisionModule
         services.AddSingleton<ListeningSince>();
         services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
         services.AddScoped<IOrders, Orders>().AddScoped<IInboxSource, LateExceedanceInbox>();
+        services.AddScoped<HoldOrders>().AddScoped<IInboxSource, HeldOrderInbox>().AddRecurring<ReleaseHeldOrders>(ReleaseHeldOrders.Every);
         services.AddRecurring<WithdrawExcused>(TimeSpan.FromMinutes(5));
         services
             .AddScoped<ISourceSearch, OrderSearch>()
@@ -84,7 +85,9 @@ public static class SupervisionModule
             .AddLife<MonitoringDb, VerdictChange>(VerdictChangeLife.Table)
             .Corrects<VerdictChange>(it => it.CorrectedBy("reopen").NotWithdrawn("变更由监测数据判出；不认可新判定的，请对数据作人工审核。"))
             .AddScoped<CompareVerdicts>()
-            .AddRecurring<RereadFlags>(RereadFlags.Every);
+            .AddScoped<RejudgeByLimits>()
+            .AddRecurring<RereadFlags>(RereadFlags.Every)
+            .AddRecurring<FollowLimits>(FollowLimits.Every);
         return services;
     }
 

@@ -29,6 +29,7 @@ internal static class SupervisionTables
             day.Property(d => d.Hours).AsJson();
             day.Property(d => d.Earlier).AsJson();
         });
+        model.Entity<JudgedLimits>().Property(limits => limits.Spans).AsJson();
         model.Entity<VerdictChange>(change =>
         {
             change.Property(c => c.Lines).AsJson();

@@ -94,6 +94,10 @@ public interface ISources
     /// <summary>The same for some outlets at once, by outlet id; closed ones too, unknown ones are left out.</summary>
     Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop);
 
+    /// <summary>The duties of some outlets on the first possible day and on each day on which a standard or limit of theirs begins or has ended, in the order
+    /// of the days, by outlet id.</summary>
+    Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken stop);
+
     /// <summary>Codes of the factors that any outlet of the caller has, with a logger or without.</summary>
     Task<IReadOnlyList<string>> FactorCodes(CancellationToken stop);
 

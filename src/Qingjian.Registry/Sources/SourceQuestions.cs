@@ -163,14 +163,37 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
     public async Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken stop) =>
         (await DutiesOf([outletId], day, stop)).GetValueOrDefault(outletId);
 
-    public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop) =>
+        await FromDutyRows(outletIds, (outlet, factors, standards, limits) => Duties(outlet, day, factors, standards, limits), stop);
+
+    public async Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken stop) =>
+        await FromDutyRows(
+            outletIds,
+            (outlet, factors, standards, limits) =>
+                standards
+                    .Select(s => (s.From, s.Until))
+                    .Concat(limits.Select(l => (l.From, l.Until)))
+                    .SelectMany(span => span.Until < DateOnly.MaxValue ? [span.From, span.Until.Value.AddDays(1)] : new[] { span.From })
+                    .Append(DateOnly.MinValue)
+                    .Distinct()
+                    .Order()
+                    .Select(day => Duties(outlet, day, factors, standards, limits))
+                    .ToList(),
+            stop
+        );
+
+    private async Task<Dictionary<string, T>> FromDutyRows<T>(
+        IReadOnlyCollection<string> outletIds,
+        Func<SourceOutlet, IEnumerable<Factor>, IEnumerable<OutletStandard>, IEnumerable<OutletLimit>, T> make,
+        CancellationToken stop
+    )
     {
         var outlets = await Cards(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(stop);
         var factors = await db.Factors.AsNoTracking().Where(f => outletIds.Contains(f.OutletId)).OrderBy(f => f.Order).ThenBy(f => f.Code).ToListAsync(stop);
         var standards = await db.Standards.AsNoTracking().Where(s => outletIds.Contains(s.OutletId)).ToListAsync(stop);
         var limits = await db.Limits.AsNoTracking().Where(l => outletIds.Contains(l.OutletId)).ToListAsync(stop);
         var (factorsOf, standardsOf, limitsOf) = (factors.ToLookup(f => f.OutletId), standards.ToLookup(s => s.OutletId), limits.ToLookup(l => l.OutletId));
-        return outlets.ToDictionary(o => o.Id, o => Duties(o, day, factorsOf[o.Id], standardsOf[o.Id], limitsOf[o.Id]));
+        return outlets.ToDictionary(o => o.Id, o => make(o, factorsOf[o.Id], standardsOf[o.Id], limitsOf[o.Id]));
     }
 
     public async Task<IReadOnlyList<string>> FactorCodes(CancellationToken stop) =>

@@ -46,7 +46,7 @@ export const catalogue: Record<Group, Declared[]> = {
   ],
   在线监控: [
     f('今日核实', '/morning /findings /balances /self-check', '异常数据 数据异常 异常发现 数据造假 疑似造假 核实 研判 物料衡算', 'monitoring'),
-    f('实时数据', '/readings/latest /readings /amounts', '在线监控 在线监测 自动监控 自动监测 最新数据 历史数据 曲线 小时数据 排放量 CEMS', 'monitoring'),
+    f('实时数据', '/readings/latest /readings /amounts /flow-bases', '在线监控 在线监测 自动监控 自动监测 最新数据 历史数据 曲线 小时数据 排放量 CEMS', 'monitoring'),
     f('导入监测数据', '/readings/import', '省平台 国发平台 导出表 小时报表 日报表 历史监测数据 自动导入', 'monitoring'),
     f('超标督办', '/orders /data-questions /verdicts /verdict-changes /reminders /cards /orders/statistics', '电子督办 督办单 超标 超标报警 预警 黄牌 红牌', 'monitoring'),
     f('数据标记', '/marks /marks/desk /quality-checks /interventions', '标记 停运 故障 校准 比对 质控 数据审核 有效性', 'monitoring'),

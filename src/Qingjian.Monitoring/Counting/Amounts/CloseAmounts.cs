@@ -1,5 +1,6 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Counting.Transmission;
+using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
@@ -26,6 +27,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         foreach (var some in outlets.Chunk(OutletsAtOnce))
             await Write(some, found.Days.Count > 0 ? "补传、更正、标记或者日结" : "日结", stop);
         await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, stop);
+        await RecountFlows(stop);
 
         void Put(List<MeasuredDay> days)
         {
@@ -36,6 +38,25 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
                 list.RemoveAll(each => each.Day == day.Day && each.Factor == day.Factor);
                 list.Add(day);
             }
+        }
+    }
+
+    // A few outlets at a time, because each may have years of days.
+    private async Task RecountFlows(CancellationToken stop)
+    {
+        var waiting = await db.States.Select(state => state.Key).Where(key => key.StartsWith(JudgementState.FlowRecount)).ToListAsync(stop);
+        foreach (var keys in waiting.Order(StringComparer.Ordinal).Chunk(OutletsAtOnce))
+        {
+            var ids = keys.Select(key => key.Split(' ')[1]).ToList();
+            var counted = await db
+                .DayAmounts.Where(row => ids.Contains(row.OutletId) && row.Factor == MeasureAmounts.GasFlow && row.SupersededAt == null)
+                .Select(row => new { row.Day, row.OutletId })
+                .ToListAsync(stop);
+            List<MeasuredDay> measured = [];
+            foreach (var day in counted.GroupBy(row => row.Day, row => row.OutletId))
+                measured.AddRange(await measure.Of(day.Key, [.. day], stop));
+            await Write([.. measured.GroupBy(day => day.Outlet.Id).Select(days => KeyValuePair.Create(days.Key, days.ToList()))], "按流量基准重算", stop);
+            await db.States.Where(state => keys.Contains(state.Key)).ExecuteDeleteAsync(stop);
         }
     }
 

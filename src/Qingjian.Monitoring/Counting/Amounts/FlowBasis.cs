@@ -4,9 +4,12 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
-/// <summary>流量基准 of a gas outlet from a day on. Without one the flow counts as dry standard.</summary>
+/// <summary>流量基准 of a gas outlet from a day on. Without one the flow gives no volume.</summary>
 internal sealed class FlowBasis : IScoped, IOfEnterprise
 {
+    /// <summary>The first day of a basis that has always held.</summary>
+    public static readonly DateOnly Earliest = new(2017, 1, 1);
+
     public required string Id { get; init; }
     public required string OutletId { get; init; }
     public required string? EnterpriseId { get; init; }
@@ -31,7 +34,7 @@ internal sealed class FlowBasis : IScoped, IOfEnterprise
 }
 
 /// <summary>Dry standard volumes of an outlet on a day.</summary>
-/// <param name="Basis">What is registered; null counts as dry standard.</param>
+/// <param name="Basis">What is registered; null gives no volume.</param>
 /// <param name="Units">Units of the factors of the outlet by code.</param>
 internal sealed record FlowVolumes(FlowBasis? Basis, IReadOnlyDictionary<string, string> Units)
 {
@@ -40,25 +43,23 @@ internal sealed record FlowVolumes(FlowBasis? Basis, IReadOnlyDictionary<string,
         Moisture = "a01014",
         Atmosphere = "a01006";
 
-    public FlowState State => Basis?.State ?? FlowState.StandardDry;
-
     /// <summary>Chinese, for the page.</summary>
     public string Word =>
         Basis is { } set
-            ? $"流量自{set.FromOn:yyyy-MM-dd}起按{FlowBasis.WordOf(set.State)}登记{(set.State == FlowState.StandardDry ? "" : "，已换算为标准状态干基")}"
-            : "没有登记流量基准，按标准状态干基计";
+            ? $"流量{(set.FromOn == FlowBasis.Earliest ? "" : $"自{set.FromOn:yyyy-MM-dd}起")}按{FlowBasis.WordOf(set.State)}登记{(set.State == FlowState.StandardDry ? "" : "，已换算为标准状态干基")}"
+            : "未登记流量基准，不计算排气量";
 
     /// <summary>The dry standard volume of an hour; null where it cannot be told.</summary>
     /// <param name="volume">As the logger gives it.</param>
     /// <param name="came">The reading of a factor in the same hour.</param>
     public decimal? Of(decimal? volume, Func<string, FactorReading?> came) =>
-        volume is not { } given ? null
-        : State == FlowState.StandardDry ? given
-        : DryStandard.Of(
-            given,
-            State,
-            new(Value(Temperature, came), Pascal(Atmosphere, came) ?? Basis?.AtmosphericPa, Pascal(Gauge, came), Value(Moisture, came) / 100m)
-        );
+        volume is not { } given || Basis is null
+            ? null
+            : DryStandard.Of(
+                given,
+                Basis.State,
+                new(Value(Temperature, came), Pascal(Atmosphere, came) ?? Basis.AtmosphericPa, Pascal(Gauge, came), Value(Moisture, came) / 100m)
+            );
 
     private static decimal? Value(string code, Func<string, FactorReading?> came) =>
         came(code) is { Flag: 'N' or 'T', Suspect: false } reading ? reading.Value : null;

@@ -1,4 +1,5 @@
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Registry.Contract;
 using Medium = Qingjian.Vocabulary.Medium;
 
@@ -9,14 +10,13 @@ internal static class SetFlowBasis
 {
     private const decimal LeastPa = 50_000m,
         MostPa = 110_000m;
-    private static readonly DateOnly Earliest = new(2017, 1, 1);
 
     /// <param name="OutletId">Gas outlet.</param>
-    /// <param name="FromOn">First day.</param>
     /// <param name="State">State of the flow as sent.</param>
+    /// <param name="FromOn">First day; null where it has always been so.</param>
     /// <param name="AtmosphericPa">Mean pressure of the place in Pa, 50000 to 110000; null where the logger sends it.</param>
     /// <param name="Note">What it rests on, up to 200 characters.</param>
-    internal sealed record Request(string OutletId, DateOnly FromOn, FlowState State, decimal? AtmosphericPa = null, string? Note = null);
+    internal sealed record Request(string OutletId, FlowState State, DateOnly? FromOn = null, decimal? AtmosphericPa = null, string? Note = null);
 
     internal sealed record Line(
         string Id,
@@ -70,9 +70,18 @@ internal static class SetFlowBasis
             return Problems.NotFound();
         if (Fault(request, outlet, db.Today) is { } fault)
             return fault.ToProblem();
+        await Record(request, outlet, db, stop);
+        live.Raise("amounts");
+        live.Raise("inbox");
+        return TypedResults.NoContent();
+    }
+
+    /// <summary>Stores a request that has no fault.</summary>
+    internal static async Task Record(Request request, SourceOutlet outlet, MonitoringDb db, CancellationToken stop)
+    {
+        var from = request.FromOn ?? FlowBasis.Earliest;
         if (
-            await db.Set<FlowBasis>()
-                .FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == request.FromOn && each.SupersededAt == null, stop) is
+            await db.Set<FlowBasis>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == from && each.SupersededAt == null, stop) is
             { } before
         )
             before.SupersededAt = db.Now;
@@ -82,7 +91,7 @@ internal static class SetFlowBasis
             OutletId = outlet.Id,
             EnterpriseId = outlet.EnterpriseId,
             Division = outlet.Division,
-            FromOn = request.FromOn,
+            FromOn = from,
             State = request.State,
             AtmosphericPa = request.AtmosphericPa,
             Note = request.Note?.Trim() ?? "",
@@ -90,12 +99,14 @@ internal static class SetFlowBasis
             SetAt = db.Now,
         };
         db.Add(basis);
+        var since = request.FromOn is null ? "" : $"自{from:yyyy-MM-dd}起";
+        db.States.Add(new() { Key = $"{JudgementState.FlowRecount} {outlet.Id} {basis.Id}" });
         await db.Commit(
             new Act(
                 "flow-basis.set",
                 "outlet",
                 outlet.Id,
-                $"登记流量基准：{outlet.EnterpriseName} {outlet.Code} 自{request.FromOn:yyyy-MM-dd}起为{FlowBasis.WordOf(request.State)}"
+                $"登记流量基准：{outlet.EnterpriseName} {outlet.Code} {since}为{FlowBasis.WordOf(request.State)}"
             ).Enter(
                 "config",
                 new
@@ -110,8 +121,6 @@ internal static class SetFlowBasis
             ),
             stop
         );
-        live.Raise("amounts");
-        return TypedResults.NoContent();
     }
 
     /// <summary>Pure: what is wrong; null when nothing is.</summary>
@@ -121,7 +130,7 @@ internal static class SetFlowBasis
             return Refusal.OfField("basis-medium", "outletId", "只有废气排放口的流量有状态之分。");
         if (!Enum.IsDefined(request.State))
             return Refusal.OfField("basis-state", "state", "请选择标准状态干基、标准状态湿基或者工况湿基。");
-        if (request.FromOn < Earliest || request.FromOn > today.AddDays(366))
+        if (request.FromOn < FlowBasis.Earliest || request.FromOn > today.AddDays(366))
             return Refusal.OfField("basis-day", "fromOn", "起始日期应在2017年以后、一年之内。");
         if (request.AtmosphericPa is < LeastPa or > MostPa)
             return Refusal.OfField("basis-pressure", "atmosphericPa", "大气压以帕（Pa）填写，在50000至110000之间，例如101325。");

@@ -1,6 +1,5 @@
 using Qingjian.Judgement;
 using Qingjian.Monitoring.Contract;
-using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Judging.Quality;
 using Qingjian.Monitoring.Line.Gateway;
@@ -93,15 +92,6 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
         )
             if (BeijingTime.DayOf(check.MadeOn) is var made && made <= closed && made >= closed.AddDays(-MostDaysBack))
                 Put(made, check.OutletId);
-        foreach (
-            var basis in await db.Set<FlowBasis>()
-                .AsNoTracking()
-                .Where(basis => basis.SetAt > after)
-                .Select(basis => new { basis.OutletId, basis.FromOn })
-                .ToListAsync(stop)
-        )
-            for (var day = basis.FromOn > closed.AddDays(-MostDaysBack) ? basis.FromOn : closed.AddDays(-MostDaysBack); day <= closed; day = day.AddDays(1))
-                Put(day, basis.OutletId);
         foreach (
             var review in await db
                 .Reviews.AsNoTracking()

@@ -49,6 +49,10 @@ internal sealed class JudgedRows(MonitoringDb db)
         return found;
     }
 
+    /// <summary>Ids of the outlets that were ever judged.</summary>
+    public Task<List<string>> Outlets(CancellationToken stop) =>
+        db.Database.SqlQuery<string>($"SELECT outlet_id AS \"Value\" FROM monitoring_judged_outlet").ToListAsync(stop);
+
     /// <summary>The first slot that has a row, or null.</summary>
     public async Task<int?> First(LimitPeriod period, CancellationToken stop)
     {

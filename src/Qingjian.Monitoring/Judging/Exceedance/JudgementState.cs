@@ -10,6 +10,10 @@ internal sealed class JudgementState
     /// the outlet got the readings of those days from a logger that was bound later.</summary>
     public const string BoundLate = "bound-late";
 
+    /// <summary>Begins a key that goes on with an outlet and a word that makes it unique, separated by blanks. The amounts of that outlet wait to be
+    /// counted again, because the basis of its flow has changed.</summary>
+    public const string FlowRecount = "flow-recount";
+
     public required string Key { get; init; }
     public long Value { get; set; }
 }

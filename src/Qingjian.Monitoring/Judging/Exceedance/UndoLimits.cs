@@ -17,6 +17,9 @@ internal sealed class UndoLimits(MonitoringDb db) : UndoRule
             .Distinct()
             .ToListAsync(stop);
         foreach (var record in records.Where(one => exceeded.Exists(each => (each.OutletId, each.Factor) == (one.Text("OutletId"), one.Text("Code")))))
-            record.Stays("导入以后这个因子已有超标判定；限值有误的，请在排放口的档案里更正，再重新判定。", $"/verdicts?outletId={record.Text("OutletId")}");
+            record.Stays(
+                "导入以后这个因子已有超标判定；限值有误的，请在排放口的档案里更正，系统随后自动重新判定。",
+                $"/verdicts?outletId={record.Text("OutletId")}"
+            );
     }
 }

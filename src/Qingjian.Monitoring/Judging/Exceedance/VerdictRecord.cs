@@ -67,6 +67,13 @@ internal sealed class VerdictRecord : IScoped, IOfEnterprise
         ];
     }
 
+    /// <summary>Digests of the rules that a canonical form cites.</summary>
+    public static List<string> RuleDigests(string canonical)
+    {
+        using var json = JsonDocument.Parse(canonical);
+        return [.. json.RootElement.GetProperty("rules").EnumerateArray().Select(rule => rule.GetProperty("digest").GetString()!)];
+    }
+
     /// <summary>The fact that tells of it.</summary>
     /// <param name="trigger">Word of the supervision rule that answers it.</param>
     public VerdictReached Reached(string trigger) =>

@@ -8,11 +8,17 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Judging.Rules;
 
 /// <summary>The few rules on which a case about an exceedance of this bureau's outlets would rest, and which the legal desk has to confirm before its
-/// notice.</summary>
+/// notice. Standards among them also hold up orders.</summary>
 internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sources, IRuleConfirmations confirmations, IOffice office) : IOpeningSource
 {
     /// <summary>Those of them that need a confirmation, whether they have it or not.</summary>
     public async Task<IReadOnlyList<Rule>> All(CancellationToken stop)
+    {
+        var awaited = (await db.Set<HeldOrder>().AsNoTracking().ToListAsync(stop)).SelectMany(held => held.Standards).ToHashSet();
+        return [.. book.Rules.Where(rule => awaited.Contains(rule.Digest)).Union(await OfOutlets(stop))];
+    }
+
+    private async Task<IReadOnlyList<Rule>> OfOutlets(CancellationToken stop)
     {
         if (await office.HasNoLoggers(stop))
             return [];
@@ -44,7 +50,7 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
             lacks.Add(
                 new(
                     $"{waiting.Count}项规则还没有经法制审核确认",
-                    "超标案件的判定依据这几项规则；法制审核确认之前，不能制作事先告知书。",
+                    "超标案件的判定依据这几项规则；法制审核确认之前，不能制作事先告知书；其中的排放标准确认之前，不下发超标督办单。",
                     "核对并确认",
                     "/rules/needed",
                     Duty.ConfirmRules

@@ -17,6 +17,7 @@ internal sealed class IssueOrder(
     GatherHours gather,
     IReadings readings,
     DeliverOrder deliver,
+    HoldOrders hold,
     IOptions<JudgementOptions> options,
     Desk<SupervisionOrder> desk
 ) : IHear<VerdictReached>, IHear<LinkSilent>, IHear<SupervisionEvent>
@@ -43,26 +44,42 @@ internal sealed class IssueOrder(
         string? Unit,
         string Colour,
         Trust Trust
-    );
+    )
+    {
+        /// <summary>Its order waited for a standard, so its age does not count against it.</summary>
+        public bool WasHeld { get; init; }
+
+        /// <summary>Its end may have been told before, and is not told again.</summary>
+        public bool IsPast { get; init; }
+    }
 
     public Task Hear(VerdictReached fact, CancellationToken stop)
     {
         ArgumentNullException.ThrowIfNull(fact);
+        return Issue(CauseOf(fact), stop);
+    }
+
+    /// <summary>Issues the order that waited for the confirmation of its standard.</summary>
+    public Task Release(VerdictReached fact, CancellationToken stop)
+    {
+        var cause = CauseOf(fact);
+        return Issue(cause with { WasHeld = true, IsPast = db.Now - cause.Occurrence.To > TimeSpan.FromHours(1) }, stop);
+    }
+
+    private static Cause CauseOf(VerdictReached fact)
+    {
         var end = fact.Period == "day" ? fact.Start.AddDays(1) : fact.Start.AddHours(1);
-        return Issue(
-            new(
-                fact.Trigger,
-                fact.OutletId,
-                fact.Factor,
-                fact.FactorName,
-                new Occurrence(fact.VerdictId, fact.Start, end, fact.Value, fact.Multiple, fact.Sentence),
-                fact.Limit,
-                fact.LimitName,
-                fact.Unit,
-                fact.Colour,
-                TrustWords.Read(fact.Trust)
-            ),
-            stop
+        return new(
+            fact.Trigger,
+            fact.OutletId,
+            fact.Factor,
+            fact.FactorName,
+            new Occurrence(fact.VerdictId, fact.Start, end, fact.Value, fact.Multiple, fact.Sentence),
+            fact.Limit,
+            fact.LimitName,
+            fact.Unit,
+            fact.Colour,
+            TrustWords.Read(fact.Trust)
         );
     }
 
@@ -114,17 +131,22 @@ internal sealed class IssueOrder(
         var day = BeijingTime.DayOf(cause.Occurrence.From);
         if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule || rule.Answer(cause.Trigger) is not var (trigger, kind))
             return;
-        // Back-filled history is judged and shown, but nobody can act on it any more.
-        if (now - cause.Occurrence.To > options.Value.OrderWithin)
+        var known = await db.Orders.FirstOrDefaultAsync(
+            o => o.OutletId == cause.OutletId && o.Factor == cause.Factor && o.Trigger == cause.Trigger && o.Day == day,
+            stop
+        );
+        // Back-filled history is judged and shown, but nobody can act on it any more. An open order still follows the verdicts that it has.
+        if (!cause.WasHeld && now - cause.Occurrence.To > options.Value.OrderWithin)
+        {
+            if (known is { OfVerdicts: true } && !OrderLife.Done.Contains(known.State) && known.Standing.Any(each => each.From == cause.Occurrence.From))
+                await Join(known, cause with { IsPast = true }, trigger, stop);
+            return;
+        }
+        // An early warning asks nothing of the enterprise and accuses it of nothing.
+        if (kind.NeedsAnswer && !cause.WasHeld && await hold.Holds(cause.Occurrence.VerdictId, cause.Trigger, stop))
             return;
         string[] levels = ["enterprise", kind.Recipient, .. kind.CopyTo, .. trigger.CopyTo];
-        if (
-            await db.Orders.FirstOrDefaultAsync(
-                o => o.OutletId == cause.OutletId && o.Factor == cause.Factor && o.Trigger == cause.Trigger && o.Day == day,
-                stop
-            ) is
-            { } known
-        )
+        if (known is not null)
         {
             await Join(known, cause, trigger, stop);
             if (known is { State: OrderState.Withdrawn, CloseNote: ReissueOrder.Groundless, Standing.Count: > 0 })
@@ -173,7 +195,7 @@ internal sealed class IssueOrder(
         if (MessageLevel.Rank(cause.Colour) > MessageLevel.Rank(order.Colour))
             order.Colour = cause.Colour;
         (order.FromAt, order.ToAt) = (order.Occurrences.Min(each => each.From), order.Occurrences.Max(each => each.To));
-        order.Ongoing = true;
+        order.Ongoing |= !cause.IsPast;
         order.Title = TitleOf(cause.FactorName, trigger, order.Standing.Count);
         var title = replaced
             ? $"{(order.OfVerdicts ? "重新判定" : "情况更新")}：{cause.Occurrence.Sentence}"
@@ -220,7 +242,7 @@ internal sealed class IssueOrder(
             Occurrences = [cause.Occurrence],
             FromAt = cause.Occurrence.From,
             ToAt = cause.Occurrence.To,
-            Ongoing = true,
+            Ongoing = !cause.IsPast,
             IssuedAt = now,
             DueAt = due,
             FirstDueAt = kind.NeedsAnswer ? due : null,

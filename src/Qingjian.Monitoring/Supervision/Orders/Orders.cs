@@ -1,4 +1,5 @@
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
@@ -24,13 +25,7 @@ internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOr
     {
         var ids = order.Standing.Select(each => each.VerdictId).ToList();
         var canonical = await db.Verdicts.AsNoTracking().Where(v => ids.Contains(v.Id)).Select(v => v.Canonical).ToListAsync(stop);
-        var digests = canonical.SelectMany(RuleDigests).Distinct().ToList();
+        var digests = canonical.SelectMany(VerdictRecord.RuleDigests).Distinct().ToList();
         return new(order.Id, order.Number, order.State.InChinese(), order.Title, order.Summary, order.IssuedAt, ids, digests);
-    }
-
-    private static List<string> RuleDigests(string canonical)
-    {
-        using var json = System.Text.Json.JsonDocument.Parse(canonical);
-        return [.. json.RootElement.GetProperty("rules").EnumerateArray().Select(rule => rule.GetProperty("digest").GetString()!)];
     }
 }

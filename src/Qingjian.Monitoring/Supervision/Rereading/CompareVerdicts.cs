@@ -7,7 +7,7 @@ using LimitPeriod = Qingjian.Judgement.LimitPeriod;
 
 namespace Qingjian.Monitoring.Supervision.Rereading;
 
-/// <summary>Judges the hours whose flags were read again, and records what changed.</summary>
+/// <summary>Judges the hours whose flags or limits changed, and records what changed.</summary>
 internal sealed class CompareVerdicts(
     MonitoringDb db,
     NoticeFlags notice,
@@ -19,7 +19,10 @@ internal sealed class CompareVerdicts(
     Desk<VerdictChange> desk
 )
 {
-    private sealed record Difference(int? Hour, string Factor, BriefVerdict? Before, BriefVerdict? After);
+    private sealed record Difference(int? Hour, string Factor, BriefVerdict? Before, BriefVerdict? After)
+    {
+        public bool OfLimit => Before?.Limit is { } was && After?.Limit is { } now && was != now;
+    }
 
     /// <summary>Keeps the present verdicts of a day, unless an interrupted run has kept earlier ones.</summary>
     public async Task Remember(string outletId, DateOnly day, IEnumerable<int> hours, int lost, string cause, CancellationToken stop)
@@ -45,10 +48,15 @@ internal sealed class CompareVerdicts(
         db.ChangeTracker.Clear();
     }
 
-    /// <summary>Judges what was remembered of a day, and compares.</summary>
-    public async Task Settle(DateOnly day, CancellationToken stop)
+    /// <summary>Judges what was remembered of a day, at one outlet or at all, and compares.</summary>
+    public async Task Settle(DateOnly day, CancellationToken stop, string? outletId = null)
     {
-        foreach (var row in await db.Set<RereadDay>().AsNoTracking().Where(each => each.Day == day).ToListAsync(stop))
+        foreach (
+            var row in await db.Set<RereadDay>()
+                .AsNoTracking()
+                .Where(each => each.Day == day && (outletId == null || each.OutletId == outletId))
+                .ToListAsync(stop)
+        )
         {
             await using var mine = await turn.Take(db, stop);
             var closed = await db.States.AnyAsync(state => state.Key == JudgementState.ClosedDay && state.Value >= day.DayNumber, stop);
@@ -83,7 +91,7 @@ internal sealed class CompareVerdicts(
         var changed = before
             .Keys.Union(after.Keys.Where(key => periods.Contains(key.Hour)))
             .Select(key => new Difference(key.Hour, key.Factor, before.GetValueOrDefault(key), after.GetValueOrDefault(key)))
-            .Where(each => (each.Before?.Reason, each.Before?.Value) != (each.After?.Reason, each.After?.Value))
+            .Where(each => each.OfLimit || (each.Before?.Reason, each.Before?.Value) != (each.After?.Reason, each.After?.Value))
             .OrderBy(each => each.Hour ?? 24)
             .ToList();
         if ((changed.Count == 0 && row.Lost == 0) || await sources.DutiesOf(row.OutletId, row.Day, stop) is not { } duties)
@@ -107,8 +115,8 @@ internal sealed class CompareVerdicts(
                 .. changed.Select(each => new ChangedVerdict(
                     each.Hour is { } hour ? $"{hour}时" : "全天",
                     law?.NameOf(each.Factor) ?? ReadSource.NameOf(each.Factor),
-                    Word(each.Before),
-                    Word(each.After)
+                    Word(each.Before) + (each.OfLimit ? $"（限值{each.Before!.Limit}）" : ""),
+                    Word(each.After) + (each.OfLimit ? $"（限值{each.After!.Limit}）" : "")
                 )),
             ],
             Orders = orders,
@@ -140,9 +148,10 @@ internal sealed class CompareVerdicts(
                 v.Factor,
                 v.Value,
                 v.Unit,
+                v.Limit,
             })
             .ToListAsync(stop);
-        var values = records.ToLookup(v => (v.Period, BeijingTime.ClockOf(v.StartAt), v.Factor), v => (v.Value, v.Unit));
+        var values = records.ToLookup(v => (v.Period, BeijingTime.ClockOf(v.StartAt), v.Factor), v => (v.Value, v.Unit, v.Limit));
         var found = new List<BriefVerdict>();
         foreach (var period in (LimitPeriod[])[LimitPeriod.Hour, LimitPeriod.Day])
         {
@@ -150,8 +159,8 @@ internal sealed class CompareVerdicts(
             foreach (var row in (await new JudgedRows(db).Read(period, [outletId], first, last, stop)).Values)
             foreach (var (factor, reason, _, _) in row.Factors)
             {
-                var (value, unit) = values[(period, row.Start, factor)].FirstOrDefault();
-                found.Add(new(period == LimitPeriod.Hour ? row.Start.Hour : null, factor, reason.Number, value, value is null ? null : unit));
+                var (value, unit, limit) = values[(period, row.Start, factor)].FirstOrDefault();
+                found.Add(new(period == LimitPeriod.Hour ? row.Start.Hour : null, factor, reason.Number, value, value is null ? null : unit, limit));
             }
         }
         return found;

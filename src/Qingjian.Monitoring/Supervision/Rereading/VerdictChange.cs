@@ -19,8 +19,8 @@ internal sealed record ChangedVerdict(string Period, string Factor, string Befor
 /// <summary>An order that rested on one of the earlier verdicts.</summary>
 internal sealed record AffectedOrder(string Id, string Number);
 
-/// <summary>判定变更: the verdicts of one outlet and day that changed because its flags are now read differently. A person decides what becomes of the
-/// orders and cases that rest on them.</summary>
+/// <summary>判定变更: the verdicts of one outlet and day that changed because its flags are now read differently, or its limits have changed. A person
+/// decides what becomes of the orders and cases that rest on them.</summary>
 internal sealed class VerdictChange : ILiving<VerdictChangeState>, IOfEnterprise
 {
     public required string Id { get; init; }

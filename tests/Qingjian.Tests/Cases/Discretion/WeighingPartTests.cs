@@ -129,9 +129,10 @@ public sealed class WeighingPartTests
     public void The_flow_is_that_of_the_greatest_Beijing_day_or_hour_of_normal_readings()
     {
         Reading[] water = [Hour(true, 7, 23, 100), Hour(true, 8, 0, 70), Hour(true, 8, 9, 50), Hour(true, 8, 10, 900, 'D')];
-        GreatestFlow.Of(water, true).ShouldBe(new GreatestFlow(new(2026, 9, 8), 2, 432));
-        GreatestFlow.Of([Hour(false, 8, 0, 2), Hour(false, 8, 1, 3)], false).ShouldBe(new GreatestFlow(new(2026, 9, 8), 1, 10800));
-        GreatestFlow.Of(water, false).ShouldBeNull();
+        GreatestFlow.Of(water, null).ShouldBe(new GreatestFlow(new(2026, 9, 8), 2, 432));
+        GreatestFlow.Of([Hour(false, 8, 0, 2), Hour(false, 8, 1, 3)], (_, sent) => sent / 2).ShouldBe(new GreatestFlow(new(2026, 9, 8), 1, 5400));
+        GreatestFlow.Of([Hour(false, 8, 0, 2)], (_, _) => null).ShouldBeNull();
+        GreatestFlow.Of(water, (_, sent) => sent).ShouldBeNull();
 
         static Reading Hour(bool ofWater, int day, int hour, decimal value, char flag = 'N') =>
             new("MN", PeriodKind.Hour, CaseStory.Beijing(2026, 9, day, hour), 0, [new FactorReading(GreatestFlow.CodeOf(ofWater), flag) { Value = value }]);

@@ -188,14 +188,14 @@ async function answer() {
   await submit(page, '提交反馈')
 }
 
-/** The sheet of an outlet without a logger names a standard, which has a text to be held against. */
-async function rules(withLogger) {
+/** The order waits for the outlet's standard, which has a text to be held against. */
+async function rules() {
   const page = await fromInbox(await desk(legal), '开通向导')
   await expectText(page, '还差 1 项')
   await picture(page, 'opening/07-guide-rules')
   await press(page, '核对并确认')
-  await page.getByRole('button', { name: withLogger ? /^确认设置/ : /^核对原文并确认/ }).click()
-  if (!withLogger) await fill(page, '对照的文件', '生态环境部公布的标准文本')
+  await page.getByRole('button', { name: /^核对原文并确认/ }).click()
+  await fill(page, '对照的文件', '生态环境部公布的标准文本')
   await fill(page, '核对的内容和结论', '已逐项阅读，同意采用。')
   await submit(page, '确认')
 }
@@ -318,8 +318,8 @@ export const walkYinchuan = (title, withLogger) => inOrder(line.walks([
   ['sources and an outlet come from the sheets of the office', () => sources(withLogger)],
   ['the enterprises are invited', invite],
   withLogger ? ['the logger sends an exceedance', exceed] : ['the exports of the platform show an exceedance', importExports],
+  ['the legal desk confirms what the order and the first case need', rules],
   ['the enterprise answers the order', answer],
-  ['the legal desk confirms what the first case needs', () => rules(withLogger)],
   ...withLogger ? [['a rehearsal goes through every desk', rehearse]] : [],
   ['the exceedance is upheld, and two officers are sent', dispatch],
   ['they inspect and seal', inspect],

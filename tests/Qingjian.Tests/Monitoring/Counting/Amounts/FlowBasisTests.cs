@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Counting.Amounts;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
 using Shouldly;
@@ -26,13 +28,27 @@ public abstract class FlowBasisTests(HostFixture host)
     public async Task Actual_flow_is_converted_from_its_day_on_and_the_earlier_count_is_kept()
     {
         var scene = await SupervisionScene.Incinerator(host);
+        await scene.WithoutFlowBasis();
         host.Clock.SetBeijing(2026, 11, 18, 23);
         await scene.Run<CloseAmounts>();
         scene.Hour(8, "a34013:Avg=35.1,ZsAvg=35.1;a00000:Avg=80.6;a01012:Avg=52.3;a01013:Avg=-0.152;a01014:Avg=11.2;a19001:Avg=10");
         host.Clock.SetBeijing(2026, 11, 19, 3);
         await scene.Run<CloseAmounts>();
         using var officer = await scene.Officer();
-        (await First(officer, scene)).ShouldBe((10.1846m, 290160m, "没有登记流量基准，按标准状态干基计"));
+        (await First(officer, scene)).ShouldBe((null, null, "未登记流量基准，不计算排气量"));
+        (await officer.Box("todo")).ShouldContain("flow-bases");
+        (await officer.Read("/api/flow-bases?state=open")).Each("items", "id").ShouldBe([scene.OutletId]);
+        await officer.PostAsJsonAsync("/api/amounts/flow-basis", new { outletId = scene.OutletId, state = "standardDry" }).Done();
+        await scene.Run<CloseAmounts>();
+        (await First(officer, scene)).ShouldBe((10.1846m, 290160m, "流量按标准状态干基登记"));
+        (await officer.Box("todo")).ShouldNotContain("flow-bases");
+
+        // As an earlier version left it: a volume without a basis.
+        await scene.WithoutFlowBasis();
+        using var migration = new StreamReader(typeof(FlowBasis).Assembly.GetManifestResourceStream("Migrations.2351-recount-flows.sql")!);
+        await host.Services.GetRequiredService<HouseStore>().Execute(await migration.ReadToEndAsync(), default);
+        await scene.Run<CloseAmounts>();
+        (await First(officer, scene)).Flow.ShouldBeNull();
 
         object Basis(string state, decimal? pressure, string from = "2026-11-01") =>
             new

@@ -21,7 +21,7 @@ public abstract class ConfirmRuleTests(HostFixture host)
     public async Task A_rule_from_memory_is_confirmed_once_by_the_legal_desk_with_name_and_date()
     {
         var rule = Of("limits/GB-18485-2014/2014-07-01.json");
-        (await Missing(rule.Digest, Of("limits/GB-4915-2013/2014-03-01.json").Digest, "permit")).Select(each => each.Digest).ShouldBe([rule.Digest]);
+        (await Missing(rule.Digest, Of("disclosure-items/2022-02-08.json").Digest, "permit")).Select(each => each.Digest).ShouldBe([rule.Digest]);
 
         using var officer = await host.As(Role.EnforcementOfficer);
         (await officer.PostAsJsonAsync($"/api/rules/{rule.Digest}/confirm", new { source = "原文", note = "一致" })).StatusCode.ShouldBe(
@@ -71,15 +71,15 @@ public abstract class ConfirmRuleTests(HostFixture host)
         page.GetProperty("counts").GetProperty("waiting").GetInt32().ShouldBe(waiting);
         page.GetProperty("items")
             .EnumerateArray()
-            .Where(row => row.GetProperty("trust").GetString() == "text")
+            .Where(row => row.GetProperty("trust").GetString() == "text" && row.Text("kind") != "limits")
             .ShouldAllBe(row => row.GetProperty("state").GetString() != "waiting");
     }
 
     [Fact]
-    public async Task A_rule_that_was_compared_with_its_text_stops_no_paper_and_can_still_bear_a_confirmation()
+    public async Task A_shipped_standard_waits_even_where_it_was_compared_with_its_text()
     {
         var (compared, inPart) = (Of("limits/GB-21900-2008/2008-08-01.json"), Of("limits/GB-3544-2008/2008-08-01.json"));
-        (await Missing(compared.Digest, inPart.Digest)).Select(each => each.Digest).ShouldBe([inPart.Digest]);
+        (await Missing(compared.Digest, inPart.Digest)).Select(each => each.Digest).ShouldBe([compared.Digest, inPart.Digest]);
         using var legal = await host.As(Role.LegalReviewer);
         (await legal.Read($"/api/rules/{inPart.Digest}")).Text("checked").ShouldEndWith("表3（特别排放限值）待核对原文。");
         await legal.PostAsJsonAsync($"/api/rules/{compared.Digest}/confirm", new { source = "原文", note = "一致" }).Done();

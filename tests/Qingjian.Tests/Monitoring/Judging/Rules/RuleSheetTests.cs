@@ -232,10 +232,11 @@ public abstract class RuleSheetTests(HostFixture host)
         lacks.Single(lack => lack.Stops == TrialStage.Notice).Path.ShouldBe("/rules/needed");
 
         var needed = (await legal.Read("/api/rules/needed")).EnumerateArray().ToList();
-        needed.Select(rule => rule.Text("kind")).ShouldBe(["persistence", "rulings", "validity"]);
+        // Whether the shipped standard is among them depends on the test that uploads its amendment.
+        needed.Select(rule => rule.Text("kind")).Where(kind => kind != "limits").ShouldBe(["persistence", "rulings", "validity"]);
         using var ofCountyWithoutOutlets = await host.As(Role.EnforcementLead, "611026");
         (await ofCountyWithoutOutlets.Read("/api/rules/needed")).GetArrayLength().ShouldBe(needed.Count);
-        foreach (var rule in needed)
+        foreach (var rule in needed.Where(rule => rule.Text("state") == "waiting"))
             await legal.PostAsJsonAsync($"/api/rules/{rule.Text("digest")}/confirm", new { source = "原文", note = "一致" }).Done();
         await Enact(legal, await Take(engineer, Standard, $"{Head}\nGB 90003-93,某恶臭标准,某部,1994-01-15,15米排气筒,废气,氨,只供查阅,1,kg/h,表2")).Done();
         (await Lacks()).Select(lack => lack.Title).Where(title => !title.EndsWith("还缺原文", StringComparison.Ordinal)).ShouldBe(["没有本省的裁量表"]);

@@ -3,6 +3,8 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Monitoring;
+using Qingjian.Monitoring.Counting.Amounts;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
@@ -33,8 +35,8 @@ public sealed class SupervisionScene
     public required string Mn { get; init; }
 
     /// <summary>A cement kiln: 30 mg/m3 of dust an hour (GB 4915-2013 table 1), converted to 10 % oxygen.</summary>
-    public static Task<SupervisionScene> Kiln(HostFixture host) =>
-        Set(host, Medium.Air, "GB 4915-2013", "水泥窑及窑尾余热利用系统", ["a34013", "a21026", "a19001"]);
+    public static Task<SupervisionScene> Kiln(HostFixture host, bool confirmed = true) =>
+        Set(host, Medium.Air, "GB 4915-2013", "水泥窑及窑尾余热利用系统", ["a34013", "a21026", "a19001"], confirmed);
 
     /// <summary>A sewage plant of class 一级A: 50 mg/L of COD a day (GB 18918-2002).</summary>
     public static Task<SupervisionScene> SewagePlant(HostFixture host) =>
@@ -50,7 +52,7 @@ public sealed class SupervisionScene
     public static Task<SupervisionScene> Incinerator(HostFixture host) =>
         Set(host, Medium.Air, "GB 18485-2014", "生活垃圾焚烧", ["a34013", "a21002", "a21026", "a21024", "a21005", "a19001", "a01901", "a00000"]);
 
-    private static async Task<SupervisionScene> Set(HostFixture host, Medium medium, string standard, string category, string[] factors)
+    private static async Task<SupervisionScene> Set(HostFixture host, Medium medium, string standard, string category, string[] factors, bool confirmed = true)
     {
         host.Clock.SetBeijing(2026, 11, 18, 10);
         var mn = NewId.Make()[..24].ToUpperInvariant();
@@ -163,10 +165,23 @@ public sealed class SupervisionScene
             );
             await db.Commit(new Act("test.scene", "scene", scene.OutletId, "布置场景"), default);
             await services.GetRequiredService<IStations>().Reload(default);
+            if (factors.Contains(MeasureAmounts.GasFlow))
+                await SetFlowBasis.Record(
+                    new(scene.OutletId, Qingjian.Judgement.FlowState.StandardDry),
+                    (await services.GetRequiredService<ISources>().Outlet(scene.OutletId, default))!,
+                    services.GetRequiredService<MonitoringDb>(),
+                    default
+                );
             return true;
         });
+        if (confirmed)
+            await host.Services.SeedDemoStandards(default);
         return scene;
     }
+
+    /// <summary>Nobody has recorded the basis of the outlet's gas flow.</summary>
+    public Task WithoutFlowBasis() =>
+        Host.InScope(services => services.GetRequiredService<MonitoringDb>().Set<FlowBasis>().Where(basis => basis.OutletId == OutletId).ExecuteDeleteAsync());
 
     /// <summary>Closes the outlet, so that the days of later scenes on this host are closed without judging it again.</summary>
     public Task CloseOutlet() =>

@@ -37,7 +37,7 @@ const follows = computed(() => {
   const draft = load.data.value?.draft
   if (acting.value !== 'enact') return '草案留在列表中，不再能试算和施行。'
   if (!uploaded.value) return `自 ${draft?.inForceFrom} 起的数据按此判定；以前的判定不变。`
-  return `记入您的姓名，自 ${draft?.inForceFrom} 起适用。${draft?.kind === 'limits' ? '已经作出的判定不会自动改变。' : ''}有错时再导入一份更正。`
+  return `记入您的姓名，自 ${draft?.inForceFrom} 起适用。${draft?.kind === 'limits' ? '此后的数据将按新限值重新判定。' : ''}有错时再导入一份更正。`
 })
 
 function press(key: string) {

@@ -39,7 +39,7 @@ export const ofBureau: Places = {
   'morning#每天怎么办': '/morning /data-questions',
   'morning#误报预算': '/model-budget',
   'readings#最新数据和曲线': '/readings',
-  'readings#排放量和物料衡算': '/amounts /ledgers /balances',
+  'readings#排放量和物料衡算': '/amounts /flow-bases /ledgers /balances',
   'readings#用电监控': '/meters /control-orders',
   'readings#垃圾焚烧': '/incineration',
   'readings#自动留样': '/samplers',

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { call } from '@/api/client'
+import { flowStates, type FlowState } from '@/features/monitoring/amounts/flowState'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { sayDone } from '@/ui/say'
+import { act, sayDone } from '@/ui/say'
 import { datumWord, savedText, type Outlet, type OutletForm } from './source'
 
 const props = defineProps<{ enterprise: string, outlet?: Outlet }>()
@@ -18,16 +19,24 @@ const model = ref<OutletForm>({
 const medium = computed({ get: () => model.value.medium ?? 'air', set: now => { model.value.medium = now } })
 const traits: Record<string, string> = { 'ammonia-reductant': '使用氨水或尿素脱硝', 'w-flame': 'W型火焰炉膛锅炉', 'existing-cfb': '现有循环流化床锅炉', 'wax-printing': '蜡染' }
 
+/** Asked of a new gas outlet. One of which it is not known yet becomes a to-do as soon as it has a logger. */
+const flow = ref<FlowState | 'unknown'>()
+const asksFlow = computed(() => !props.outlet && medium.value === 'air')
+const check = () => ({ flow: asksFlow.value && !flow.value ? ['请选择流量的状态，或选择“暂不清楚或不监测流量”。'] : undefined })
+
 async function save() {
   const saved = props.outlet
     ? await call('PUT', `/api/outlets/${props.outlet.id}`, model.value)
     : await call('POST', `/api/sources/${props.enterprise}/outlets`, model.value)
+  const state = flow.value
+  if (asksFlow.value && state && state !== 'unknown') await act(() => call('POST', '/api/amounts/flow-basis', { outletId: saved.id, state }))
   sayDone(savedText(saved, '已保存排放口'))
 }
 </script>
 
 <template>
-  <FormPage v-model="model" :name="outlet ? `outlet.${outlet.id}` : `outlet.new.${enterprise}`" :save="save" @saved="emit('saved')" @cancel="emit('cancel')">
+  <FormPage v-model="model" :name="outlet ? `outlet.${outlet.id}` : `outlet.new.${enterprise}`" :save="save" :check="check"
+    @saved="emit('saved')" @cancel="emit('cancel')">
     <FormField field="medium" label="介质" required :hint="outlet ? '登记后不能更改，历史数据依它解释。' : undefined">
       <el-radio-group aria-label="介质" v-model="medium" :disabled="outlet !== undefined">
         <el-radio value="air">废气</el-radio>
@@ -40,6 +49,12 @@ async function save() {
     <FormField v-slot="{ id }" field="name" label="名称" required><el-input :id="id" v-model="model.name" maxlength="100" /></FormField>
     <FormField v-if="model.medium === 'air'" v-slot="{ id }" field="referenceOxygen" label="基准氧含量（%）" hint="需要折算的排气筒填写，如垃圾焚烧 11。">
       <el-input-number :id="id" v-model="model.referenceOxygen" :precision="1" :controls="false" />
+    </FormField>
+    <FormField v-if="asksFlow" field="flow" label="数采仪上报的流量" required hint="见验收报告或数采仪的设置。登记之前不计算排气量。">
+      <el-radio-group v-model="flow" aria-label="数采仪上报的流量">
+        <el-radio v-for="(word, key) in flowStates" :key="key" :value="key">{{ word }}</el-radio>
+        <el-radio value="unknown">暂不清楚或不监测流量</el-radio>
+      </el-radio-group>
     </FormField>
     <FormField v-slot="{ id }" field="builtOn" label="建成日期" hint="有的限值按建设时间区分。">
       <el-date-picker :id="id" v-model="model.builtOn" value-format="YYYY-MM-DD" />

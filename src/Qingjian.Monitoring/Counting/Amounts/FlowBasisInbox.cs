@@ -1,0 +1,22 @@
+using Qingjian.Platform.Inbox;
+
+namespace Qingjian.Monitoring.Counting.Amounts;
+
+/// <summary>One line for the gas outlets whose flow has no recorded basis, in the inbox of whoever keeps the files of sources.</summary>
+internal sealed class FlowBasisInbox(MonitoringDb db, FlowBases bases) : IInboxSource
+{
+    private const string Kind = "流量基准";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
+            return InboxSlice.Empty;
+        var open = (await bases.Today(stop)).Count(each => each.Basis is null);
+        if (open == 0)
+            return InboxSlice.Empty;
+        var title = $"{open}个废气排放口未登记流量基准，暂不计算排气量";
+        return new(most == 0 ? [] : [new(Kind, "flow-bases", title, "登记流量基准", "自动监测", db.Now, null, "待登记", "/flow-bases?state=open")], 1);
+    }
+}

@@ -1,0 +1,39 @@
+using Qingjian.Monitoring.Judging.Rules;
+using Qingjian.Platform.Inbox;
+
+namespace Qingjian.Monitoring.Supervision.Orders;
+
+/// <summary>One line for the exceedances whose orders wait for a standard: the legal desk confirms it, and whoever reviews data sees why no order went
+/// out.</summary>
+internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
+{
+    private const string Kind = "督办暂缓";
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        var confirms = db.Caller.May(Duty.ConfirmRules);
+        if (box != InboxBox.Todo || !(confirms || db.Caller.May(Duty.ReviewData)))
+            return InboxSlice.Empty;
+        var ids = db.Set<HeldOrder>().Select(held => held.Id);
+        var judged = await db.Verdicts.Where(verdict => ids.Contains(verdict.Id)).Select(verdict => verdict.JudgedAt).ToListAsync(stop);
+        if (judged.Count == 0)
+            return InboxSlice.Empty;
+        var title = $"排放标准尚未确认，{judged.Count}次超标暂未下发督办单";
+        var step = confirms ? "核对并确认" : "请法制审核人员确认";
+        // It is due at once, because the enterprise has not been told.
+        var item = new InboxItem(
+            Kind,
+            "held-orders",
+            title,
+            step,
+            "自动监测",
+            judged.Min(),
+            BeijingTime.EndOf(BeijingTime.DayOf(judged.Min())),
+            "待法制确认",
+            "/rules/needed"
+        );
+        return new(most == 0 ? [] : [item], 1);
+    }
+}

@@ -1,0 +1,44 @@
+using Qingjian.Judgement;
+using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Judging.Exceedance;
+using Qingjian.Monitoring.Judging.Rules;
+
+namespace Qingjian.Monitoring.Supervision.Orders;
+
+/// <summary>Keeps an order from resting on a shipped standard that nobody of the bureau has confirmed.</summary>
+internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmations confirmations, LiveSignals live)
+{
+    /// <summary>Whether the order for a verdict has to wait. If so, it is noted for <see cref="ReleaseHeldOrders"/>.</summary>
+    public async Task<bool> Holds(string verdictId, string trigger, CancellationToken cancellationToken)
+    {
+        if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == verdictId, cancellationToken) is not { } verdict)
+            return false;
+        var missing = await confirmations.Missing(await Grounds(verdict, cancellationToken), cancellationToken);
+        var standards = missing.Where(rule => book.Find(rule.Digest)!.IsShippedStandard).ToList();
+        if (standards.Count == 0)
+            return false;
+        if (await db.Set<HeldOrder>().AnyAsync(held => held.Id == verdictId, cancellationToken))
+            return true;
+        db.Add(
+            new HeldOrder
+            {
+                Id = verdictId,
+                Trigger = trigger,
+                Standards = standards.ConvertAll(rule => rule.Digest),
+            }
+        );
+        var title = $"{string.Join('、', standards.Select(rule => rule.Document))}尚未确认，暂缓下发督办单";
+        await db.Commit(new Act("order.hold", "verdict", verdictId, title), cancellationToken);
+        live.Raise("inbox");
+        return true;
+    }
+
+    // Repeated exceedance cites only its own rule, but it counts the exceedances of the enterprise that wait.
+    private async Task<List<string>> Grounds(VerdictRecord verdict, CancellationToken cancellationToken)
+    {
+        if (verdict.Reason != "persistent")
+            return VerdictRecord.RuleDigests(verdict.Canonical);
+        var counted = db.Set<HeldOrder>().Where(held => db.Verdicts.Any(each => each.Id == held.Id && each.EnterpriseId == verdict.EnterpriseId));
+        return [.. (await counted.AsNoTracking().ToListAsync(cancellationToken)).SelectMany(held => held.Standards).Distinct()];
+    }
+}
