@@ -19,6 +19,7 @@ internal static class MeasuresModule
             .AddRows(Map)
             .AddSingleton<MeasureLaw>()
             .AddScoped<CurbTrust>()
+            .AddScoped<Platform.Inbox.IInboxSource, CurbTrustInbox>()
             .AddScoped<DailyReckoning>()
             .AddSingleton<CountedKinds>()
             .AddScoped<IBriefs, Seizures.SeizureBriefs>();

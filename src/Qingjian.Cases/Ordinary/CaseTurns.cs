@@ -37,7 +37,7 @@ internal static class CaseTurns
                 ShowsFrom = hearing.At,
             };
         if (CaseLife.Underway.Contains(file.State) && PenaltyKinds.CurbDue(file))
-            yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, "责令限产停产");
+            yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, PenaltyKinds.CurbStep);
         if (CaseLife.Underway.Contains(file.State) && file.Rectification is { PlannedOn: { } planned, ReinspectedOn: null })
             yield return file.ByOfficers("暗查、登记复查", WorkGroup.Visit) with
             {

@@ -5,7 +5,7 @@ using Qingjian.Cases.Transfers.Crime;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>移送后不再处罚 (办法30 arts 53, 77): another authority has the case, and the head finds nothing left to decide. Closing comes next.</summary>
-internal sealed class EndByTransfer(CaseOffice office) : ActOnCase<Ticked>(office)
+internal sealed class EndByTransfer(CaseOffice office, ICrimeHints hints) : ActOnCase<Ticked>(office)
 {
     public const string Name = "end-by-transfer";
 
@@ -22,6 +22,7 @@ internal sealed class EndByTransfer(CaseOffice office) : ActOnCase<Ticked>(offic
                 async it => !(await it.Tracks()).OfType<Transfer>().Any(transfer => transfer.TakenOver()),
                 "公安机关立案，或者受移送的机关接收以后，才能以移送结束本案。"
             ),
+            CaseRules.NoOpenHint(hints),
         ];
 
     // While the police have it, the time to decide stands still instead of ending: the case may come back until it is closed.

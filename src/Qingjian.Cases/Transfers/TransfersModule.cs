@@ -114,10 +114,10 @@ internal static class TransfersModule
         CaseState[] open = [.. CaseLife.Underway, CaseState.Terminated, CaseState.Transferred],
             any = [.. open, .. ProposeCrimeTransfer.OnDemand],
             undecided = [.. CaseLife.Undecided, CaseState.Suspended];
-        life.Act<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Duty.InvestigateCases, From(open))
-            .Act<DismissCrimeHints, Reasoned>("dismiss-crime-hints", "认定不涉嫌犯罪", Duty.InvestigateCases, From(open))
-            .Act<ApproveNoCrime, Reasoned>("approve-no-crime", "批准不移送涉嫌犯罪", Duty.DecideCases, From(open))
-            .Act<RejectNoCrime, Reasoned>("reject-no-crime", "退回不涉嫌犯罪的认定", Duty.DecideCases, From(open))
+        life.Act<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Duty.InvestigateCases, From(HintsOfCase.Answered))
+            .Act<DismissCrimeHints, Reasoned>("dismiss-crime-hints", "认定不涉嫌犯罪", Duty.InvestigateCases, From(HintsOfCase.Answered))
+            .Act<ApproveNoCrime, Reasoned>("approve-no-crime", "批准不移送涉嫌犯罪", Duty.DecideCases, From(HintsOfCase.Answered))
+            .Act<RejectNoCrime, Reasoned>("reject-no-crime", "退回不涉嫌犯罪的认定", Duty.DecideCases, From(HintsOfCase.Answered))
             .Act<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Duty.InvestigateCases, From(any))
             .Act<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Duty.InvestigateCases, From(any))
             .Act<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Duty.InvestigateCases, From(open))

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>批准结案 (DOC41): by a head who did not propose it.</summary>
 [Issues("DOC41")]
-internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plain>(office)
+internal sealed class CloseCase(CaseOffice office, Debts debts, ICrimeHints hints) : ActOnCase<Plain>(office)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.CloseApprover;
 
@@ -27,6 +27,7 @@ internal sealed class CloseCase(CaseOffice office, Debts debts) : ActOnCase<Plai
                 OfCaller = true,
             },
             .. ClosingGrounds.Rules(debts),
+            CaseRules.NoOpenHint(hints),
             ClosingGrounds.Fits(debts).For<CaseWork>(it => (it, it.Case.Closing!.Ground)),
         ];
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提请结案: by an officer, once everything owed is done, on a ground that fits the file.</summary>
-internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates mandates) : ActOnCase<ProposeClosing.Request>(office)
+internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates mandates, ICrimeHints hints) : ActOnCase<ProposeClosing.Request>(office)
 {
     /// <param name="Ground">One of <see cref="Grounds"/>.</param>
     internal sealed record Request(
@@ -17,7 +17,7 @@ internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates ma
     protected override async Task<bool> Useful(CaseWork work) =>
         work.Case.Closing is not { } closing || (await work.Check(Rules) ?? await work.Check([ClosingGrounds.Fits(debts)], (work, closing.Ground))) is not null;
 
-    protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts)];
+    protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts), CaseRules.NoOpenHint(hints)];
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [

@@ -12,6 +12,9 @@ internal static class PenaltyKinds
         Stop = "责令停产整治",
         CurbTrack = "curb";
 
+    /// <summary>The step that waits while <see cref="CurbDue"/> holds.</summary>
+    public const string CurbStep = "责令限产停产";
+
     public static readonly IReadOnlyList<string> All = [.. FurtherPenalty.Known.Where(kind => kind != Warning)];
 
     /// <summary>Whether a kind suspends or revokes a licence.</summary>

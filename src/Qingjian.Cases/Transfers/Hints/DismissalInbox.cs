@@ -14,7 +14,7 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases))
             return InboxSlice.Empty;
-        var underway = db.Set<Case>().AsNoTracking().Where(file => CaseLife.Underway.Contains(file.State));
+        var underway = db.Set<Case>().AsNoTracking().Where(file => HintsOfCase.Answered.Contains(file.State));
         var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(file => file.Id == check.CaseId)).ToListAsync(stop);
         var ids = checks.Where(check => check.Dismissal is { ApprovedByName: null }).Select(check => check.CaseId).ToList();
         if (ids.Count == 0)
@@ -26,7 +26,7 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
                     new(
                         Kind,
                         file.Id,
-                        $"{file.Number} {file.Title}",
+                        $"{file.Number} {file.Title}".Trim(),
                         "审批不涉嫌犯罪的认定",
                         found.Dismissal!.ByName,
                         file.ActedAt,

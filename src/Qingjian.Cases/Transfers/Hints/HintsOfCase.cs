@@ -30,6 +30,9 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
 {
     private const string General = "cause";
 
+    /// <summary>Where a hint can be answered: in every state from which the case can still end.</summary>
+    public static readonly CaseState[] Answered = [CaseState.Filing, .. CaseLife.Underway, CaseState.Terminated, CaseState.Transferred];
+
     private (string Id, CaseHints Hints)? known;
 
     /// <summary>Worked out once in a request, for the page asks it for several of its buttons.</summary>
@@ -80,7 +83,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 $"本案有涉嫌犯罪的提示：{working}。承办人认定不涉嫌犯罪，尚未经局领导批准。理由：{Passages.Ended(found.Dismissal!.Reason)}"
             );
         var said = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
-        const string ways = "涉嫌犯罪的，请“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
+        var ways = $"涉嫌犯罪的，请{(file.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
         return found.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", false, said + ways)
             : found.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", false, $"{said}请先“核对是否涉嫌犯罪”。{ways}")
             : new("认定是否涉嫌犯罪", "dismissCrimeHints", false, said + ways);

@@ -6,7 +6,7 @@ using static Qingjian.Tests.Cases.Transfers.TransferStory;
 
 namespace Qingjian.Tests.Cases.Transfers;
 
-// An open hint of a crime holds up the report and the decision.
+// An open hint of a crime holds up the report, the decision and every end of the case.
 public sealed partial class TransferTests
 {
     private const string Substitution = "行政处罚法第二十七条";
@@ -68,6 +68,53 @@ public sealed partial class TransferTests
         await story.MayNot(story.Leader, "decide", new { }, "crime-hint-open", "危险废物3吨");
         await story.NoCrime();
         await story.DecideAndServe();
+    }
+
+    [Fact]
+    public async Task No_case_is_ended_or_closed_while_a_hint_is_open()
+    {
+        var story = await Investigating();
+        await story.Does(story.Officer, "enter-crime-figures", new { tonnes = 3 });
+        await story.MayNot(story.Leader, "terminate", Why, "crime-hint-open", Substitution);
+        await story.MayNot(story.Leader, "revoke-filing", Why, "crime-hint-open", Substitution);
+        var track = await story.Begins(
+            "propose-referral",
+            new
+            {
+                recipient = "演示市水利局",
+                toBureau = false,
+                why = "属于河道管理",
+            }
+        );
+        await story.Leader.Does(track, "approve", Why);
+        await story.Officer.Does(track, "enclose", new { material = "other", fileIds = await story.Officer.Scan() });
+        await story.Officer.Does(track, "deliver");
+        await story.Officer.Does(track, "receive", new { text = "回执", fileIds = await story.Officer.Scan() });
+        await story.MayNot(story.Leader, "end-by-transfer", Why, "crime-hint-open", Substitution);
+        await story.NoCrime();
+        await story.Does(story.Leader, "terminate", Why);
+
+        var closing = new { ground = "终止调查", result = "当事人已注销" };
+        await story.Does(story.Officer, "propose-closing", closing);
+        await story.Does(story.Officer, "enter-crime-figures", new { tonnes = 4 });
+        await story.MayNot(story.Officer, "propose-closing", closing, "crime-hint-open", Substitution);
+        await story.MayNot(story.Leader, "close", new { }, "crime-hint-open", Substitution);
+        await story.Does(story.Officer, "dismiss-crime-hints", Why);
+        (await story.Leader.Box("todo")).ShouldContain(story.Case);
+        await story.Does(story.Leader, "approve-no-crime", Why);
+        (await story.Does(story.Leader, "close", new { })).ShouldBe("closed");
+    }
+
+    [Fact]
+    public async Task A_filing_is_not_refused_while_a_hint_is_open()
+    {
+        var story = await CaseStory.Begin(host);
+        story.Day(9, 16);
+        await story.ProposeFiling();
+        await story.Does(story.Officer, "enter-crime-figures", new { tonnes = 3 });
+        await story.MayNot(story.Leader, "refuse-filing", Why, "crime-hint-open", "先立案");
+        await story.NoCrime();
+        (await story.Does(story.Leader, "refuse-filing", Why)).ShouldBe("notFiled");
     }
 
     [Fact]

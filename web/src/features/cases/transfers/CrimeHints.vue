@@ -7,7 +7,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import type { CaseFileView } from '../ordinary/case'
 
-/** What in the case points to a crime, with the working. Report and decision wait while a hint is open. */
+/** What in the case points to a crime, with the working. Report, decision and every end of the case wait while a hint is open. */
 const props = defineProps<{ file: CaseFileView }>()
 const load = useLoad(() => get(`/api/cases/${props.file.case.id}/crime-hints`))
 watch(() => props.file.case.version, () => void load.reload())
@@ -25,8 +25,8 @@ const found = computed(() => load.data.value)
       {{ plainText(`${found.dismissal.byName} ${found.dismissal.on} 认定不涉嫌犯罪：${found.dismissal.reason}`) }}
       <template v-if="found.dismissal.approvedByName">（{{ found.dismissal.approvedByName }}已批准）</template>
     </p>
-    <p v-if="found.awaitsApproval" class="ask">等待局领导批准。批准前不能提交调查报告或作出决定。</p>
-    <p v-else-if="found.open.length" class="ask">请承办人提请移送涉嫌犯罪，或认定不涉嫌犯罪并报局领导批准。处理前不能提交调查报告或作出决定。</p>
+    <p v-if="found.awaitsApproval" class="ask">等待局领导批准。批准前不能提交调查报告、作出决定或结束案件。</p>
+    <p v-else-if="found.open.length" class="ask">请承办人提请移送涉嫌犯罪，或认定不涉嫌犯罪并报局领导批准。处理前不能提交调查报告、作出决定或结束案件。</p>
   </section>
 </template>
 

@@ -1,0 +1,29 @@
+using Qingjian.Cases.Ordinary;
+using Qingjian.Platform.Inbox;
+
+namespace Qingjian.Cases.Measures.Curbs;
+
+/// <summary>Asks the legal desk for the confirmation that <see cref="CurbTrust"/> demands, once an order is due or one that was made may need a further
+/// paper.</summary>
+internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirmations confirmations) : IInboxSource
+{
+    private const string Kind = "规则确认";
+
+    private static readonly CurbState[] Running = [CurbState.InForce, CurbState.Lifted, CurbState.Relapsed];
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], stop) is not [var rule, ..])
+            return InboxSlice.Empty;
+        var ids = await db.Awaiting("case", PenaltyKinds.CurbStep).ToListAsync(stop);
+        ids.AddRange(await db.Set<Curb>().Where(curb => Running.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(stop));
+        var cases = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(stop);
+        if (cases is not [var first, ..])
+            return InboxSlice.Empty;
+        var title = $"{rule.Title}：确认后，{first.Number}{(cases.Count > 1 ? $"等{cases.Count}件案件" : "")}才能制作限产停产的文书";
+        var line = new InboxItem(Kind, rule.Digest, title, "核对原文并确认", first.Title, first.ActedAt, null, "待法制确认", $"/rules/{rule.Digest}");
+        return new(most > 0 ? [line] : [], 1);
+    }
+}
