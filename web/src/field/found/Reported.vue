@@ -5,6 +5,7 @@ import type { Notebook } from '../notebook/notebook'
 import { listed } from '../notebook/notes'
 import { filesText, notebooks, unconfirmed } from '../sending/held'
 import { askAgain } from '../sending/outbox'
+import RefusedNotebook from '../sending/RefusedNotebook.vue'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
 import Glimpse from '../visit/Glimpse.vue'
@@ -21,9 +22,9 @@ askAgain([book])
   <Screen title="现场发现" back="/" white>
     <div v-if="row" class="pad">
       <h2>{{ outcomeOf(row) }}</h2>
-      <p v-if="row.refused" class="note bad">服务器未接收：{{ row.refused }}</p>
-      <b v-else-if="row.receipt" class="with-icon good"><Icon name="done" />全部传完，已有回执</b>
-      <p v-else class="note">{{ waiting || '记录' }}还在手机里。到有信号的地方打开本应用，会自己接着传。关机也不会丢。</p>
+      <RefusedNotebook :row="row" />
+      <b v-if="row.receipt && !row.refused" class="with-icon good"><Icon name="done" />全部传完，已有回执</b>
+      <p v-else-if="!row.refused" class="note">{{ waiting || '记录' }}还在手机里。到有信号的地方打开本应用，会自己接着传。关机也不会丢。</p>
       <p><b v-if="book.visit.content.partyName !== book.visit.content.place">{{ book.visit.content.partyName }}</b> {{ book.visit.content.place }}</p>
       <p class="written">{{ book.visit.sighted!.matter }}</p>
       <div class="chips">

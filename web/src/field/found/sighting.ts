@@ -31,13 +31,16 @@ export function colleagues() {
   return cards().filter(card => card.personId !== phone.value?.personId).sort((one, other) => Number(other.unit === unit) - Number(one.unit === unit))
 }
 
-// In the place of a task. The server works out the same id, and makes the task when a head approves.
+/** What stands for the task of a notebook without one. The server works out the same id, and makes the task when a head approves. */
+export const orderOf = async (writerId: string) =>
+  ({ id: (await digest(utf8(`task:${writerId}`))).slice(0, 32), order: writerId, orderSeal: `found:${writerId}` })
+
 async function settingOf(writerId: string, crew: Card[] = [], more: Partial<Job> = {}): Promise<Setting> {
   const job: Job = {
-    id: (await digest(utf8(`task:${writerId}`))).slice(0, 32), number: unnamed, state: 'onSite', version: 0, title: '', facts: '', instruction: null,
+    ...await orderOf(writerId), number: unnamed, state: 'onSite', version: 0, title: '', facts: '', instruction: null,
     target: unnamed, enterpriseId: null, longitude: null, latitude: null, visitOn: dateText(now()), dueAt: null, priority: 'normal',
     agency: area.value?.counties[0]?.agency ?? '生态环境局', crew: crew.map(({ personId, name, certificate, unit }) => ({ personId, name, certificate, unit })),
-    order: writerId, orderSeal: `found:${writerId}`, form: null, known: {}, record: null, door: null, look: null, outlets: [], cause: null, outer: null,
+    form: null, known: {}, record: null, door: null, look: null, outlets: [], cause: null, outer: null,
     recused: null, unsigned: null, ...more,
   }
   return { job, recordTitle: pack.value?.recordTitle ?? '', publicAddress: pack.value?.publicAddress ?? '', cards: crew, found: true }

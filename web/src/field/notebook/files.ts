@@ -19,18 +19,21 @@ export const storing = reactive(new Set<string>())
 /** What is known of a file before its first byte. */
 export type About = Pick<Taken, 'medium' | 'name' | 'itemId' | 'madeAt'>
 
-const placeOf = (book: Notebook, fileId: string, index: number | 'about' | 'note') => `${book.id}:${fileId}:${index}`
+/** All that it takes to seal and open the files of a notebook. */
+type Keyed = Pick<Notebook, 'id' | 'key'>
+
+const placeOf = (book: Keyed, fileId: string, index: number | 'about' | 'note') => `${book.id}:${fileId}:${index}`
 
 const another = () => new Hindrance('这不是上次存到一半的那个文件，请另选。')
 
 // A signature is as small and as needed as a note.
 const guardOf = (medium: Medium) => medium === 'signature' ? asNote : asMedia
 
-async function sealPart(book: Notebook, fileId: string, index: number, bytes: Bytes) {
+async function sealPart(book: Keyed, fileId: string, index: number, bytes: Bytes) {
   return { fileId, index, sha256: await digest(bytes), sealed: await seal(book.key, bytes, placeOf(book, fileId, index)) }
 }
 
-async function readPart(book: Notebook, fileId: string, index: number) {
+async function readPart(book: Keyed, fileId: string, index: number) {
   const part = await store.parts.get([fileId, index])
   return part && unseal(book.key, part.sealed, placeOf(book, fileId, index))
 }
@@ -38,7 +41,7 @@ async function readPart(book: Notebook, fileId: string, index: number) {
 export const aboutOf = async (book: Notebook, row: FileRow) => JSON.parse(textOf(await unseal(book.key, row.about, placeOf(book, row.id, 'about')))) as About
 
 /** A file that nothing is stored of yet. */
-export async function newFile(book: Notebook, about: About, size = 0): Promise<FileRow> {
+export async function newFile(book: Keyed, about: About, size = 0): Promise<FileRow> {
   const id = newId()
   const sealed = await seal(book.key, utf8(JSON.stringify(about)), placeOf(book, id, 'about'))
   return { id, notebookId: book.id, medium: about.medium, size, parts: 0, sent: 0, about: sealed }
@@ -158,6 +161,23 @@ async function hashOfParts(book: Notebook, row: FileRow) {
     size += bytes.length
   }
   return { sha256: hex(hash.digest()), size }
+}
+
+/** Stores the parts of a file again for another notebook, and answers the row that is to name them. Undefined when one of them cannot be read. */
+export async function copyFile(from: Keyed, to: Keyed, { fileId, parts, size, sha256: whole, medium, name, itemId, madeAt }: Taken) {
+  await makeRoom(size)
+  const row = await newFile(to, { medium, name, itemId, madeAt }, size)
+  for (let index = -1; index < parts; index++) {
+    const bytes = await readPart(from, fileId, index).catch(() => undefined)
+    if (bytes) {
+      const part = await sealPart(to, row.id, index, bytes)
+      await asMedia(() => store.parts.put(part))
+    } else if (index >= 0) {
+      await dropFile(row.id)
+      return undefined
+    }
+  }
+  return { ...row, parts, sha256: whole }
 }
 
 /** The small picture of a file; undefined where it has none. */

@@ -23,7 +23,8 @@ export interface Setting {
   found?: true
 }
 
-async function sealNote(key: CryptoKey, { id, count, head }: Pick<NotebookRow, 'id' | 'count' | 'head'>, said: Said) {
+/** The next note of a notebook. One that is copied from another brings its own time and place along. */
+export async function sealNote(key: CryptoKey, { id, count, head }: Pick<NotebookRow, 'id' | 'count' | 'head'>, said: Said) {
   const fix = here.value ? { ...here.value, at: isoText(here.value.at) } : null
   const at = isoText(now())
   const note: Note = { n: count + 1, prev: head, at, clock: clocks(), fix, ...said }
@@ -125,17 +126,22 @@ export function openNotebook(id: string) {
 }
 
 /** The notebook's own key is wrapped twice: for this vault, and for the house, which can so open what a locked-out phone still holds. */
-export async function startNotebook(id: string, setting: Setting, writes: boolean, said: Said) {
+export async function emptyNotebook(id: string, setting: Setting, writes: boolean) {
   const [{ job }, secret, me] = [setting, random(32), phone.value!]
   const key = await wrapped(secret)
   const signature = await signed([id, writes ? 'writes' : 'assists', job.orderSeal, key].join('\n'))
   await keep(`setting ${id}`, setting)
-  const first = await sealNote(await keyOf(secret), { id, count: 0, head: id }, said)
   const row: NotebookRow = {
     id, taskId: job.id, taskNumber: job.number, writes, begunAt: now(), vaultId: vault.value!.id, key: await seal(vaultKey(), secret, id),
-    cover: { phoneId: me.id, writes, order: job.order, orderSeal: job.orderSeal, key, signature }, count: 1, head: first.hash, closed: false,
-    found: !!said.sighted,
+    cover: { phoneId: me.id, writes, order: job.order, orderSeal: job.orderSeal, key, signature }, count: 0, head: id, closed: false,
   }
+  return { row, key: await keyOf(secret) }
+}
+
+export async function startNotebook(id: string, setting: Setting, writes: boolean, said: Said) {
+  const empty = await emptyNotebook(id, setting, writes)
+  const first = await sealNote(empty.key, empty.row, said)
+  const row = { ...empty.row, count: 1, head: first.hash, found: !!said.sighted }
   await asNote(() => store.transaction('rw', store.notebooks, store.notes, () => Promise.all([store.notebooks.add(row), store.notes.add(first.row)])))
   return id
 }

@@ -16,6 +16,7 @@ import { anyWaits, files, filesText, isRemnant, notebooks, notesWait, unconfirme
 import { nameOf } from './names'
 import { keptUntil } from './outbox'
 import RefusedLetters from './RefusedLetters.vue'
+import RefusedNotebook from './RefusedNotebook.vue'
 import Stranded from './Stranded.vue'
 
 /** Every notebook on the phone, and what of it the server has. */
@@ -47,17 +48,19 @@ function remnantText({ medium, size, parts, confirmed, refused }: FileRow) {
         <ExportButton />
       </template>
       <p v-if="!notebooks.length" class="hint">手机里暂无现场记录。</p>
-      <RouterLink v-for="row in [...notebooks].reverse()" :key="row.id" :to="`/${row.found ? 'found' : 'visits'}/${row.id}`" class="card book">
-        <h3>{{ nameOf(row) }}</h3>
-        <p class="hint">{{ shortText(row.begunAt) }} 到场{{ row.standing ? `，${words.NotebookState[row.standing.state].word}` : '' }}</p>
-        <p v-if="row.vaultId !== vault?.id" class="hint">用旧钥匙加密，手机上看不了，照常传给服务器。</p>
-        <p v-for="file in remnantsOf(row)" :key="file.id" class="note" :class="{ bad: file.refused }">{{ remnantText(file) }}</p>
-        <p v-if="row.refused" class="note bad">服务器未接收：{{ row.refused }}</p>
-        <p v-else-if="row.standing?.obstacle && !row.abandoned" class="note">{{ row.standing.obstacle }}记录不会丢，由负责人处理。</p>
-        <b v-if="waiting(row)" class="with-icon near"><Icon name="phone" />{{ waiting(row) }}只在这部手机</b>
-        <b v-else-if="row.receipt" class="with-icon good"><Icon name="done" />已有回执，手机里留到 {{ dayText(keptUntil(row.receipt)) }}</b>
-        <b v-else class="with-icon good"><Icon name="done" />到现在记的，服务器都有</b>
-      </RouterLink>
+      <template v-for="row in [...notebooks].reverse()" :key="row.id">
+        <RouterLink :to="`/${row.found ? 'found' : 'visits'}/${row.id}`" class="card book">
+          <h3>{{ nameOf(row) }}</h3>
+          <p class="hint">{{ shortText(row.begunAt) }} 到场{{ row.standing ? `，${words.NotebookState[row.standing.state].word}` : '' }}</p>
+          <p v-if="row.vaultId !== vault?.id" class="hint">用旧钥匙加密，手机上看不了，照常传给服务器。</p>
+          <p v-for="file in remnantsOf(row)" :key="file.id" class="note" :class="{ bad: file.refused }">{{ remnantText(file) }}</p>
+          <p v-if="row.standing?.obstacle && !row.abandoned && !row.refused" class="note">{{ row.standing.obstacle }}记录不会丢，由负责人处理。</p>
+          <b v-if="waiting(row)" class="with-icon near"><Icon name="phone" />{{ waiting(row) }}只在这部手机</b>
+          <b v-else-if="row.receipt" class="with-icon good"><Icon name="done" />已有回执，手机里留到 {{ dayText(keptUntil(row.receipt)) }}</b>
+          <b v-else class="with-icon good"><Icon name="done" />到现在记的，服务器都有</b>
+        </RouterLink>
+        <RefusedNotebook :row="row" />
+      </template>
     </div>
   </Screen>
 </template>

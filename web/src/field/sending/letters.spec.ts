@@ -17,8 +17,8 @@ let failing: Record<string, number>
 let taken: string[]
 const soon = (check: () => unknown) => vi.waitFor(check, 4000)
 
-async function answer(request: Request) {
-  const [path, body] = [new URL(request.url).pathname, await request.text()]
+async function answer(request: Request | string) {
+  const [path, body] = typeof request === 'string' ? [request, ''] : [new URL(request.url).pathname, await request.text()]
   const status = body.includes('WRONG') ? 422 : failing[path.split('/').pop()!]
   if (status === 0) throw new TypeError('Failed to fetch')
   if (status) return Response.json({ title: `原因${status}` }, { status })
@@ -107,13 +107,14 @@ it('lets the officer correct a refused handover', async () => {
   expect(taken).toContain('handovers')
 })
 
-it.each([409, 500])('sends the notebook behind one that got %i, and shows why', async status => {
+it.each([409, 500, 502, 504, 0])('sends the notebook behind one that got %i, and shows why', async status => {
   const [first, second, vaultId] = [`first${status}`, `second${status}`, vault.value!.id]
   failing[first] = status
   await store.notebooks.clear()
   await store.notebooks.bulkPut([first, second].map((id, begunAt) => ({ id, count: 1, head: 'head', vaultId, begunAt }) as NotebookRow))
   await soon(async () => {
     await sendNow()
-    expect(await store.notebooks.bulkGet([first, second])).toMatchObject([{ refused: `原因${status}` }, { standing: { have: 1 } }])
+    const refused = expect.stringContaining(status ? `原因${status}` : '') as string
+    expect(await store.notebooks.bulkGet([first, second])).toMatchObject([{ refused, temporary: true }, { standing: { have: 1 } }])
   })
 })

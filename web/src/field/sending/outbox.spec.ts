@@ -22,7 +22,7 @@ beforeEach(() => store.notebooks.clear())
 afterEach(() => { online.value = false; vi.unstubAllGlobals() })
 
 /** One sealed notebook meets a server that has all of it, `days` after its receipt; answers whether the phone still has it. */
-async function staysAfter(days: number, said: { last?: string, signed?: string, receipt?: null } = {}) {
+async function staysAfter(days: number, said: { last?: string, signed?: string, receipt?: null } = {}, more: Partial<NotebookRow> = {}) {
   const id = `book-${++books}`
   const last = said.last ?? 'head'
   const signature = base64(await crypto.subtle.sign(rsa, house.privateKey, utf8(said.signed ?? `qingjian-receipt\n${id}\n${last}\n7\n${received}`)))
@@ -33,7 +33,7 @@ async function staysAfter(days: number, said: { last?: string, signed?: string, 
     submitted ||= url.endsWith('/submission')
     return Response.json(url.endsWith('/submission') ? { standing, missing: ['film'], receipt } : standing)
   })
-  await store.notebooks.put({ id, count: 1, head: 'head', closed: true, vaultId: 'vault', begunAt: 0 } as NotebookRow)
+  await store.notebooks.put({ id, count: 1, head: 'head', closed: true, vaultId: 'vault', begunAt: 0, ...more } as NotebookRow)
   heard(received + days * DAY, Date.now())
   online.value = true
   await sendNow()
@@ -46,3 +46,12 @@ it('removes it then', async () => expect(await staysAfter(7.01)).toBe(false))
 it('keeps one without a receipt', async () => expect(await staysAfter(90, { receipt: null })).toBe(true))
 it('keeps one whose receipt is for other notes', async () => expect(await staysAfter(90, { last: 'other' })).toBe(true))
 it('keeps one whose receipt the house did not sign', async () => expect(await staysAfter(90, { signed: 'something else' })).toBe(true))
+
+it.each([
+  [{}, {}, false], [{ receipt: null }, {}, true], [{}, { abandoned: true }, true],
+])('removes a refused notebook only once its sealed copy has a receipt (%o, %o)', async (said, copy, stays) => {
+  const id = `refused-${books}`
+  await store.notebooks.put({ id, count: 1, head: 'head', vaultId: 'vault', begunAt: -1 } as NotebookRow)
+  await staysAfter(0, said, { ...copy, replaces: id })
+  expect(await store.notebooks.get(id) !== undefined).toBe(stays)
+})

@@ -18,6 +18,8 @@ export const going = ref<string>()
 
 // Each notebook is shown to the server once a start, receipt or not: one that was restored from a backup may lack it again.
 const shown = new Set<string>()
+// How often in a row a notebook or a file got no answer.
+const unanswered = new Map<string, number>()
 let wanted = false
 let running = false
 let failures = 0
@@ -46,7 +48,7 @@ async function hear(row: NotebookRow, { confirmed, ...standing }: Schemas['Intak
   // A remnant has no hash but the server's.
   const isThere = ({ id, sha256 }: FileRow) => sha256 ? confirmed[id] === sha256 : id in confirmed
   await store.transaction('rw', store.notebooks, store.files, async () => {
-    await store.notebooks.update(row.id, { standing, refused: undefined })
+    await store.notebooks.update(row.id, { standing, refused: undefined, temporary: undefined })
     await store.files.where({ notebookId: row.id }).filter(file => isThere(file) !== !!file.confirmed).modify(file => { file.confirmed = !file.confirmed })
   })
 }
@@ -67,32 +69,45 @@ async function conclude(row: NotebookRow) {
   await hear(row, standing)
   const good = receipt && await isTrue(receipt, row) ? receipt : undefined
   await store.notebooks.update(row.id, { receipt: good, refused: receipt && !good ? '回执的签名对不上，手机里的记录继续保留。' : undefined })
+  if (good && row.replaces && row.closed && !row.abandoned && !await store.shelf.get(`unserved ${row.replaces}`)) await remove(row.replaces)
   const left = await store.files.where({ notebookId: row.id }).filter(file => fileWaits(file, [row])).count()
   if (good && now() > keptUntil(good) && left === 0 && !await store.shelf.get(`unserved ${row.id}`)) await remove(row.id)
   return !receipt && missing.length === 0
 }
+
+/** Whether it is this very notebook or file that never gets through: it got no answer three times, and the server answers other requests. */
+async function isStuck(id: string, status: number) {
+  if (status === 401 || status === 429) return false
+  unanswered.set(id, (unanswered.get(id) ?? 0) + 1)
+  if (unanswered.get(id)! < 3) return false
+  await probe()
+  return online.value
+}
+
+type Failure = Pick<NotebookRow, 'refused' | 'temporary'>
 
 /** Notes of all notebooks first, then the smallest files; a new note interrupts a film. True when something is to be asked again soon. */
 async function round() {
   let again = false
   const temporary: unknown[] = []
   // What the server does not take holds up nothing else.
-  async function unlessRefused(work: () => Promise<unknown>, note: (why: string) => Promise<unknown>) {
+  async function unlessRefused(id: string, work: () => Promise<unknown>, note: (failure: Failure) => Promise<unknown>) {
     try {
       await work()
+      unanswered.delete(id)
     } catch (thrown) {
-      const { kind, reason } = failureOf(thrown)
-      if (kind === 'unanswered') throw thrown
-      if (kind === 'temporary') temporary.push(thrown)
-      await note(reason)
+      const { kind, status, reason } = failureOf(thrown)
+      if (kind === 'unanswered' && !await isStuck(id, status)) throw thrown
+      if (kind !== 'refused') temporary.push(thrown)
+      await note({ refused: reason, temporary: kind !== 'refused' })
     }
   }
   const close = async (row: NotebookRow) => { if (isEnded(row) && await conclude(row)) again = true }
   const rows = (await store.notebooks.toArray()).filter(row => !isBlank(row)).sort((one, other) => one.begunAt - other.begunAt)
-  const refusedBook = (row: NotebookRow) => (refused: string) => { rows.splice(rows.indexOf(row), 1); return store.notebooks.update(row.id, { refused }) }
+  const refusedBook = (row: NotebookRow) => (failure: Failure) => { rows.splice(rows.indexOf(row), 1); return store.notebooks.update(row.id, failure) }
   for (const row of [...rows]) {
     if (shown.has(row.id) && !notesWait(row) && !(isEnded(row) && !row.receipt)) continue
-    await unlessRefused(async () => {
+    await unlessRefused(row.id, async () => {
       await hear(row, await sendNotes(parcelOf(row)))
       await close(row)
       shown.add(row.id)
@@ -104,12 +119,12 @@ async function round() {
     // Its note may be younger than the notes that were sent.
     if (!row || (await store.notebooks.get(row.id))?.count !== row.count) continue
     going.value = file.id
-    await unlessRefused(async () => {
-      const goOn = async (sent: number) => { await store.files.update(file.id, { sent }); failures = 0; return !wanted }
+    await unlessRefused(file.id, async () => {
+      const goOn = async (sent: number) => { await store.files.update(file.id, { sent }); failures = 0; unanswered.delete(file.id); return !wanted }
       if (!await sendFile(parcelOf(row), attachmentOf(file), goOn)) { again = true; return }
       await store.files.update(file.id, { confirmed: true, refused: undefined })
       if (!waiting.slice(waiting.indexOf(file) + 1).some(one => one.notebookId === row.id)) await close(row)
-    }, refused => store.files.where({ id: file.id }).filter(one => !one.confirmed).modify({ refused, sent: 0 }))
+    }, failure => store.files.where({ id: file.id }).filter(one => !one.confirmed).modify({ ...failure, sent: 0 }))
     if (wanted) break
   }
   // It is tried again after a growing pause.

@@ -27,6 +27,10 @@ export interface NotebookRow {
   standing?: Omit<Schemas['IntakeStanding'], 'confirmed'>
   /** Why the server does not take it. */
   refused?: string
+  /** That was no fault of the notebook. */
+  temporary?: boolean
+  /** The refused notebook of which it is the corrected copy. */
+  replaces?: string
   /** Checked against the house's key before it was put here. */
   receipt?: Schemas['SubmitNotebookReceipt']
 }
@@ -53,6 +57,8 @@ export interface FileRow {
   confirmed?: boolean
   /** Why the server does not take it. */
   refused?: string
+  /** That was no fault of the file. */
+  temporary?: boolean
   /** What its note will say, sealed. */
   about: Bytes
 }

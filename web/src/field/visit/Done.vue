@@ -7,6 +7,7 @@ import type { Notebook } from '../notebook/notebook'
 import { signersText } from '../notebook/sentences'
 import { filesText, notesWait, unconfirmed } from '../sending/held'
 import { keptUntil } from '../sending/outbox'
+import RefusedNotebook from '../sending/RefusedNotebook.vue'
 import Code from '../ui/Code.vue'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
@@ -49,8 +50,8 @@ const why = computed(() => !online.value ? '等信号' : signedOut.value ? '等�
         <p class="hint">到有信号的地方打开本应用，会自己接着传。关机也不会丢。</p>
       </div>
       <p v-if="row.found" class="note">{{ row.standing?.sighting ? outcomeOf(row) : row.abandoned ? '联网后，所见登记为线索' : '联网后自动报局领导补办审批' }}</p>
-      <p v-if="row.refused" class="note bad">服务器未接收：{{ row.refused }}</p>
-      <p v-else-if="row.standing?.obstacle && !row.abandoned" class="note">尚未入卷：{{ row.standing.obstacle }}记录不会丢，由派发任务的负责人处理。</p>
+      <RefusedNotebook :row="row" />
+      <p v-if="row.standing?.obstacle && !row.abandoned && !row.refused" class="note">尚未入卷：{{ row.standing.obstacle }}记录不会丢，由派发任务的负责人处理。</p>
       <RouterLink v-if="sheetDigest && book.visit.content.found" :to="`/visits/${book.id}/order`" class="button"><Icon name="paper" />当场责令改正</RouterLink>
       <RouterLink :to="`/visits/${book.id}/evidence`" class="line plain each">逐份看 {{ book.visit.exhibits.length }} 份证据<Icon name="next"
         :size="18" /></RouterLink>
