@@ -38,7 +38,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
     public async Task<Outcome<List<YearTable>>> Tables(YearlyReport report, CancellationToken stop)
     {
         await using var reader = scopes.AsReaderOf(report.Division);
-        var (counter, typed) = (reader.ServiceProvider.GetRequiredService<Counter>(), report.Figures().ToDictionary(each => each.Key, each => each.Typed));
+        var (counter, former) = (reader.ServiceProvider.GetRequiredService<Counter>(), report.Figures().ToDictionary(each => each.Key));
         var tables = new List<YearTable>();
         foreach (var table in law.Of(report.Year).Tables)
         {
@@ -47,7 +47,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
             {
                 var figure = new YearFigure(column.Key, column.Title, column.Money, column.Parts ?? [], null, null, null)
                 {
-                    Typed = typed.GetValueOrDefault(column.Key),
+                    Typed = former.GetValueOrDefault(column.Key)?.Typed,
                 };
                 if (column.Dataset is { } dataset)
                 {
@@ -57,6 +57,9 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
                         return why;
                     var (cell, partial) = (counted.Total[0], report.KnownFrom is { } opened && !IsImported(rows, column, opened));
                     figure = figure with { Counted = cell.Value, Path = cell.Path, Definition = counted.Measures[0].Definition, Partial = partial };
+                    // What was typed for the time before the installation has been imported since, and would count twice.
+                    if (!partial && former.GetValueOrDefault(column.Key) is { Partial: true })
+                        figure = figure with { Typed = null };
                 }
                 figures.Add(figure);
             }
@@ -79,6 +82,8 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         if (!(await Tables(report, stop)).Try(out var tables, out var why))
             return why;
         (report.Tables, report.CountedAt) = (tables, db.Now);
+        if (!report.Figures().Any(figure => figure is { Counted: not null, Typed: not (null or 0) }))
+            report.TypedNote = null;
         report.Drafted = await Words(report, stop);
         return null;
     }

@@ -55,7 +55,7 @@ internal sealed class ImportComplaints(
             {
                 Also = ["诉求内容", "工单内容", "反映内容", "投诉内容", "举报内容", "信访内容", "交办问题基本情况", "交办问题", "内容"],
             },
-            new(Received, "法定期限从这天起算；不填为导入时。", Example: "2026-12-01 09:30", Width: 18)
+            new(Received, "法定期限从这天起算，必须填写；督察信访件不填时取受理编号中的日期。", Example: "2026-12-01 09:30", Width: 18)
             {
                 Also = ["来电时间", "受理时间", "派单时间", "交办时间", "收到日期", "接收时间"],
             },
@@ -106,13 +106,17 @@ internal sealed class ImportComplaints(
             if (registered is null && doubles.Note(row.Place(), new(null, division, place, text)) is { } twin)
                 cells.Check.Note(Text, $"可能和{twin}是同一件事；确是同一件的，可以在受理时并入。");
             var (received, due) = (Instant(cells, Received, BeijingTime.StartOf), Instant(cells, Due, BeijingTime.EndOf));
-            if (cells.Optional(Received) is null)
-                cells.Fills(Received, db.Today, "没有填写，法定期限从导入当天起算。");
+            if (cells.Optional(Received) is null && InspectorateNumber.DayOf(number) is { } named && named <= db.Today)
+            {
+                received = BeijingTime.StartOf(named);
+                cells.Fills(Received, named, InspectorateNumber.Why);
+            }
+            else if (cells.Optional(Received) is null && registered is null)
+                cells.Fault(Received, "请填写收到时间，法定期限从这天起算。");
             var broken = db.CheckEach(rules.All, new(division, received, due, db.Now));
             cells.Fault(broken, ("division", Division), ("receivedAt", Received), ("outerDueAt", Due));
             if (due < db.Now && broken.Count == 0)
                 cells.Check.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
-            cells.Fills(Received, "导入的时刻", "没有填写，法定期限从导入时起算。");
             var what = new ReceiveComplaint.What(channel, KindOf(cells, Kind), Lasting.Unsaid, place, text, division, "", "")
             {
                 OuterNumber = number,

@@ -42,7 +42,9 @@ internal static class CountMeasures
             {
                 var (begins, ends) = (first.AddDays(1 - first.Day), first.AddDays(1 - first.Day).AddMonths(1).AddDays(-1));
                 var month = asked with { From = from > begins ? from : begins, To = to < ends ? to : ends };
-                months.Add(new($"{first.Year}年{first.Month}月", Figures(month, null, rows.FindAll(row => row.Day >= begins && row.Day <= ends))));
+                months.Add(
+                    new(NameOf(month.From!.Value, month.To!.Value, db.Today), Figures(month, null, rows.FindAll(row => row.Day >= begins && row.Day <= ends)))
+                );
             }
 
         var areas = rows.GroupBy(row => row.Area)
@@ -60,6 +62,14 @@ internal static class CountMeasures
                     PathOf(kind, query, area)
                 )),
             ];
+    }
+
+    // A month of which the question or the present day leaves only a part says which.
+    internal static string NameOf(DateOnly from, DateOnly to, DateOnly today)
+    {
+        var last = from <= today && today < to ? today : to;
+        var whole = from.Day == 1 && last.AddDays(1).Day == 1;
+        return $"{from.Year}年{from.Month}月{(whole ? "" : from == last ? $"（{from.Day}日）" : $"（{from.Day}日至{last.Day}日）")}";
     }
 
     private static string PathOf(CountedKind kind, ListQuery query, string? area)

@@ -85,11 +85,13 @@ public abstract class YearlyTests(HostFixture host)
         foreach (var days in new string[][] { ["2026-03-02"], ["2026-01-05", "2026-05-06", "2026-09-01"] })
         {
             var rows = days.Select(day => $"戊厂,商州区,{day},日常检查,未发现问题").Prepend("企业名称,区县,检查日期,检查类别,检查结果");
+            if (days.Length > 1)
+                await legal.Take(at, "fill", new { figures = new { checks = 3 }, typedNote = "启用以前的检查" }).Done();
             await lead.TakeIn(await Lists.AsPage(lead, "past-inspections", string.Join('\n', rows)));
             await legal.Take(at, "recount", new { withRevoked = true, inYuan = true }).Done();
             ((await Figures(legal, at))["checks"] is null).ShouldBe(days.Length == 1, "one check does not speak for the months before the installation");
         }
-        (await Told("fine penalties amount")).ShouldBe("3 5 813000.5");
+        (await Told("fine penalties amount checks")).ShouldBe("3 5 813000.5 5", "the checks that were typed and then imported count once");
         await EachFigureOpensItsRows(legal, at);
 
         (await legal.Take(at, "submit").Code()).ShouldBe("yearly-blank");

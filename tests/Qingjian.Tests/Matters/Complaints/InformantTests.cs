@@ -209,7 +209,7 @@ public abstract class InformantTests(HostFixture host)
     {
         await MattersScene.Set(host);
         using var lead = await host.As(Role.EnforcementLead);
-        await Import(lead, "complaints", await File.ReadAllBytesAsync(SharedData.PathOf(CallerInText)));
+        await Import(lead, "complaints", Registry.Imports.Lists.WithDayOfReceipt(SharedData.PathOf(CallerInText)));
         var row = (await lead.Read("/api/complaints?q=SY0011")).GetProperty("items")[0];
         (row.Text("place"), row.Text("text")).ShouldBe(("演示路1号", "来电人***（电话***，身份证号***）反映工地夜间施工，要求保密"));
         await Unseen(["13900000001", "611002199001010010", "甲某"], row.Id());

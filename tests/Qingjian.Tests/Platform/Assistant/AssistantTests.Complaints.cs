@@ -88,7 +88,7 @@ public abstract partial class AssistantTests
         var order = await lead.PostAsJsonAsync("/api/complaints/read-order", new { text = "是否保密：是\n内容：砖厂冒黑烟" }).Done();
         using var table = new MultipartFormDataContent
         {
-            { new StringContent("工单编号,区县,经过,是否保密\nBM0001,商州区,石料场扬尘,是\n"), "file", "工单.csv" },
+            { new StringContent("工单编号,区县,经过,是否保密,收到时间\nBM0001,商州区,石料场扬尘,是,2026-03-02\n"), "file", "工单.csv" },
         };
         var batch = await lead.PostAsync("/api/imports/complaints", table).Done();
         await lead.PostAsync($"/api/imports/batches/{batch.Id()}/take", null).Done();

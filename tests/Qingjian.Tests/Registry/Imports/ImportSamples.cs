@@ -171,7 +171,7 @@ internal sealed class ImportSamples
 
     private async Task OfMatters()
     {
-        All["complaints"] = (Lead, "工单编号,区县,地点,经过\nYL001,611002,北新街,夜间有臭味\nYL002,611002,南街,污水外排");
+        All["complaints"] = (Lead, "工单编号,区县,地点,经过,收到时间\nYL001,611002,北新街,夜间有臭味,2026-03-02\nYL002,611002,南街,污水外排,2026-03-02");
         All["assignments"] = (Lead, $"交办编号,交办单位,对象,区县,交办事项\nDB1,省厅,{Firm},,夜间数据异常\nDB2,省厅,河边砂场,611002,无手续生产");
         All["departments"] = (Lead, "部门全称,别名,所在区县\n商州区样例管理局,样例局,611002");
         All["problems"] = (Lead, $"问题,企业,责任单位,整改期限\n料场未封闭,{Firm},{Firm},2026-06-30");

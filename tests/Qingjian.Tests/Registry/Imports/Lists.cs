@@ -8,6 +8,10 @@ namespace Qingjian.Tests.Registry.Imports;
 /// <summary>Sends lists up as the import page does.</summary>
 internal static class Lists
 {
+    /// <summary>A table of complaints that lacks the day of receipt, with that column.</summary>
+    public static byte[] WithDayOfReceipt(string path) =>
+        System.Text.Encoding.UTF8.GetBytes(string.Join('\n', File.ReadAllLines(path).Select((line, at) => $"{line},{(at == 0 ? "收到时间" : "2026-03-02")}")));
+
     /// <summary>Looks at the columns first and accepts what is proposed or said to be likely, as a person does.</summary>
     /// <param name="client">Who sends it.</param>
     /// <param name="kind">Kind of list.</param>

@@ -184,7 +184,9 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         var device = (await lead.Read("/api/equipment?q=SY-ZB-0201")).GetProperty("items")[0].Id();
         (await lead.Read($"/api/equipment/{device}")).GetRawText().ShouldContain("\"priceFen\":2680000");
 
-        await Take(lead, "complaints", "complaints-kinds.csv");
+        await lead.TakeIn(
+            await Lists.AsPage(lead, "complaints", Lists.WithDayOfReceipt(SharedData.PathOf($"{Reported}/complaints-kinds.csv")), "工单.csv", [])
+        );
         (await lead.Read("/api/complaints")).Each("items", "kind").ShouldBe(["noise", "noise", "noise"]);
 
         var course = new

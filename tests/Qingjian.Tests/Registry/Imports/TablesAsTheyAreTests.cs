@@ -153,12 +153,16 @@ public sealed class TablesAsTheyAreTests(SqliteHost host) : IClassFixture<Sqlite
         Cell(await Take(samples.Lead, "old-decisions", "old-decisions-credit-platform.csv"), "统一社会信用代码").ShouldBe("916110228490KE277K");
         (await samples.Lead.Read("/api/old-decisions?q=〔2024〕31号")).GetProperty("items")[0].GetProperty("fine").GetDecimal().ShouldBe(20_000);
 
+        var before = host.Clock.GetUtcNow();
+        host.Clock.SetBeijing(2026, 12, 3);
         await Take(samples.Lead, "complaints", "complaints-inspection-batch.csv");
         var complaint = (await samples.Lead.Read("/api/complaints?q=D3SY202612010001")).GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
         "division kind channel text"
             .Split(' ')
             .Select(field => complaint.Text(field))
             .ShouldBe(["611002", "noise", "superior", "演示镇一家石料厂夜间生产噪声扰民"]);
+        complaint.GetProperty("receivedAt").GetDateTimeOffset().ShouldBe(new DateTimeOffset(2026, 12, 1, 0, 0, 0, TimeSpan.FromHours(8)));
+        host.Clock.Set(before);
 
         static async Task<JsonElement> Take(HttpClient who, string kind, string file)
         {
