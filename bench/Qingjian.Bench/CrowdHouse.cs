@@ -52,7 +52,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
                     ["Gateway:Address"] = "127.0.0.1",
                     ["Gateway:MostPerAddress"] = "20000",
                     ["Backfill:Enabled"] = "false",
-                    ["Backup:Every"] = "00:00:00",
+                    ["Backup:OffForTests"] = "true",
                 }
             );
             builder.Configuration.AddInMemoryCollection(settings);

@@ -77,7 +77,7 @@ internal static class House
             .AddSystemd();
         if (Background.Wanted)
         {
-            builder.Services.AddHostedService<ReadOnlyCopy>();
+            builder.Services.AddHostedService(all => all.GetRequiredService<ReadOnlyCopy>());
             builder.Services.AddSingleton<Preparation>().AddHostedService(all => all.GetRequiredService<Preparation>());
             StopOnDamage.AddTo(builder.Services);
         }
@@ -88,9 +88,9 @@ internal static class House
         app.UseRoleDoors();
         app.UseLocalTls();
         app.Use(DamageNotice.Guard);
-        app.Use(ReadOnlyCopy.Guard);
         app.UsePages();
         app.UseRouting();
+        app.Use(ReadOnlyCopy.Guard);
         app.UseBodyLimits();
         app.UseExchange();
         app.UseSignIn();

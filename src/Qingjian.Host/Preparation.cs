@@ -1,5 +1,4 @@
 using Qingjian.Cases;
-using Qingjian.Host.Backup;
 using Qingjian.Matters;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
@@ -27,7 +26,6 @@ internal sealed class Preparation(IServiceProvider services) : IStartsEarly
 
     private async Task PrepareData(CancellationToken stop)
     {
-        await RestoreMark.Handle(services.GetRequiredService<HouseStore>(), services.GetRequiredService<TimeProvider>().GetUtcNow(), stop);
         await services.RecallRules(stop);
         await services.RecallCalendar(stop);
         await services.RecallStatutes(stop);

@@ -143,17 +143,17 @@ internal static class Startup
         ProgramVersions.Note(house.Folder, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), state);
         await migrations.Run(CancellationToken.None);
         // Before anything asks for the ScheduleHold, which is made from this state.
-        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not null)
-        {
+        if (await RestoreMark.IsLeft(house, CancellationToken.None))
             house.Restored.Hold();
+        if (await RestoreMark.Unconfirmed(house, CancellationToken.None) is not null)
             Console.WriteLine("这是从备份恢复的只读副本。如原系统已停用，请执行 qingjian confirm-restore。");
-        }
         var wrongClock = await app.Services.CheckClock(CancellationToken.None);
         if (wrongClock is not null)
             Console.WriteLine($"{wrongClock}。办理和定时任务已暂停。请校正时钟；如时间无误，请在页面上确认日期，或执行 qingjian confirm-date 年-月-日。");
         await app.Services.JoinHouse(Console.WriteLine, CancellationToken.None);
         await KeyRotation.Begin(app.Services, Console.WriteLine, CancellationToken.None);
         await app.Services.RecallSettings(CancellationToken.None);
+        await app.Services.GetRequiredService<ReadOnlyCopy>().ReleaseIfConfirmed(CancellationToken.None);
         var demo = app.Configuration.GetSection("Demo").Get<DemoOptions>() ?? new DemoOptions();
         // The demo's loggers must be registered before the gateway listens, and a gateway of a cluster must not listen on what it read minutes ago.
         if (demo.Enabled || app.Services.GetRequiredService<Node>().Clustered)

@@ -62,6 +62,7 @@ public static class SignInModule
             services.AddHostedService(all => all.GetRequiredService<KeyUse>());
         return services
             .AddScoped<Sessions>()
+            .AddScoped<Platform.Clocks.IClockHoldListener, EndFutureSessions>()
             .AddScoped<IPostHolders, PostHolders>()
             .AddScoped<ISignedIn, SignedInPeople>()
             .AddScoped<Platform.Corrections.ICorrectionLookups, CorrectionLookups>()

@@ -45,6 +45,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
             $"--Backup:Folder={Folder("first")}",
             $"--Backup:SecondFolder={Folder("second")}",
             $"--Backup:Key={key}",
+            "--Backup:OffForTests=false",
             "--Backup:Every=0:0:0.001",
         ];
         HashSet<string> beforeCopy,

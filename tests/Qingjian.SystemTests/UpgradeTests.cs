@@ -9,6 +9,7 @@ using Qingjian.Platform.Storage;
 using Qingjian.SystemTests.Running;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Released;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -62,6 +63,8 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             output.WriteLine($"{kind}: migrations left before and after each kill {string.Join(' ', left)}; rows lost 0");
         } while (kills < Campaign.Size(2, 25));
 
+        // The released data grow older each day, and the program would take that for a jump of the clock.
+        (await CommandLine.Run(["confirm-date", $"{BeijingTime.DayOf(DateTimeOffset.UtcNow):O}", .. house.Settings])).ShouldBe(0);
         await using (var program = HostProcess.Start(house.Folder, Ports.Free(), house.Settings))
         {
             await program.Ready();

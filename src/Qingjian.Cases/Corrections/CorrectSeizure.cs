@@ -90,7 +90,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     }
 
     private IQueryable<DeadlineInstance> ClocksOf(Seizure track) =>
-        db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id).OrderBy(clock => clock.OpenedAt);
+        db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt);
 
     private async Task<Refusal?> Begin(Correcting<Seizure> slip, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
     {

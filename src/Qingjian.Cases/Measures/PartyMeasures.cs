@@ -54,7 +54,8 @@ internal static class PartyMeasures
                 var clocks = await db.Set<DeadlineInstance>()
                     .AsNoTracking()
                     .Where(clock => clock.OwnerId == one.Id && Own.Contains(clock.Key))
-                    .OrderBy(clock => clock.OpenedAt)
+                    .OrderBy(clock => clock.Position)
+                    .ThenBy(clock => clock.OpenedAt)
                     .ToListAsync(stop);
                 held.Add(
                     new(

@@ -31,7 +31,7 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
     private async Task<IReadOnlyList<MovedDeadline>> Recount(IQueryable<DeadlineInstance> running, Rulebook book, string because, CancellationToken stop)
     {
         var today = db.Today;
-        var clocks = await running.OrderBy(c => c.OpenedAt).ToListAsync(stop);
+        var clocks = await running.OrderBy(c => c.Position).ThenBy(c => c.OpenedAt).ToListAsync(stop);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
         // One that is paused is worked out when it goes on, unless it had run out before the pause.
         foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(p => p.Until is not null || p.From > clock.NotBefore)))

@@ -90,6 +90,7 @@ internal static class BackupEndpoints
                 options.UseDefaults(configuration.GetSection("Storage").Get<HouseOptions>()!.Folder, configuration.GetValue<bool>("Demo:Enabled"))
             )
             .AddSingleton<Disks>()
+            .AddSingleton<ReadOnlyCopy>()
             .AddSingleton<BackupRoom>()
             .AddSingleton<BackupQueue>()
             .AddScoped<IInboxSource, BackupInbox>()

@@ -5,6 +5,7 @@ namespace Qingjian.Host.Backup;
 /// <summary>Whether there is a backup that is young enough, whether one was seen to restore, and whether a cluster's database archives its log.</summary>
 internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<BackupOptions> options, TimeProvider clock) : IHealthSource
 {
+    private static readonly TimeSpan BackupOverdue = TimeSpan.FromDays(2);
     private static readonly TimeSpan DrillOverdue = TimeSpan.FromDays(35);
     private static readonly TimeSpan BaseOverdue = TimeSpan.FromDays(2);
 
@@ -35,7 +36,7 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
                 "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中把另一块磁盘或网络存储设为第二存放处。"
             )
             .Unless(
-                now - since > options.Value.OldAfter || now - since > 2 * pace + TimeSpan.FromMinutes(10),
+                now - since > BackupOverdue || now - since > 2 * pace + TimeSpan.FromMinutes(10),
                 Soundness.Faulty,
                 "太久没有备份，磁盘损坏时这段时间的数据无法找回。请立即备份，并检查自动备份。"
             )

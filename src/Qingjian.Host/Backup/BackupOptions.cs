@@ -5,6 +5,8 @@ namespace Qingjian.Host.Backup;
 /// <summary>Configuration section <c>Backup</c>.</summary>
 internal sealed class BackupOptions
 {
+    private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
+
     /// <summary>The library of scheduled backups, in <see cref="Folder"/> and in <see cref="SecondFolder"/>. A library has one key, so each key of the page
     /// gets its own.</summary>
     public string Library => KeyNumber is { Length: > 0 } ? $"auto-{KeyNumber}" : "auto";
@@ -28,17 +30,17 @@ internal sealed class BackupOptions
     /// <summary>Names the key of the page, also where <see cref="Secret"/> cannot be decrypted.</summary>
     public string? KeyNumber { get; set; }
 
-    /// <summary>From one scheduled backup to the next; zero for none. Ten minutes unless set, and in a cluster a day.</summary>
+    /// <summary>From one scheduled backup to the next, at most a day. Unless it is above zero, it is ten minutes, and in a cluster a day.</summary>
     public TimeSpan? Every { get; set; }
+
+    /// <summary>Spares the throw-away data of this project's tests and benchmarks their backups. It is no setting of an installation.</summary>
+    public bool OffForTests { get; set; }
 
     /// <summary>For unencrypted copies while a backup or a drill runs; <c>tmp</c> in the data folder unless set.</summary>
     public string? WorkFolder { get; set; }
 
     /// <summary>Connection string of a PostgreSQL server on which a drill may make and drop a database.</summary>
     public string? DrillServer { get; set; }
-
-    /// <summary>With a newest backup older than this the system administrator is warned.</summary>
-    public TimeSpan OldAfter { get; set; } = TimeSpan.FromDays(2);
 
     public static BackupOptions Of(IConfiguration settings) => settings.GetSection("Backup").Get<BackupOptions>() ?? new();
 
@@ -68,5 +70,8 @@ internal sealed class BackupOptions
     /// <summary>From one scheduled backup to the next; null while there are none.</summary>
     /// <param name="cluster">Its database archives its log, and a dump of it is large.</param>
     public TimeSpan? Pace(bool cluster) =>
-        Folder is { Length: > 0 } && (Every ?? (cluster ? TimeSpan.FromDays(1) : TimeSpan.FromMinutes(10))) is { Ticks: > 0 } every ? every : null;
+        string.IsNullOrEmpty(Folder) || OffForTests ? null
+        : Every is { Ticks: > 0 } every ? (every < Longest ? every : Longest)
+        : cluster ? Longest
+        : TimeSpan.FromMinutes(10);
 }

@@ -16,6 +16,8 @@ internal static class CheckData
             throw new DataFolderException($"数据目录 {Path.GetFullPath(house.Folder)} 里没有数据。请用 --Storage:Folder 指出要核验的目录。");
         if (state.Waiting.Count + state.Foreign.Count > 0)
             throw new UnfitStoreException("数据是另一个版本的格式。请用那个版本核验，或者先用这个版本启动一次。");
+        if (await RestoreMark.IsLeft(house, CancellationToken.None))
+            house.Restored.Hold();
         await app.Services.RecallSettings(CancellationToken.None);
         return Say(await app.Services.GetRequiredService<CheckHouse>().Run(CancellationToken.None), Console.Out);
     }

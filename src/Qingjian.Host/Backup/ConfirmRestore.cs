@@ -7,13 +7,20 @@ internal static class ConfirmRestore
 {
     private const string NotACopy = "本系统已是正式系统，无需确认。";
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> OnPage(HouseStore house, AuditTrail trail, TimeProvider clock, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> OnPage(
+        HouseStore house,
+        AuditTrail trail,
+        ReadOnlyCopy copy,
+        ClockHold hold,
+        CancellationToken stop
+    )
     {
+        hold.Demand();
         if (await RestoreMark.Unconfirmed(house, stop) is not { } backupAt)
             return Refusal.Of("not-restored", NotACopy).ToProblem();
         await trail.Note(ActOf(backupAt, "页面"), stop);
         await RestoreMark.Confirm(house, stop);
-        await ReadOnlyCopy.Release(house, clock, stop);
+        await copy.ReleaseIfConfirmed(stop);
         return TypedResults.NoContent();
     }
 

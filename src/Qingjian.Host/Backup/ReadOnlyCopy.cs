@@ -1,28 +1,58 @@
+using Qingjian.Platform.EvidenceLog;
+
 namespace Qingjian.Host.Backup;
 
-/// <summary>Refuses every request that would change a <see cref="RestoredCopy"/>, and ends that state when a command or another program has confirmed the
-/// restore.</summary>
-internal sealed class ReadOnlyCopy(HouseStore house, TimeProvider clock, ILogger<ReadOnlyCopy> log) : BackgroundService
+/// <summary>Refuses every request that would change a <see cref="RestoredCopy"/>, and ends that state once the restore is confirmed: on the page, by a
+/// command or in another program.</summary>
+internal sealed class ReadOnlyCopy(HouseStore house, ClockHold hold, IConfiguration settings, TimeProvider clock, ILogger<ReadOnlyCopy> log) : BackgroundService
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(2);
 
     // People have to sign in to read, and to confirm the restore and the date.
     private static readonly PathString[] Allowed = ["/api/session", "/api/backups/confirm-restore", "/api/server-clock/confirm"];
 
-    /// <summary>Answers 503, so that phones and connected programs keep what they wanted to send.</summary>
+    private readonly SemaphoreSlim turn = new(1, 1);
+
+    /// <summary>Answers 503, so that phones and connected programs keep what they wanted to send. It stands after the routing.</summary>
     public static Task Guard(HttpContext http, RequestDelegate next) =>
-        HttpMethods.IsGet(http.Request.Method)
-        || HttpMethods.IsHead(http.Request.Method)
-        || !http.RequestServices.GetRequiredService<RestoredCopy>().OnlyReads
+        !http.RequestServices.GetRequiredService<RestoredCopy>().OnlyReads
+        || ReadingCalls.Includes(http)
         || Array.Exists(Allowed, path => http.Request.Path.StartsWithSegments(path))
             ? next(http)
             : RestoredCopy.Refusal.ToProblem(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
 
-    /// <summary>The numbers are made safe before anything may take one.</summary>
-    public static async Task Release(HouseStore house, TimeProvider clock, CancellationToken stop)
+    /// <summary>The numbers are made safe before anything may take one. They go on from the time of day, so a held clock keeps the copy waiting.</summary>
+    public async Task ReleaseIfConfirmed(CancellationToken stop)
     {
-        await RestoreMark.Handle(house, clock.GetUtcNow(), stop);
-        house.Restored.Release();
+        await turn.WaitAsync(stop);
+        try
+        {
+            if (!house.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(house, stop) is not null)
+                return;
+            if (await RestoreMark.Confirmed(house, stop) is [_, ..] backups)
+                SetCheckpointsAside(backups.Max());
+            await RestoreMark.Handle(house, clock.GetUtcNow(), stop);
+            house.Restored.Release();
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    // A second place on another disk outlives the original. What that signed after the backup is lost, and the log could never go on beside it.
+    private void SetCheckpointsAside(DateTimeOffset backupAt)
+    {
+        if (settings.GetSection("Evidence").Get<LogOptions>()?.GivenPlaceOf(house) is not { } place || !Directory.Exists(place))
+            return;
+        foreach (
+            var checkpoint in Directory.GetFiles(place, "checkpoint*").Where(file => !Path.GetFileName(file).Contains(".before-", StringComparison.Ordinal))
+        )
+        {
+            var aside = $"{checkpoint}.before-{BeijingTime.ClockOf(backupAt):yyyyMMddHHmmss}";
+            File.Move(checkpoint, aside, overwrite: true);
+            log.LogWarning("The last checkpoint of the original is kept as {File}. It proves which entries came after the backup.", aside);
+        }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -31,12 +61,17 @@ internal sealed class ReadOnlyCopy(HouseStore house, TimeProvider clock, ILogger
         while (house.Restored.OnlyReads && await timer.WaitForNextTickAsync(stoppingToken))
             try
             {
-                if (await RestoreMark.Unconfirmed(house, stoppingToken) is null)
-                    await Release(house, clock, stoppingToken);
+                await ReleaseIfConfirmed(stoppingToken);
             }
             catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
             {
-                log.LogWarning(fault, "Whether the restore was confirmed could not be read; trying again.");
+                log.LogWarning(fault, "The restored copy could not be released; trying again.");
             }
+    }
+
+    public override void Dispose()
+    {
+        turn.Dispose();
+        base.Dispose();
     }
 }

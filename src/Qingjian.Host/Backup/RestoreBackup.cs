@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Qingjian.Evidence.Verification;
 using Qingjian.Host.Backup.Library;
 using Qingjian.Platform.EvidenceLog;
-using Qingjian.Platform.Settings;
 
 namespace Qingjian.Host.Backup;
 
@@ -20,8 +19,9 @@ internal static class RestoreBackup
         var backup = OpenedBackup.Of(path, key);
         if (key is not null && !backup.Encrypted)
             Console.WriteLine("这份备份没有加密，密钥不能证明它的来历。");
-        var report = await Into(app, backup, Console.Out, CancellationToken.None);
         var house = app.Services.GetRequiredService<HouseStore>();
+        house.Restored.Hold();
+        var report = await Into(app, backup, Console.Out, CancellationToken.None);
         if (report.Verdict != Verdict.Intact)
         {
             Console.WriteLine($"存证日志核验不通过（{report.FaultCount} 处）。用 qj-verify {house.Folder} 查看详情；查明之前不要启动。");
@@ -34,17 +34,10 @@ internal static class RestoreBackup
         }
         await CommandNotes.EnterRestored(house, backup, CancellationToken.None);
         await app.Services.GetRequiredService<CaughtUp>().Forget(CancellationToken.None);
-        // Only the restored data know the second place that was chosen on the page.
-        await app.Services.RecallSettings(CancellationToken.None);
-        SetNewerCheckpointsAside(app.Configuration.GetSection("Evidence").Get<LogOptions>()?.ChosenPlaceOf(house), backup.At, Console.Out);
         Console.WriteLine(
             $"已恢复到 {house.Folder}，用时 {Stopwatch.GetElapsedTime(began).TotalSeconds:0} 秒：数据截至 {BeijingTime.ClockOf(backup.At):yyyy-MM-dd HH:mm:ss}。"
                 + $"存证日志完好：{report.Entries} 条，{report.Files} 个文件。"
-                + (
-                    house.Shared
-                        ? "请把其余各台 Evidence:SecondPlace（默认是数据目录里的 evidence-second）里的检查点移到别处保存，然后启动。"
-                        : "现在可以启动。"
-                )
+                + (house.Shared ? "请把各台 Evidence:SecondPlace（默认是数据目录里的 evidence-second）里的检查点移到别处保存，然后启动。" : "现在可以启动。")
         );
         Console.WriteLine("恢复出的系统只能查看。如原系统已停用，请执行 qingjian confirm-restore，或由系统管理员在“备份”页面点击“确认为正式系统”。");
         Console.WriteLine("此后发出的文书不在备份里。为免重号，页面上暂时不能给文书编号：请安全管理员登录，办理待办里的“核对已用的文号”。");
@@ -71,7 +64,6 @@ internal static class RestoreBackup
                 File.Delete(Path.Combine(apart, PostgresDump.Name));
         }
         RestoreLocalLaw(apart, app.Configuration["Law:LocalFolder"], output);
-        SetNewerCheckpointsAside(app.Configuration["Evidence:SecondPlace"], backup.At, output);
 
         var report = new VerificationReport();
         if (house.LookIfShared())
@@ -117,18 +109,5 @@ internal static class RestoreBackup
         foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
             if (Path.Combine(to, Path.GetRelativePath(from, file)) is var copy && !File.Exists(copy))
                 DurableCopy.Run(file, copy);
-    }
-
-    // A second place on another disk outlives the house. What it signed after the backup is lost, and the log could never go on beside it.
-    private static void SetNewerCheckpointsAside(string? place, DateTimeOffset at, TextWriter output)
-    {
-        if (place is not { Length: > 0 } || !Directory.Exists(place))
-            return;
-        foreach (var checkpoint in Directory.EnumerateFiles(place, "checkpoint*").Where(file => !file.Contains(".before-", StringComparison.Ordinal)))
-        {
-            var aside = $"{checkpoint}.before-{BeijingTime.ClockOf(at):yyyyMMddHHmmss}";
-            File.Move(checkpoint, aside, overwrite: true);
-            output.WriteLine($"原系统最后的检查点已改名保存为 {aside}。备份之后的存证没有恢复，请把它留作说明。");
-        }
     }
 }

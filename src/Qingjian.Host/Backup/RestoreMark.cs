@@ -23,6 +23,14 @@ internal static class RestoreMark
             ? (await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore'", row => (DateTimeOffset?)row.Instant(0), stop)).Max()
             : null;
 
+    /// <summary>Whether there is a mark, confirmed or not, that was not handled yet.</summary>
+    public static async Task<bool> IsLeft(HouseStore house, CancellationToken stop) =>
+        await Unconfirmed(house, stop) is not null || (await Confirmed(house, stop)).Count > 0;
+
+    /// <summary>The instants of the backups whose restore is confirmed and not handled yet.</summary>
+    public static async Task<List<DateTimeOffset>> Confirmed(HouseStore house, CancellationToken stop) =>
+        [.. await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore-confirmed'", row => row.Instant(0), stop)];
+
     /// <summary>Declares the data the real system. Like a restore it needs no migrations.</summary>
     public static Task Confirm(HouseStore house, CancellationToken stop) =>
         house.Execute("UPDATE platform_inbox SET listener = 'restore-confirmed' WHERE listener = 'restore'", stop);
@@ -31,7 +39,7 @@ internal static class RestoreMark
     /// It may be cut off, and may run in several processes.</summary>
     public static async Task Handle(HouseStore house, DateTimeOffset now, CancellationToken stop)
     {
-        var backups = await house.Rows("SELECT fact_id FROM platform_inbox WHERE listener = 'restore-confirmed'", row => row.Instant(0), stop);
+        var backups = await Confirmed(house, stop);
         if (backups.Count == 0)
             return;
         await SerialFloor.Raise(house, backups.Min(), now, stop);

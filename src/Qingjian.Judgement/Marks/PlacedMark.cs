@@ -14,6 +14,10 @@ public sealed record PlacedMark(string Id, string Code, DateTime From, DateTime 
     /// <summary>An officer has looked at it and accepted it.</summary>
     public bool Reviewed { get; init; }
 
+    /// <summary>The order of storing, which counts before <see cref="MadeAt"/>. Null for the mark of a logger, which is stored some time after it was
+    /// made.</summary>
+    public long? Position { get; init; }
+
     /// <summary>Whether it speaks of a factor.</summary>
     public bool Covers(string factor) => Factors.Count == 0 || Factors.Contains(factor);
 }
@@ -27,7 +31,7 @@ public static class MarksInForce
     public static IReadOnlyList<PlacedMark> Of(IEnumerable<PlacedMark> marks, MarkCatalogue catalogue)
     {
         var (taken, pieces) = (new List<(DateTime From, DateTime To)>(), new List<PlacedMark>());
-        foreach (var mark in marks.Where(mark => mark.To > mark.From).OrderByDescending(mark => mark.MadeAt).ThenBy(mark => mark.Id, StringComparer.Ordinal))
+        foreach (var mark in LatestFirst(marks.Where(mark => mark.To > mark.From)))
         {
             if (catalogue.Find(mark.Code) is not { Level: MarkLevel.Source })
             {
@@ -73,6 +77,23 @@ public static class MarksInForce
                 granted.Add(piece with { To = to });
         }
         return granted;
+    }
+
+    // A mark that was stored after another counts as made after it, even if the clock was set back in between.
+    private static IEnumerable<PlacedMark> LatestFirst(IEnumerable<PlacedMark> marks)
+    {
+        var (timed, latest) = (new List<(PlacedMark Mark, DateTime At)>(), DateTime.MinValue);
+        foreach (var mark in marks.OrderBy(mark => mark.Position).ThenBy(mark => mark.MadeAt))
+        {
+            if (mark.Position is not null && mark.MadeAt > latest)
+                latest = mark.MadeAt;
+            timed.Add((mark, mark.Position is null ? mark.MadeAt : latest));
+        }
+        return timed
+            .OrderByDescending(each => each.At)
+            .ThenByDescending(each => each.Mark.Position ?? 0)
+            .ThenBy(each => each.Mark.Id, StringComparer.Ordinal)
+            .Select(each => each.Mark);
     }
 
     private static IEnumerable<(DateTime From, DateTime To)> Without(DateTime from, DateTime to, List<(DateTime From, DateTime To)> taken)

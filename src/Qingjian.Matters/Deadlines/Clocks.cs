@@ -50,7 +50,8 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
         db.Set<DeadlineInstance>().Local.FirstOrDefault(c => c.OwnerId == ownerId && c.Key == key && c.DoneOn == null)
         ?? await db.Set<DeadlineInstance>()
             .Where(c => c.OwnerId == ownerId && c.Key == key && c.DoneOn == null)
-            .OrderByDescending(c => c.OpenedAt)
+            .OrderByDescending(c => c.Position)
+            .ThenByDescending(c => c.OpenedAt)
             .FirstOrDefaultAsync(stop);
 
     /// <summary>Every clock that runs now, with those that the pending change starts and without those that it ends.</summary>
@@ -62,7 +63,11 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
 
     /// <summary>The latest clock under a key, running or ended.</summary>
     public async Task<DeadlineInstance?> Latest(string ownerId, string key, CancellationToken stop) =>
-        await db.Set<DeadlineInstance>().Where(c => c.OwnerId == ownerId && c.Key == key).OrderByDescending(c => c.OpenedAt).FirstOrDefaultAsync(stop);
+        await db.Set<DeadlineInstance>()
+            .Where(c => c.OwnerId == ownerId && c.Key == key)
+            .OrderByDescending(c => c.Position)
+            .ThenByDescending(c => c.OpenedAt)
+            .FirstOrDefaultAsync(stop);
 
     /// <summary>What was waited for has happened.</summary>
     public async Task End(string ownerId, string key, DateOnly on, string result, CancellationToken stop)

@@ -87,7 +87,7 @@ internal sealed class HostProcess : IAsyncDisposable
             "--SignIn:PasswordRounds=1000",
             "--Logging:LogLevel:Default=Warning",
             // The default folder of backups lies beside the data folder, where no test would remove it.
-            "--Backup:Every=00:00:00",
+            "--Backup:OffForTests=true",
             .. settings ?? [],
         ];
 

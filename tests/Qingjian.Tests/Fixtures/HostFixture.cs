@@ -81,7 +81,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     // A job that runs by itself at a moment of its own would race the test; tests run the jobs they are about.
                     ["Schedule:Enabled"] = "false",
                     // Tests that run every job would otherwise copy the whole house each time.
-                    ["Backup:Every"] = "00:00:00",
+                    ["Backup:OffForTests"] = "true",
                     // Tests that want loggers to be asked for missing data ask themselves.
                     ["Backfill:Enabled"] = "false",
                     // Every host that serves metrics would measure the requests of all others in the process.

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Host.Backup;
 using Qingjian.Platform.Lives;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
@@ -18,31 +19,12 @@ public sealed class LastOfAll;
 [Collection(nameof(LastOfAll))]
 public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
-    /// <summary>What changes nothing although it is no GET, with the reason.</summary>
+    /// <summary>What changes nothing although it is neither a GET nor one of the <see cref="ReadingCalls"/>, with the reason.</summary>
     private static readonly Dictionary<string, string> ChangesNothing = new()
     {
-        ["POST /api/place/borders/preview"] = "reads a file of borders and keeps nothing",
-        ["POST /api/place/borders/tianditu"] = "the same for what 天地图 answers",
-        ["POST /api/packets/inspect"] = "takes a pasted packet apart and keeps nothing",
-        ["POST /api/cases/{id}/preview/{act}"] = "sets the papers of an act and forgets them",
-        ["POST /api/public/papers/check-file"] = "checks the signature of a file and keeps nothing",
-        ["POST /api/many/check"] = "says what can be done to some things, and does nothing",
-        ["POST /api/previews/{type}/{id}/{act}"] = "the same for any thing with a life",
+        ["POST /api/place/borders/tianditu"] = "asks 天地图 for borders and keeps nothing",
         ["PUT /api/inspections/{id}/recordings/parts/{sha256}/{index:int}"] = "a part is no data of the house before the file is whole",
         ["PUT /api/sittings/{id}/answers/{place:int}"] = "an answer is a draft until its paper is handed in",
-        ["POST /api/cases/{id}/assess/suggest"] = "computes a suggestion and keeps nothing",
-        ["POST /api/complaints/read-order"] = "reads a pasted order and keeps nothing",
-        ["POST /api/corrections/preview"] = "makes a correction and forgets it",
-        ["POST /api/corrections/doubles"] = "compares what is being typed, which does not belong in an address",
-        ["POST /api/cause-search"] = "searches the catalogue by facts that do not belong in an address",
-        ["POST /api/cause-drafts/{id}/check"] = "holds what is being typed against the texts and keeps nothing",
-        ["POST /api/clues/{clue}/case-preview"] = "shows what a proposal would make and keeps nothing",
-        ["POST /api/imports/{kind}/columns"] = "reads the headings of a table and keeps nothing",
-        ["POST /api/calendar/preview"] = "shows how a file is read and keeps nothing",
-        ["POST /api/grids/borders/read"] = "the same",
-        ["POST /api/surveys/preview"] = "the same",
-        ["POST /api/upward-forms/preview"] = "the same",
-        ["POST /api/cross-checks/try"] = "compares the tables and keeps nothing",
     };
 
     /// <summary>One call, several acts: each object that changes has its own record.</summary>
@@ -201,7 +183,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
     }
 
     private static bool Right(string endpoint, IReadOnlyCollection<string> records) =>
-        ChangesNothing.ContainsKey(endpoint) ? records.Count == 0
+        ChangesNothing.ContainsKey(endpoint) || ReadingCalls.Posts.Contains(endpoint) ? records.Count == 0
         : Several.TryGetValue(endpoint, out var several) ? several.Fits(records.Count)
         : records.Count > 0 && records.Distinct().Count() == records.Count;
 

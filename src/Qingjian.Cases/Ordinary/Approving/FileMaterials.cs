@@ -88,12 +88,17 @@ internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts
             .DefaultIfEmpty(new("本案的其他措施、移送和救济", Text: "没有"));
 
     private async Task<IEnumerable<ItemMaterial>> Clocks(string owner, CancellationToken stop) =>
-        (await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == owner).OrderBy(clock => clock.OpenedAt).ToListAsync(stop)).Select(
-            clock => new ItemMaterial(
-                clock.Name,
-                Text: $"至{clock.Shown}{(clock.Extensions.Count > 0 ? "，已经延长" : "")}{(clock.DoneOn is { } done ? $"；{InChinese(done)}{clock.Result}" : "")}"
-            )
-        );
+        (
+            await db.Set<DeadlineInstance>()
+                .AsNoTracking()
+                .Where(clock => clock.OwnerId == owner)
+                .OrderBy(clock => clock.Position)
+                .ThenBy(clock => clock.OpenedAt)
+                .ToListAsync(stop)
+        ).Select(clock => new ItemMaterial(
+            clock.Name,
+            Text: $"至{clock.Shown}{(clock.Extensions.Count > 0 ? "，已经延长" : "")}{(clock.DoneOn is { } done ? $"；{InChinese(done)}{clock.Result}" : "")}"
+        ));
 
     private async Task<IEnumerable<ItemMaterial>> Steps(string owner, CancellationToken stop) =>
         await db.Set<Step>()

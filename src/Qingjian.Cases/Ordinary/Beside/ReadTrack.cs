@@ -27,7 +27,12 @@ internal static class ReadTrack
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OrderBy(p => p.IssuedAt).ToListAsync(stop))
             papers.Add(ReadCase.View(paper) with { Next = await desk.Next(file, paper, stop), ByPortal = online && paper.GoesToParty() });
-        var clocks = await db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.OwnerId == track).OrderBy(d => d.OpenedAt).ToListAsync(stop);
+        var clocks = await db.Set<DeadlineInstance>()
+            .AsNoTracking()
+            .Where(d => d.OwnerId == track)
+            .OrderBy(d => d.Position)
+            .ThenBy(d => d.OpenedAt)
+            .ToListAsync(stop);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(stop);
         return TypedResults.Ok(
             new TrackFile(file.Version, clocks.ConvertAll(ClockLine.Of), papers)

@@ -101,7 +101,7 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case file, CancellationToken stop)
     {
         await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == file.Id).LoadAsync(stop);
-        return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == file.Id).OrderBy(clock => clock.OpenedAt)];
+        return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == file.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
     }
 
     public static Debtor DebtorOf(Case file, long version) => new(file.Id, file.OnTheSpot, file.Division, file.EnterpriseId, file.Party.Name, version);

@@ -53,7 +53,11 @@ internal static class ListPartyCases
     private static async Task<IReadOnlyList<Row>> Rows(MattersDb db, IReadOnlyList<Case> files, CancellationToken stop)
     {
         var ids = files.Select(c => c.Id).ToList();
-        var found = db.Set<DeadlineInstance>().AsNoTracking().Where(d => ids.Contains(d.OwnerId) && Asked.Contains(d.Key)).OrderByDescending(d => d.OpenedAt);
+        var found = db.Set<DeadlineInstance>()
+            .AsNoTracking()
+            .Where(d => ids.Contains(d.OwnerId) && Asked.Contains(d.Key))
+            .OrderByDescending(d => d.Position)
+            .ThenByDescending(d => d.OpenedAt);
         var clocks = (await found.ToListAsync(stop)).ToLookup(d => d.OwnerId);
         return
         [

@@ -106,7 +106,8 @@ internal static class PartyCases
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == id && Own.Contains(d.Key))
-            .OrderBy(d => d.OpenedAt)
+            .OrderBy(d => d.Position)
+            .ThenBy(d => d.OpenedAt)
             .ToListAsync(stop);
         var stamped = await db.Stamped([.. papers.Where(p => p.Service is not null).Select(p => p.Id)], stop);
         var address = await ServiceAddress.Holding(db, id, stop);

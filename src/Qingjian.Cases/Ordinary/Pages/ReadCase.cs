@@ -251,7 +251,12 @@ internal static partial class ReadCase
             return Problems.NotFound();
         var today = db.Today;
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(stop);
-        var clocks = await db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.OwnerId == id).OrderBy(d => d.OpenedAt).ToListAsync(stop);
+        var clocks = await db.Set<DeadlineInstance>()
+            .AsNoTracking()
+            .Where(d => d.OwnerId == id)
+            .OrderBy(d => d.Position)
+            .ThenBy(d => d.OpenedAt)
+            .ToListAsync(stop);
         timing.BringUpToToday(clocks);
         var shown = new List<EvidenceView>();
         foreach (var one in evidence)

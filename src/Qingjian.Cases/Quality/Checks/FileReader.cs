@@ -45,7 +45,12 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
                 .Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null)
                 .OrderBy(p => p.IssuedAt)
                 .ToListAsync(stop),
-            Clocks = await db.Set<DeadlineInstance>().AsNoTracking().Where(d => owners.Contains(d.OwnerId)).OrderBy(d => d.OpenedAt).ToListAsync(stop),
+            Clocks = await db.Set<DeadlineInstance>()
+                .AsNoTracking()
+                .Where(d => owners.Contains(d.OwnerId))
+                .OrderBy(d => d.Position)
+                .ThenBy(d => d.OpenedAt)
+                .ToListAsync(stop),
             Steps = history,
             Visits = await visits.Of(records, stop),
             Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == file.ThreadId && r.State == InspectionState.Draft).ToListAsync(stop),

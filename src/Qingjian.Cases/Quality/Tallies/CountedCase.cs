@@ -100,7 +100,8 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
                 one.tally.WholeDays,
                 Late = db.Set<DeadlineInstance>()
                     .Where(clock => clock.OwnerId == one.file.Id && clock.Key == Clock)
-                    .OrderByDescending(clock => clock.OpenedAt)
+                    .OrderByDescending(clock => clock.Position)
+                    .ThenByDescending(clock => clock.OpenedAt)
                     .Select(clock => clock.DueOn == null ? (bool?)null : one.tally.DecidedOn > clock.DueOn)
                     .FirstOrDefault(),
             })

@@ -39,7 +39,8 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
             await db.Set<DeadlineInstance>()
                 .AsNoTracking()
                 .Where(clock => ids.Contains(clock.OwnerId) && (clock.Key == "case_filing" || clock.Key == "decision"))
-                .OrderBy(clock => clock.OpenedAt)
+                .OrderBy(clock => clock.Position)
+                .ThenBy(clock => clock.OpenedAt)
                 .ToListAsync(stop)
         ).ToLookup(clock => clock.OwnerId);
         var owners = files.Where(file => file.Closing?.On is not null).SelectMany(file => file.Owners()).ToList();

@@ -80,6 +80,8 @@ internal static class LoadCalendarYear
             var moved = new List<MovedDeadline>();
             foreach (var kind in running)
                 moved.AddRange(await kind.Recount(book, because, stop));
+            // The latest loading holds, so this one has to follow the others even if the clock was set back. The audit record has the clock's time.
+            var earlier = await db.Set<CalendarYearRow>().Where(row => row.Year == year).Select(row => row.LoadedAt).ToListAsync(stop);
             db.Add(
                 new CalendarYearRow
                 {
@@ -92,7 +94,7 @@ internal static class LoadCalendarYear
                     Moved = moved,
                     LoadedBy = db.Caller.PersonId,
                     LoadedByName = db.Caller.Name,
-                    LoadedAt = db.Now,
+                    LoadedAt = earlier.Select(at => at.AddMilliseconds(1)).Append(db.Now).Max(),
                 }
             );
             var act = new Act("calendar.load", "calendar", $"{year}", $"载入{year}年{(request.Provisional ? "暂定" : "")}工作日历，重算期限 {moved.Count} 项")

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>标记: an enterprise's statement about a stretch of time, made on the desk, by its own system, or in an answer to an order. Its words never change;
 /// a change is a further mark in place of it. Only one that a logger reports grows, for as long as the logger goes on reporting the state.</summary>
 [SearchIndex(nameof(EnterpriseName), nameof(OutletName), nameof(Name), nameof(Note))]
-internal sealed class Mark : ILiving<MarkState>, IOfEnterprise
+internal sealed class Mark : ILiving<MarkState>, IOfEnterprise, ISequenced
 {
     public required string Id { get; init; }
     public string? EnterpriseId { get; init; }
@@ -42,6 +42,7 @@ internal sealed class Mark : ILiving<MarkState>, IOfEnterprise
     public string? ClientKey { get; init; }
     public required string MadeBy { get; init; }
     public DateTimeOffset MadeAt { get; init; }
+    public long Position { get; init; } = ISequenced.Pending;
 
     /// <summary>Until when its last day was to be marked.</summary>
     public DateTimeOffset? DueAt { get; set; }
@@ -76,6 +77,7 @@ internal sealed class Mark : ILiving<MarkState>, IOfEnterprise
         {
             Factors = Factors,
             Reviewed = ReviewedAt is not null,
+            Position = MadeBy == Flags.MarkReportedStates.Maker ? null : Position,
         };
 
     /// <summary>E.g. 7月1日08:00至7月1日10:30.</summary>

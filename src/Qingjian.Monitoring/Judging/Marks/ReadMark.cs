@@ -35,7 +35,8 @@ internal static class ReadMark
         var later = await db
             .Marks.AsNoTracking()
             .Where(each => each.Replaces == id && each.State != MarkState.Refused && each.State != MarkState.Withdrawn)
-            .OrderByDescending(each => each.MadeAt)
+            .OrderByDescending(each => each.Position)
+            .ThenByDescending(each => each.MadeAt)
             .Select(each => each.Id)
             .FirstOrDefaultAsync(stop);
         return TypedResults.Ok(

@@ -17,7 +17,11 @@ internal static class CheckOrder
         (order.CheckedAt, order.CheckedBy) = (work.Now, work.Caller.Name);
         if (outcome != "sentBack")
             work.Tell(new OrderDecided(order.Id, order.OutletId, order.Trigger, order.Factor, order.Day, $"{order.Number}已由{work.Caller.Name}处理"));
-        var answer = await db.Answers.Where(a => a.OrderId == order.Id && a.Outcome == null).OrderByDescending(a => a.At).FirstOrDefaultAsync(work.Stop);
+        var answer = await db
+            .Answers.Where(a => a.OrderId == order.Id && a.Outcome == null)
+            .OrderByDescending(a => a.Position)
+            .ThenByDescending(a => a.At)
+            .FirstOrDefaultAsync(work.Stop);
         if (answer is not null)
             (answer.Outcome, answer.OutcomeReason, answer.OutcomeAt, answer.OutcomeBy) = (outcome, work.Act.Reason, work.Now, work.Caller.Name);
         return answer;

@@ -114,7 +114,12 @@ internal static class ReadOrder
     {
         if (await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == id, stop) is not { } o)
             return Problems.NotFound();
-        var answers = await db.Answers.AsNoTracking().Where(a => a.OrderId == id).OrderByDescending(a => a.At).ToListAsync(stop);
+        var answers = await db
+            .Answers.AsNoTracking()
+            .Where(a => a.OrderId == id)
+            .OrderByDescending(a => a.Position)
+            .ThenByDescending(a => a.At)
+            .ToListAsync(stop);
         var deliveries = await db.Deliveries.AsNoTracking().Where(d => d.OrderId == id).OrderBy(d => d.At).ToListAsync(stop);
         var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == id).OrderByDescending(s => s.Position).ToListAsync(stop);
         var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], stop)).ToDictionary(f => f.Id);

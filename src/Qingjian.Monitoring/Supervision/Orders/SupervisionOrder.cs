@@ -196,13 +196,14 @@ internal sealed class SupervisionOrder : ILiving<OrderState>, IOfEnterprise
 internal sealed record StatedMark(string Kind, string Name, DateTimeOffset From, DateTimeOffset To, string Note);
 
 /// <summary>An enterprise's answer. Never changed; a further answer is a further row.</summary>
-internal sealed class OrderAnswer : IScoped, IOfEnterprise
+internal sealed class OrderAnswer : IScoped, IOfEnterprise, ISequenced
 {
     public required string Id { get; init; }
     public required string OrderId { get; init; }
     public required string Division { get; init; }
     public string? EnterpriseId { get; init; }
     public DateTimeOffset At { get; init; }
+    public long Position { get; init; } = ISequenced.Pending;
     public required string PersonId { get; init; }
     public required string PersonName { get; init; }
     public required string Post { get; init; }

@@ -101,21 +101,23 @@ internal sealed partial class WatchClockHold(
         if (notice is not null)
         {
             Held(log, notice);
-            await Record("clock.hold", "服务器日期待确认，暂停办理和定时任务", notice, cancellationToken);
+            await Record(held: true, "服务器日期待确认，暂停办理和定时任务", notice, cancellationToken);
         }
         else
         {
-            await Record("clock.release", $"服务器 {node.Name} 恢复办理和定时任务", confirmed ? "日期已确认" : "时钟已校正", cancellationToken);
+            await Record(held: false, $"服务器 {node.Name} 恢复办理和定时任务", confirmed ? "日期已确认" : "时钟已校正", cancellationToken);
             jobs.AskSkipped();
         }
         holdIsRecorded = notice is not null;
         live.Raise("clock");
     }
 
-    private async Task Record(string kind, string title, string reason, CancellationToken cancellationToken)
+    private async Task Record(bool held, string title, string reason, CancellationToken cancellationToken)
     {
         await using var scope = scopes.AsHouse();
-        var act = new Act(kind, ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
+        foreach (var listener in scope.ServiceProvider.GetServices<IClockHoldListener>())
+            await listener.Changed(held, cancellationToken);
+        var act = new Act(held ? "clock.hold" : "clock.release", ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
         await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, cancellationToken);
     }
 

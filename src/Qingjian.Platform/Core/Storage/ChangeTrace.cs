@@ -16,6 +16,12 @@ public sealed class ChangeTrace : IVersioned
     /// <summary>Moment of the commit.</summary>
     public DateTimeOffset At { get; init; }
 
+    /// <summary>Position of the last step before the commit; null in traces of earlier versions.</summary>
+    public long? LastStep { get; init; }
+
+    /// <summary>The same of the audit trail.</summary>
+    public long? LastAudit { get; init; }
+
     /// <summary>Kinds of its own acts and steps, with blanks between.</summary>
     public string Kinds { get; init; } = "";
 
@@ -149,7 +155,9 @@ public sealed record TracedChange(
 
     // Each commit sets these by itself.
     private static bool IsStamp(IProperty column) =>
-        column.Name == nameof(IVersioned.Version) || (column.Name == nameof(IKept.Since) && column.DeclaringType.ClrType.IsAssignableTo(typeof(IKept)));
+        column.Name == nameof(IVersioned.Version)
+        || (column.Name == nameof(ISequenced.Position) && column.DeclaringType.ClrType.IsAssignableTo(typeof(ISequenced)))
+        || (column.Name == nameof(IKept.Since) && column.DeclaringType.ClrType.IsAssignableTo(typeof(IKept)));
 
     // A derived record names the version that it was made from. Empty columns are left out, so that a column added later changes no digest.
     private static string DigestOf(PropertyValues values, IReadOnlyDictionary<string, string?>? only)

@@ -27,6 +27,16 @@ public interface IVersioned
     long Version { get; set; }
 }
 
+/// <summary>A row of which it matters which came last, also after the clock was set back. Its table needs an index on <c>position</c>.</summary>
+public interface ISequenced
+{
+    /// <summary>The position of a row that waits for its commit, which sorts it after all stored ones.</summary>
+    const long Pending = long.MaxValue;
+
+    /// <summary>Set by the commit, above that of all rows stored before. Rows of earlier versions have 0, so order by time next.</summary>
+    long Position { get; }
+}
+
 /// <summary>Makes object ids: random, 128 bits, so that unpublished ones cannot be guessed.</summary>
 public static class NewId
 {

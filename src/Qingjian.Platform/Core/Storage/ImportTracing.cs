@@ -52,6 +52,8 @@ public sealed class ImportTracing : IDisposable
             {
                 ImportId = importId,
                 At = now,
+                LastStep = await db.Set<Lives.Step>().IgnoreQueryFilters().MaxAsync(step => (long?)step.Position, stop) ?? 0,
+                LastAudit = await db.Set<Audit.AuditRow>().IgnoreQueryFilters().MaxAsync(line => (long?)line.Position, stop) ?? 0,
                 Kinds = string.Join(' ', kinds.Distinct()),
                 Count = rows.Count,
                 Rows = rows,

@@ -1,3 +1,4 @@
+using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Facts;
 using Qingjian.Platform.Lives;
@@ -73,6 +74,7 @@ public abstract partial class ModuleDb
             .Entries()
             .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not Step)
             .ToList();
+        await Sequence(changed, stop);
         // Of several acts each digests its own thing and what hangs on it.
         var own =
             acts.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
@@ -131,6 +133,19 @@ public abstract partial class ModuleDb
         lines.AddRange(await SearchRow.Of(this, changed, turns, stop));
         (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
         await Append(lines, stop);
+    }
+
+    // Commits that run at once may give the same position. Neither of them came after the other.
+    private async Task Sequence(List<EntityEntry> changed, CancellationToken stop)
+    {
+        var added = changed.Where(entry => entry is { State: EntityState.Added, Entity: ISequenced { Position: ISequenced.Pending } });
+        foreach (var table in added.GroupBy(entry => entry.Metadata.GetTableName()))
+        {
+            var sql = $"SELECT COALESCE(max(position), 0) AS \"Value\" FROM {table.Key}";
+            var last = (await Database.SqlQueryRaw<long>(sql).ToListAsync(stop))[0];
+            foreach (var entry in table)
+                entry.Property(nameof(ISequenced.Position)).CurrentValue = ++last;
+        }
     }
 
     /// <summary>What the commits since the last call have touched; null where that is not known.</summary>

@@ -40,18 +40,19 @@ internal static class LaterWork
     private static async Task<ILookup<string, Line>> Lines(ModuleDb db, ChangeTrace trace, List<string> things, List<string> changed, CancellationToken stop)
     {
         var (since, own, lines) = (trace.At, trace.Kinds.Split(' '), new List<Line>());
+        var (lastStep, lastAudit) = (trace.LastStep, trace.LastAudit);
         if (things.Count > 0)
             lines.AddRange(
                 await db.Set<Step>()
                     .IgnoreQueryFilters()
-                    .Where(step => things.Contains(step.ObjectId) && step.At >= since)
+                    .Where(step => things.Contains(step.ObjectId) && (lastStep == null ? step.At >= since : step.Position > lastStep))
                     .Select(step => new Line(step.ObjectId, step.At, step.PersonId, step.PersonName, step.Kind))
                     .ToListAsync(stop)
             );
         if (changed.Count > 0)
             lines.AddRange(
                 await db.Set<AuditRow>()
-                    .Where(row => changed.Contains(row.ObjectId) && row.At >= since && row.AfterDigest != null)
+                    .Where(row => changed.Contains(row.ObjectId) && (lastAudit == null ? row.At >= since : row.Position > lastAudit) && row.AfterDigest != null)
                     .Select(row => new Line(row.ObjectId, row.At, row.PersonId, row.PersonName, row.Kind))
                     .ToListAsync(stop)
             );

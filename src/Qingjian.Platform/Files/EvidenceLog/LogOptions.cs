@@ -31,8 +31,12 @@ public sealed class LogOptions
     public string? ChosenPlaceOf(HouseStore house) =>
         ChosenFor == Path.TrimEndingDirectorySeparator(Path.GetFullPath(house.Folder)) && !house.Shared ? ChosenPlace : null;
 
-    internal string SecondPlaceOf(HouseStore house) =>
+    /// <summary>The second place that is set in the file or on the page; null where it is the default one.</summary>
+    public string? GivenPlaceOf(HouseStore house) =>
         SecondPlace is { Length: > 0 } place ? place
         : ChosenPlaceOf(house) is { } chosen && Directory.Exists(chosen) ? chosen
-        : Path.Combine(house.Folder, "evidence-second");
+        : null;
+
+    // The given place belongs to the original until a restored copy is declared the real system.
+    internal string SecondPlaceOf(HouseStore house) => (house.Restored.OnlyReads ? null : GivenPlaceOf(house)) ?? Path.Combine(house.Folder, "evidence-second");
 }

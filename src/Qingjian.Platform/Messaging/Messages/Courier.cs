@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Messages;
 internal sealed partial class Courier : IDisposable
 {
     private static readonly TimeSpan UsualPause = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
+    public static readonly TimeSpan LongestPause = TimeSpan.FromHours(1);
     private const int LongestReference = 500;
     private static readonly string[] RobotCodes = ["errcode", "code", "StatusCode"];
 

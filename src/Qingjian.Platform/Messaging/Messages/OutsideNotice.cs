@@ -39,6 +39,9 @@ public sealed record MessageKind(string Code, string Name)
     /// <summary>Its name in at most <see cref="MessageText.Short"/> characters, for text services that allow a variable no more.</summary>
     internal string ShortName { get; init; } = Name[..Math.Min(Name.Length, MessageText.Short)];
 
+    /// <summary>The kind of the alarms about the installation itself, which leave also while the clock is held.</summary>
+    internal const string SystemAlarm = "system.alarm";
+
     /// <summary>What the number of a notice ends in when its matter is over. A short variable has no room for it, so the short name says it.</summary>
     internal const string Ended = "已解除";
 

@@ -38,8 +38,7 @@ internal sealed class SendMessages(
         {
             try
             {
-                if (!hold.IsHeld)
-                    await Begin(stop);
+                await Begin(stop);
                 await house.Committed.Messages.Wait(LookAgain, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -72,6 +71,8 @@ internal sealed class SendMessages(
             var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
             var now = clock.GetUtcNow();
             var due = db.Messages.AsNoTracking().Where(message => message.NextAt != null && message.NextAt <= now);
+            if (hold.IsHeld)
+                due = due.Where(message => message.Kind == MessageKind.SystemAlarm);
             var waiting = await due.Select(message => message.ChannelId).Distinct().ToListAsync(stop);
             waiting.RemoveAll(channel => underWay.TryGetValue(channel, out var sending) && !sending.IsCompleted);
             var free = waiting.Count == 0 ? [] : await Free(db, now).Where(channel => waiting.Contains(channel.Id)).AsNoTracking().ToListAsync(stop);
@@ -90,8 +91,12 @@ internal sealed class SendMessages(
         }
     }
 
-    private static IQueryable<MessageChannel> Free(PlatformDb db, DateTimeOffset now) =>
-        db.Channels.Where(channel => channel.FreeAt == null || channel.FreeAt <= now);
+    private static IQueryable<MessageChannel> Free(PlatformDb db, DateTimeOffset now)
+    {
+        // No pause is that long, so the clock was ahead when it began.
+        var impossible = now + 2 * Courier.LongestPause;
+        return db.Channels.Where(channel => channel.FreeAt == null || channel.FreeAt <= now || channel.FreeAt > impossible);
+    }
 
     // Once the channel is free again there may be more for it.
     private async Task LookAfter(Task sending, TimeSpan pace)

@@ -18,7 +18,7 @@ internal static class RunningModule
         services.AddScoped<IHealthSource, KeyHealth>().AddScoped<IHealthSource, DatabaseStopHealth>();
         services.AddScoped<Standbys>().AddScoped<IHealthSource, Standbys>().AddSingleton<StandbyWatch>();
         services.AddLife<PlatformDb, SystemAlarm>(SystemAlarmLife.Table).AddScoped<TellAlarm>().AddRecurring<RaiseAlarms>(RaiseAlarms.Every);
-        services.AddSingleton(TellAlarm.Message);
+        services.AddSingleton(TellAlarm.Message).AddScoped<Clocks.IClockHoldListener, TellClockHold>();
         services.AddSingleton<HouseMeters>().AddRecurring<MeasureHouse>(TimeSpan.FromMinutes(1));
         services.AddScoped(all => new BackupBook(all.GetRequiredService<PlatformDb>()));
         services.AddSingleton(new JobsReport(typeof(TellPulse))).AddSingleton(all => new EarlierRuns(all.GetRequiredService<Pulse>().EarlierRuns));

@@ -12,10 +12,10 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Backup;
 
-/// <summary>A host whose settings of backups are those of a new installation.</summary>
+/// <summary>A host whose settings of backups are those of a new installation, but for the zero with which earlier versions turned the schedule off.</summary>
 public abstract class BackingUpHost(StorageKind kind) : HostFixture(kind)
 {
-    protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Backup:Every", null)];
+    protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Backup:OffForTests", "false"), new("Backup:Every", "00:00:00")];
 }
 
 public sealed class BackingUpOnSqlite() : BackingUpHost(StorageKind.Embedded);

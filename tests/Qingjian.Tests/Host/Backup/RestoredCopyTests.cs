@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Host;
 using Qingjian.Host.Backup;
@@ -45,6 +46,7 @@ public abstract class RestoredCopyTests(HostFixture host) : MessageScenes(host)
         (await admin.Read("/api/backups")).GetProperty("restoredFrom").ValueKind.ShouldBe(JsonValueKind.String);
         (await stranger.Read("/health/standby")).GetProperty("checks").Text("restored").ShouldBe("degraded");
         await officer.Read("/api/clues");
+        (await officer.PostAsJsonAsync("/api/packets/inspect", new { text = "##0000" }).Done()).ValueKind.ShouldBe(JsonValueKind.Object);
         foreach (var (who, path) in new[] { (officer, "/api/clues"), (admin, "/api/backups"), (stranger, "/api/public/complaints") })
         {
             using var answer = await who.PostAsJsonAsync(path, new { });
@@ -77,6 +79,16 @@ public abstract class RestoredCopyTests(HostFixture host) : MessageScenes(host)
         await Host.Restart();
         Store.Restored.OnlyReads.ShouldBeFalse();
     }
+
+    [Fact]
+    public void The_calls_that_a_copy_answers_exist() =>
+        ReadingCalls
+            .Posts.Except(
+                Host.Services.GetRequiredService<EndpointDataSource>()
+                    .Endpoints.OfType<RouteEndpoint>()
+                    .Select(endpoint => $"POST {endpoint.RoutePattern.RawText?.TrimEnd('/')}")
+            )
+            .ShouldBeEmpty();
 
     private Task<int> NextNumber() => Host.InScope(all => all.GetRequiredService<PlatformDb>().NextNumber("test", "", 2026, default));
 

@@ -16,6 +16,16 @@ public class MarksInForceTests
         new(id, code, Day.AddHours(from), Day.AddHours(to), Day.AddHours(made));
 
     [Fact]
+    public void The_mark_that_was_stored_later_holds_although_the_clock_was_set_back_but_that_of_a_logger_keeps_its_time()
+    {
+        PlacedMark first = Mark("a", "drying", 0, 10, 21) with { Position = 1 },
+            second = Mark("b", "start-up", 0, 10, 20) with { Position = 2 };
+        MarksInForce.Of([first, second], Waste).ShouldHaveSingleItem().Id.ShouldBe("b");
+        MarksInForce.Of([first, Mark("logger", "start-up", 0, 10, 20)], Waste).ShouldHaveSingleItem().Id.ShouldBe("a");
+        MarksInForce.Of([first, second, Mark("logger", "drying", 0, 10, 22)], Waste).ShouldHaveSingleItem().Id.ShouldBe("logger");
+    }
+
+    [Fact]
     public void Of_two_overlapping_conditions_the_later_edit_holds_and_the_rest_of_the_earlier_stays()
     {
         var pieces = MarksInForce.Of([Mark("a", "drying", 0, 10, 20), Mark("b", "start-up", 4, 6, 21)], Waste);

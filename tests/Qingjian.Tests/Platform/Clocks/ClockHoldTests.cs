@@ -2,6 +2,8 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Host;
+using Qingjian.Matters;
+using Qingjian.Matters.Deadlines;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Audit;
@@ -147,6 +149,40 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
 
         await StartAt(Right.AddDays(31));
         Get<ClockHold>().IsHeld.ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task A_session_that_was_opened_under_a_future_clock_ends_with_the_correction()
+    {
+        using var earlier = await host.InBrowser(await host.As(Role.EnforcementLead));
+        host.Clock.Set(Right.AddYears(1));
+        await Look();
+        using var future = await host.InBrowser(await host.As(Role.EnforcementLead));
+        await future.Read("/api/clues");
+
+        host.Clock.Set(Right.AddMinutes(5));
+        await Look();
+        (await future.GetAsync("/api/clues").Refused()).Status.ShouldBe(401);
+        await earlier.Read("/api/clues");
+    }
+
+    [Fact]
+    public async Task The_deadline_that_was_started_later_is_the_latest_although_the_clock_was_set_back()
+    {
+        var owner = new ClockOwner("case", NewId.Make(), "611002");
+        foreach (var paper in new[] { "first", "second" })
+        {
+            var latest = await host.InScope(async all =>
+            {
+                var (db, deadlines) = (all.GetRequiredService<MattersDb>(), all.GetRequiredService<Qingjian.Matters.Deadlines.Clocks>());
+                await deadlines.EndAll(owner.Id, db.Today, "作废", default);
+                await deadlines.Start(owner, "statement", db.Today, paper, null, default);
+                await db.Commit(new Act("test.seed", "test", owner.Id, "测试数据"), default);
+                return await deadlines.Latest(owner.Id, "statement", default);
+            });
+            latest!.PaperId.ShouldBe(paper);
+            host.Clock.Advance(TimeSpan.FromMinutes(-20));
+        }
     }
 
     [Theory]

@@ -72,7 +72,7 @@ public abstract class SequencerKillTests(StorageKind kind) : IDisposable
                     "--Urls=http://127.0.0.1:0",
                     "--Gateway:Address=127.0.0.1",
                     "--Gateway:Port=0",
-                    "--Backup:Every=00:00:00",
+                    "--Backup:OffForTests=true",
                     "--Logging:LogLevel:Default=Error",
                 ]
             )

@@ -103,7 +103,7 @@ public sealed class MessageKillTests : IDisposable
                     "--Gateway:Address=127.0.0.1",
                     "--Gateway:Port=0",
                     "--Messages:Networks=127.0.0.1",
-                    "--Backup:Every=00:00:00",
+                    "--Backup:OffForTests=true",
                     "--Messages:RetrySeconds:0=1",
                     "--Logging:LogLevel:Default=Error",
                 ]

@@ -95,7 +95,7 @@ public abstract class UndoImportTests(HostFixture host)
     {
         var lead = (await Of(host)).Lead;
         using var colleague = await host.As(Role.EnforcementLead, name: "周副");
-        await Stays("complaints", "工单编号,区县,地点,经过\nG1,611002,东街,有噪声\nG2,611002,西街,有黑烟", "decline");
+        await Stays("complaints", "工单编号,区县,地点,经过,收到时间\nG1,611002,东街,有噪声,2026-03-02\nG2,611002,西街,有黑烟,2026-03-02", "decline");
         await Stays("offsite-findings", $"企业,手段,发现时间,情况\n{Firm},走航,2026-04-01,甲\n{Firm},走航,2026-04-02,乙", "dismiss");
         await Stays("equipment", "装备编号,种类,型号,所属单位\nG-01,B15,共用型,市局\nG-02,B15,共用型,市局", null);
 
@@ -103,7 +103,8 @@ public abstract class UndoImportTests(HostFixture host)
         {
             var import = await Import(lead, kind, table);
             var paths = Named(await lead.Read($"{import}/undo"), "removedRows").ConvertAll(row => row.Text("path"));
-            host.Clock.Advance(TimeSpan.FromMinutes(1));
+            // The work counts as later although the clock was set back.
+            host.Clock.Advance(TimeSpan.FromMinutes(-1));
             await (
                 act is null
                     ? colleague.Calibrate($"/api{paths[1]}", "证1", "2026-03-01", "2027-02-28")

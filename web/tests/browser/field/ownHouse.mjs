@@ -28,7 +28,7 @@ export async function openHouse(folder, settings = ['--Demo:Enabled=true', '--Sc
   async function start() {
     server = spawn('dotnet', [
       join(root, 'src/Qingjian.Host/bin/Release/Qingjian.Host.dll'), `--Urls=${base}`, `--Gateway:Port=${gateway}`, '--Gateway:Address=127.0.0.1',
-      `--Storage:Folder=${join(folder, 'data')}`, '--Backup:Every=00:00:00', ...settings, `--Web:Root=${join(root, 'web/dist')}`,
+      `--Storage:Folder=${join(folder, 'data')}`, '--Backup:OffForTests=true', ...settings, `--Web:Root=${join(root, 'web/dist')}`,
     ], { stdio: ['ignore', log, log] })
     while (!await fetch(`${base}/api/field/now`).then(answer => answer.ok, () => false)) {
       if (server.exitCode !== null) throw new Error(`the server did not start: see ${folder}/server.log`)

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Running.Alarms;
 /// <summary>Lays the outside messages of an alarm beside its act. They take no way through facts, since the alarm may be that no facts are told.</summary>
 internal sealed class TellAlarm(PlatformDb db)
 {
-    public const string Kind = "system.alarm",
+    public const string Kind = MessageKind.SystemAlarm,
         Word = "系统告警";
 
     public static readonly MessageKind Message = new(Kind, Word) { Only = Duty.ManageSettings, ShortNameWhenEnded = $"{Word}解除" };
@@ -24,9 +24,11 @@ internal sealed class TellAlarm(PlatformDb db)
     }
 
     /// <summary>Adds them to the next commit.</summary>
-    public async Task Add(SystemAlarm alarm, CancellationToken stop)
+    public Task Add(SystemAlarm alarm, CancellationToken stop) => Add(alarm.Part, alarm.Grave, alarm.EndedAt is not null, stop);
+
+    public async Task Add(string part, bool grave, bool ended, CancellationToken stop)
     {
-        var notice = new OutsideNotice(Kind, alarm.Grave ? "red" : "orange", alarm.EndedAt is null ? alarm.Part : alarm.Part + MessageKind.Ended, "", null, []);
+        var notice = new OutsideNotice(Kind, grave ? "red" : "orange", ended ? part + MessageKind.Ended : part, "", null, []);
         var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == Kind, stop))?.Text ?? MessageText.Usual;
         var wanting = (await Hearers(stop)).Where(each => MessageLevel.Rank(notice.Level) >= MessageLevel.Rank(each.Who.LeastLevel));
         foreach (var (who, channel) in wanting.DistinctBy(each => (each.Channel.Id, each.Who.Address)))

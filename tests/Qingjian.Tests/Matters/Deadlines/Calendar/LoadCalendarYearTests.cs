@@ -109,6 +109,8 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         await RecountBesideAClockThatDidNotWait();
         (await story.Clock("decision"))["provisional"]!.GetValue<bool>().ShouldBeFalse();
 
+        // The later loading holds although the clock was set back.
+        host.Clock.Advance(TimeSpan.FromMinutes(-30));
         await Load(admin, Published, false);
         var known = await story.Clock("decision");
         known["dueOn"]!.GetValue<string>().ShouldBe("2027-01-18");

@@ -1,0 +1,11 @@
+namespace Qingjian.Platform.Clocks;
+
+/// <summary>Is called when a hold of the clock begins or ends, in the scope that then commits the record of it. Events are not delivered during a hold.
+/// </summary>
+public interface IClockHoldListener
+{
+    /// <summary>Does what follows from it.</summary>
+    /// <param name="held">False when the clock is trusted again.</param>
+    /// <param name="cancellationToken">Cancels.</param>
+    Task Changed(bool held, CancellationToken cancellationToken);
+}
