@@ -232,7 +232,8 @@ internal static class ImportEndpoints
         );
     }
 
-    /// <summary>Takes the good rows. A long list is taken in the background: the answer says that it is at work, and showing the batch tells how far.</summary>
+    /// <summary>Takes the good rows. A long list, or one that waits for another, is taken in the background: the answer says that it is at
+    /// work, and showing the batch tells how far.</summary>
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Take(
         string id,
         bool? judge,
@@ -266,7 +267,7 @@ internal static class ImportEndpoints
                     }
                 )
                 : no.ToProblem();
-        if (await Waiting(id, db, stop) > MostAtOnce)
+        if (await Waiting(id, db, stop) > MostAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, stop)))
         {
             line.Add(id, db.Caller, (services, end) => services.GetRequiredService<TakeImport>().Run(id, judge == true, end));
             return TypedResults.Ok(await AtWork(batch, kind, db, stop));

@@ -1,13 +1,21 @@
+using Qingjian.Platform.Cluster;
 using Qingjian.Registry.Contract.Imports;
 using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Imports;
 
 /// <summary>收下: takes the good rows of an uploaded list in.</summary>
-internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals live)
+internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals live, Leases leases)
 {
     /// <summary>How long a list counts as being worked on after the last news of it.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    /// <summary>Waits until no other import of the kind runs. The rows are checked after that, so they meet what the other has stored.</summary>
+    public Task<Lease> WaitForTurn(IImportKind kind, CancellationToken stop) => leases.Take(NameLease(kind), stop);
+
+    public Task<bool> IsAnotherRunning(IImportKind kind, CancellationToken stop) => leases.IsHeld(NameLease(kind), stop);
+
+    private static string NameLease(IImportKind kind) => $"import {kind.Key}";
 
     /// <summary>Takes what is good and keeps the rest for mending. The rows of a part go in together; where one spoils the others, each goes by itself, so
     /// what another person registers meanwhile costs one row, never the others.</summary>
@@ -15,6 +23,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, stop);
         var kind = kinds.Named(batch.Kind)!;
+        await using var turn = await WaitForTurn(kind, stop);
         var columns = await ImportFile.Open(batch, kind, db, stop);
         var check = (await kind.Begin(columns, batch.Changes, stop)).WithClashes().WithUnread();
         var (taken, left) = (0, 0);
@@ -92,6 +101,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         try
         {
+            await using var turn = await WaitForTurn(kind, stop);
             var batch = await db.Imports.SingleAsync(b => b.Id == id, stop);
             var check = (await kind.Begin(await kind.Columns(stop), batch.Changes, stop)).WithUnread();
             var rows = 0;
@@ -125,6 +135,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     {
         try
         {
+            await using var turn = await WaitForTurn(kind, stop);
             if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id, stop) is not { } part)
                 return Refusal.Of("import-taken", "这份名单已经导入或者放弃了。没有拿到口令条的，请到“账号与岗位”重发。");
             (kind.ImportId, kind.Rows) = (id, part.Rows);

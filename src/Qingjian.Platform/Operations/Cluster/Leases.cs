@@ -35,6 +35,17 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits for a lease that others hold only for a short time.</summary>
+    public async Task<Lease> Take(string name, CancellationToken stop, bool forReading = false)
+    {
+        while (true)
+        {
+            if (await TryTake(name, stop, forReading) is { } lease)
+                return lease;
+            await Task.Delay(TimeSpan.FromMilliseconds(50), stop);
+        }
+    }
+
     /// <summary>Whether somebody holds a lease, in this program or another; false also when the database cannot be asked.</summary>
     public async Task<bool> IsHeld(string name, CancellationToken stop)
     {

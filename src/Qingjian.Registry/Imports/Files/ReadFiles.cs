@@ -48,6 +48,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     /// <param name="judge">What is taken is judged.</param>
     public async Task Run(string id, IExportKind kind, bool judge, CancellationToken stop)
     {
+        await using var turn = await take.WaitForTurn(kind, stop);
         var columns = await kind.Columns(stop);
         var sheets = await ImportSheets.For(kind, columns, db, sources, stop);
         var memory = await WordMemory.Of(db, kind.Key, columns, stop);
